@@ -124,7 +124,7 @@ export {
   type PaymentFailureReason,
   paymentFailureReasons,
 } from "./embedded/counterparty/errors.ts";
-export type { CounterpartyDeps, CounterpartyNode } from "./embedded/counterparty/lab.ts";
+export type { CounterpartyDeps, CounterpartyNode } from "./embedded/counterparty/node-directory.ts";
 export {
   type CallableNode,
   type ChannelOrder,

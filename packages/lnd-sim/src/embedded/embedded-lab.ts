@@ -5,7 +5,7 @@ import { createRpcClient } from "@leaderlab/rpc/client";
 import type { CallRecorder } from "./call-recorder.ts";
 import type { Counterparty } from "./counterparty/counterparty.ts";
 import { createCounterparty } from "./counterparty/create-counterparty.ts";
-import { type CounterpartyNode, Lab } from "./counterparty/lab.ts";
+import { type CounterpartyNode, NodeDirectory } from "./counterparty/node-directory.ts";
 import { payAndSettle } from "./counterparty/pay-invoice.ts";
 import { whileRunning } from "./lab-clock.ts";
 import type { RestartableNode } from "./restartable-node.ts";
@@ -37,7 +37,7 @@ export class EmbeddedLab {
   readonly counterparty: Counterparty;
   readonly #names: string[];
   readonly #nodes = new Map<string, EmbeddedNode>();
-  readonly #lab: Lab;
+  readonly #directory: NodeDirectory;
   readonly #stopping = new AbortController();
   #addingPeer: Promise<unknown> | undefined;
 
@@ -47,7 +47,7 @@ export class EmbeddedLab {
     this.#names = [...names];
     const timeoutClock = createRealClock();
     lightning.deliveries?.start(timeoutClock);
-    this.#lab = new Lab({
+    this.#directory = new NodeDirectory({
       lightning,
       clock,
       timeoutClock,
@@ -61,7 +61,7 @@ export class EmbeddedLab {
       },
       calls: () => [...this.#nodes.values()].flatMap(({ recorder }) => recorder.calls),
     });
-    this.counterparty = createCounterparty(this.#lab);
+    this.counterparty = createCounterparty(this.#directory);
   }
 
   /** The nodes that have started, in the order of their names. */
@@ -79,7 +79,7 @@ export class EmbeddedLab {
 
   /** Implements `Lnd.payInvoice` for the node `name`. */
   payInvoice(name: string, request: string, amountMsat: bigint | undefined, signal: AbortSignal) {
-    return payAndSettle(name, request, amountMsat, this.#lab, signal);
+    return payAndSettle(name, request, amountMsat, this.#directory, signal);
   }
 
   /** Stops all nodes, and deletes their files. */

@@ -8,10 +8,10 @@ import { judgeEvents } from "../status/judge-events.ts";
 import { invalidArgument, parseFailure, requireInteger, requireString } from "./arguments.ts";
 import type { CallFilter, Counterparty, InvoiceOptions, PeerStatus } from "./counterparty.ts";
 import { CounterpartyError, unavailable } from "./errors.ts";
-import { type CounterpartyDeps, Lab, timeoutMs } from "./lab.ts";
 import { createChainOperations } from "./lab-chain.ts";
 import { LabInvoices } from "./lab-invoices.ts";
 import { waitForDeliveries } from "./missed-events.ts";
+import { type CounterpartyDeps, NodeDirectory, timeoutMs } from "./node-directory.ts";
 import { pay } from "./pay-invoice.ts";
 
 /** The option names of each method that has options. */
@@ -42,24 +42,25 @@ const longTimeoutsMs: Readonly<Record<string, number>> = {
 };
 
 /** Creates the counterparty of a lab. This is the one implementation behind every interface. */
-export function createCounterparty(depsOrLab: CounterpartyDeps | Lab): Counterparty {
-  const lab = depsOrLab instanceof Lab ? depsOrLab : new Lab(depsOrLab);
-  const invoices = new LabInvoices(lab);
-  const chain = (signal: AbortSignal) => createChainOperations(lab, signal);
+export function createCounterparty(source: CounterpartyDeps | NodeDirectory): Counterparty {
+  const directory = source instanceof NodeDirectory ? source : new NodeDirectory(source);
+  const invoices = new LabInvoices(directory);
+  const chain = (signal: AbortSignal) => createChainOperations(directory, signal);
   const run = <T>(name: string, work: (signal: AbortSignal) => Promise<T>, options?: object) =>
-    runOperation(name, lab.deps, async (signal) => {
+    runOperation(name, directory.deps, async (signal) => {
       if (options !== undefined) {
         checkOptions<object>(name, options, optionNames[name as keyof typeof optionNames]);
       }
       return work(signal);
     });
-  const readDeliveries = () => run("missedEvents", (signal) => waitForDeliveries(lab, signal));
+  const readDeliveries = () =>
+    run("missedEvents", (signal) => waitForDeliveries(directory, signal));
   const eventVerdict = async () => judgeEvents(await readDeliveries());
   return {
     async pay(invoice, options = {}) {
       checkOptions("pay", options, optionNames.pay);
       const name = options.wait === true ? "pay with wait" : "pay";
-      return run(name, (signal) => pay(invoice, options, lab, signal));
+      return run(name, (signal) => pay(invoice, options, directory, signal));
     },
     createInvoice: (options = {}) =>
       run("createInvoice", (signal) => invoices.create(withExpiry(options), signal), options),
@@ -69,18 +70,19 @@ export function createCounterparty(depsOrLab: CounterpartyDeps | Lab): Counterpa
       run("cancelInvoice", (signal) => invoices.cancel("cancel", invoice, signal)),
     expireInvoice: (invoice) =>
       run("expireInvoice", (signal) => invoices.cancel("expire", invoice, signal)),
-    failNextPayment: async (reason) => failNextPayment(reason, lab.deps),
+    failNextPayment: async (reason) => failNextPayment(reason, directory.deps),
     mine: (blocks, options = {}) =>
       run("mine", (signal) => chain(signal).mine(blocks, options), options),
     fund: (to, satoshis, options = {}) =>
       run("fund", (signal) => chain(signal).fund(to, satoshis, options), options),
     setFeeRate: (satPerVbyte) =>
       run("setFeeRate", (signal) => chain(signal).setFeeRate(satPerVbyte)),
-    stopPeer: (name) => run("stopPeer", (signal) => controlPeer("stop", name, lab, signal)),
-    startPeer: (name) => run("startPeer", (signal) => controlPeer("start", name, lab, signal)),
+    stopPeer: (name) => run("stopPeer", (signal) => controlPeer("stop", name, directory, signal)),
+    startPeer: (name) =>
+      run("startPeer", (signal) => controlPeer("start", name, directory, signal)),
     async calls(filter = {}) {
       checkOptions("calls", filter, optionNames.calls);
-      return listCalls(filter, lab);
+      return listCalls(filter, directory);
     },
     missedEvents: async () => (await readDeliveries()).missed,
     eventVerdict,
@@ -156,27 +158,30 @@ async function runOperation<T>(
 async function controlPeer(
   action: "stop" | "start",
   name: string,
-  lab: Lab,
+  directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<PeerStatus> {
-  const node = lab.node("name", name);
+  const node = directory.node("name", name);
   if (node.control === undefined) {
     throw new CounterpartyError("invalid", `${name} is not a peer; ${action} it as a node instead`);
   }
   // Learn the key while the peer can still be asked, so that later failures can name the peer.
-  await lab.identify(node, signal);
+  await directory.identify(node, signal);
   await node.control[action]();
   return { name: node.name, isRunning: action === "start" };
 }
 
-function listCalls({ method, node, failed = false, limit = 100 }: CallFilter, lab: Lab) {
+function listCalls(
+  { method, node, failed = false, limit = 100 }: CallFilter,
+  directory: NodeDirectory,
+) {
   requireInteger("limit", limit, 1, maxLoggedCalls);
   if (method !== undefined) requireString("method", method);
   if (typeof failed !== "boolean") throw invalidArgument("failed", failed, "true or false");
-  const wallet = node === undefined ? undefined : lab.node("node", node);
+  const wallet = node === undefined ? undefined : directory.node("node", node);
   // A cluster's name selects all of its nodes.
   const names = wallet?.name === node ? [node, ...(wallet?.aliases ?? [])] : [node];
-  const calls = lab.deps
+  const calls = directory.deps
     .calls()
     .filter(
       (call) =>

@@ -1,7 +1,7 @@
 /** Finds the actual cause of a failed payment, which lnd hides from the payer. */
 import type { Channel, Ledger } from "@leaderlab/ledger";
 import { PaymentError } from "./errors.ts";
-import { type CounterpartyNode, describeOffline, type Lab } from "./lab.ts";
+import { type CounterpartyNode, describeOffline, type NodeDirectory } from "./node-directory.ts";
 import { type FoundInvoice, isPastExpiry, type ParsedInvoice } from "./read-invoice.ts";
 
 /** What lnd reports whenever the payee rejects a payment. */
@@ -31,7 +31,7 @@ export function checkAmount({ decoded }: ParsedInvoice, amountMsat: bigint | und
 /** Returns the error if the invoice's state or its payee rules out a payment. */
 export async function explainInvoice(
   invoice: FoundInvoice,
-  lab: Lab,
+  directory: NodeDirectory,
 ): Promise<PaymentError | undefined> {
   const { state, payee, payeeKey } = invoice;
   if (state === "settled") {
@@ -42,13 +42,13 @@ export async function explainInvoice(
     const message = "payment refused: the invoice already holds a payment; settle or cancel it";
     return new PaymentError("in_flight", message, rejectedCode);
   }
-  if (isPastExpiry(invoice, lab)) return new PaymentError("expired", expiredText);
+  if (isPastExpiry(invoice, directory)) return new PaymentError("expired", expiredText);
   if (state === "expired") return new PaymentError("expired", expiredText, rejectedCode);
   if (state === "canceled") {
     const message = "payment refused: the invoice was canceled; create a new one";
     return new PaymentError("canceled", message, rejectedCode);
   }
-  if (await lab.deps.lightning.find(payeeKey)) return undefined;
+  if (await directory.deps.lightning.find(payeeKey)) return undefined;
   const code = "FAILURE_REASON_NO_ROUTE";
   if (payee !== undefined) {
     return new PaymentError(
@@ -57,8 +57,8 @@ export async function explainInvoice(
       code,
     );
   }
-  const offline = lab.deps.nodes().filter(({ isServing }) => !isServing);
-  const { ledger } = lab.deps.lightning;
+  const offline = directory.deps.nodes().filter(({ isServing }) => !isServing);
+  const { ledger } = directory.deps.lightning;
   if (ledger ? ledger.nodeOf(payeeKey) === undefined : offline.length === 0) {
     const message = `no route: the payee ${payeeKey.slice(0, 12)}… is not on this network; use an invoice from one of this lab's nodes`;
     return new PaymentError("no_route", message, code);
@@ -103,7 +103,7 @@ export interface UnroutedPayment {
 export async function explainRouting(
   payment: UnroutedPayment,
   ledger: Ledger,
-  lab: Lab,
+  directory: NodeDirectory,
 ): Promise<PaymentError> {
   const { invoice, payer, payerKey, amountMsat, code } = payment;
   const [from, to] = [payer.name, invoice.payee?.name ?? "the payee"];
@@ -126,15 +126,16 @@ export async function explainRouting(
     return new PaymentError("insufficient_balance", message, code);
   }
   const offline: CounterpartyNode[] = [];
-  for (const node of lab.deps.nodes()) {
-    const hasJoined = node.pubkey === undefined || (await lab.deps.lightning.find(node.pubkey));
+  for (const node of directory.deps.nodes()) {
+    const hasJoined =
+      node.pubkey === undefined || (await directory.deps.lightning.find(node.pubkey));
     if (!node.isServing || !hasJoined) offline.push(node);
   }
   const hasPending = [payerKey, invoice.payeeKey].some((key) =>
     ledger.channelsOf(key).some(({ status }) => status === "pending"),
   );
   // Only `leaderlab up` requires channels, so its commands are at hand.
-  const command = lab.deps.lightning.requiresChannels ? " with leaderlab open-channel" : "";
+  const command = directory.deps.lightning.requiresChannels ? " with leaderlab open-channel" : "";
   const remedy = [
     ...offline.map((node) => (node.findProblem ? describeOffline(node) : `start ${node.name}`)),
     ...(hasPending ? ["mine 6 blocks to confirm the pending channel"] : []),

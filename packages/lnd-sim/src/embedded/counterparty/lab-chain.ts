@@ -3,25 +3,25 @@ import { LabNetwork } from "../lab-network.ts";
 import { invalidArgument, maxSatoshis, requireInteger, requireString } from "./arguments.ts";
 import type { Counterparty } from "./counterparty.ts";
 import { CounterpartyError } from "./errors.ts";
-import { type Lab, readMacaroon } from "./lab.ts";
+import { type NodeDirectory, readMacaroon } from "./node-directory.ts";
 
 /** The highest fee rate that can be set, in sat/vbyte. */
 const maxFeeRate = 10_000;
 
 /** Implements the counterparty's operations on the chain. `signal` cancels their waits. */
 export function createChainOperations(
-  lab: Lab,
+  directory: NodeDirectory,
   signal: AbortSignal,
 ): Pick<Counterparty, "mine" | "fund" | "setFeeRate"> {
   const requireLedger = (): Ledger => {
-    const { lightning, chainHint } = lab.deps;
+    const { lightning, chainHint } = directory.deps;
     if (lightning.ledger !== undefined) return lightning.ledger;
     throw new CounterpartyError("conflict", `this lab has no chain; ${chainHint}`);
   };
   const requireNetwork = () =>
-    lab.deps.chain ??
+    directory.deps.chain ??
     new LabNetwork(requireLedger(), () =>
-      lab.deps.nodes().map((node) => ({
+      directory.deps.nodes().map((node) => ({
         name: node.name,
         adminMacaroon: readMacaroon(node),
         connect: () => node.connect(),
@@ -34,12 +34,12 @@ export function createChainOperations(
       return requireNetwork().mineInTurns(blocks, address);
     },
     async fund(to, satoshis, { confirmed = true } = {}) {
-      const node = lab.find(requireString("to", to));
+      const node = directory.find(requireString("to", to));
       requireInteger("satoshis", satoshis, 1, maxSatoshis);
       if (typeof confirmed !== "boolean")
         throw invalidArgument("confirmed", confirmed, "true or false");
       const network = requireNetwork();
-      if (node !== undefined) await lab.requireServing(node, signal);
+      if (node !== undefined) await directory.requireServing(node, signal);
       return { txid: await network.fund(node?.name ?? to, satoshis, { confirmed }) };
     },
     async setFeeRate(satPerVbyte) {

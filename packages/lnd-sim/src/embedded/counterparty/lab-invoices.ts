@@ -5,7 +5,7 @@ import type { CallSettings, RpcClient } from "@leaderlab/rpc/client";
 import { invalidArgument, maxSatoshis, requireInteger, requireString } from "./arguments.ts";
 import type { Invoice, InvoiceOptions } from "./counterparty.ts";
 import { CounterpartyError } from "./errors.ts";
-import type { CounterpartyNode, Lab } from "./lab.ts";
+import type { CounterpartyNode, NodeDirectory } from "./node-directory.ts";
 import { waitUntilHeld } from "./pay-invoice.ts";
 import { describeInvoice, type FoundInvoice, findInvoice, parseInvoice } from "./read-invoice.ts";
 import {
@@ -33,13 +33,13 @@ const holdPreimage = (payeeKey: string, previousIndex: number) =>
 
 /** Creates, settles, cancels and expires invoices on a lab's nodes. */
 export class LabInvoices {
-  readonly #lab: Lab;
+  readonly #directory: NodeDirectory;
   #addingPeer: Promise<unknown> | undefined;
   /** Settles when the latest hold invoice has been created. */
   #holdQueue: Promise<unknown> = Promise.resolve();
 
-  constructor(lab: Lab) {
-    this.#lab = lab;
+  constructor(directory: NodeDirectory) {
+    this.#directory = directory;
   }
 
   async create(options: InvoiceOptions, signal: AbortSignal): Promise<Invoice> {
@@ -56,9 +56,9 @@ export class LabInvoices {
           : requireInteger("expirySeconds", expirySeconds, 1, maxExpirySeconds),
     };
     const payee = await this.#choosePayee(options.payee, signal);
-    const request = await this.#lab.call(payee, signal, async (client, settings) => {
+    const request = await this.#directory.call(payee, signal, async (client, settings) => {
       if (outcome === "hold") {
-        const payeeKey = (await this.#lab.identify(payee, signal)) ?? "";
+        const payeeKey = (await this.#directory.identify(payee, signal)) ?? "";
         const added = this.#holdQueue.then(() => addHoldInvoice(client, settings, payeeKey, terms));
         this.#holdQueue = added.catch(() => {});
         return added;
@@ -97,8 +97,8 @@ export class LabInvoices {
         "only an invoice with a stuck payment, or one that the lab created with the outcome hold, can be settled; pay this one, or call SettleInvoice with its preimage",
       );
     }
-    await waitUntilHeld(invoice, payee, this.#lab, signal);
-    await this.#lab.call(payee, signal, (client, settings) =>
+    await waitUntilHeld(invoice, payee, this.#directory, signal);
+    await this.#directory.call(payee, signal, (client, settings) =>
       client.unary(lnd.invoices.methods.SettleInvoice, { preimage }, settings),
     );
     return this.lookup(text, signal);
@@ -111,7 +111,7 @@ export class LabInvoices {
     const states: readonly Invoice["state"][] =
       verb === "expire" ? ["open", "expired"] : ["open", "held", "canceled", "expired"];
     const { invoice, payee } = await this.#findIn(verb, states, text, signal);
-    await this.#lab.call(payee, signal, (client, settings) => {
+    await this.#directory.call(payee, signal, (client, settings) => {
       const metadata = {
         ...settings.metadata,
         ...(verb === "expire" && { [expireCallKey]: "true" }),
@@ -120,7 +120,12 @@ export class LabInvoices {
       return client.unary(lnd.invoices.methods.CancelInvoice, request, { ...settings, metadata });
     });
     if (verb === "cancel")
-      await releasePayments(findStuckPayments(invoice, this.#lab), "rejected", this.#lab, signal);
+      await releasePayments(
+        findStuckPayments(invoice, this.#directory),
+        "rejected",
+        this.#directory,
+        signal,
+      );
     return this.lookup(text, signal);
   }
 
@@ -129,13 +134,14 @@ export class LabInvoices {
    * holds one. Returns false if there are none.
    */
   async #deliverStuck(invoice: FoundInvoice, payee: CounterpartyNode, signal: AbortSignal) {
-    const lab = this.#lab;
-    const isExpected = invoice.state === "open" && findStuckPayments(invoice, lab).length === 0;
-    if (isExpected) await waitUntilStuck(lab, signal);
-    const payments = findStuckPayments(invoice, lab);
+    const directory = this.#directory;
+    const isExpected =
+      invoice.state === "open" && findStuckPayments(invoice, directory).length === 0;
+    if (isExpected) await waitUntilStuck(directory, signal);
+    const payments = findStuckPayments(invoice, directory);
     if (payments.length === 0) return false;
-    const ended = releasePayments(payments, "delivered", lab, signal);
-    const held = waitUntilHeld(invoice, payee, lab, signal);
+    const ended = releasePayments(payments, "delivered", directory, signal);
+    const held = waitUntilHeld(invoice, payee, directory, signal);
     await Promise.race([ended, held.then((isHeld) => (isHeld ? undefined : ended))]);
     return true;
   }
@@ -146,17 +152,17 @@ export class LabInvoices {
     state: "delivered" | "rejected",
     signal: AbortSignal,
   ): Promise<Invoice> {
-    const payment = requireStuckPayment(hash, this.#lab);
+    const payment = requireStuckPayment(hash, this.#directory);
     const { request } = payment;
     if (request !== "" && state === "delivered") return this.settle(request, signal);
-    await releasePayments([payment], state, this.#lab, signal);
+    await releasePayments([payment], state, this.#directory, signal);
     return request === ""
-      ? describeSpontaneous(payment, this.#lab, signal)
+      ? describeSpontaneous(payment, this.#directory, signal)
       : this.lookup(request, signal);
   }
 
   #find(text: string, signal: AbortSignal): Promise<FoundInvoice> {
-    return findInvoice(parseInvoice(text, this.#lab.deps.network()), this.#lab, signal);
+    return findInvoice(parseInvoice(text, this.#directory.deps.network()), this.#directory, signal);
   }
 
   /** Finds an invoice at its payee, and throws unless it is in one of `states`. */
@@ -166,10 +172,10 @@ export class LabInvoices {
     text: string,
     signal: AbortSignal,
   ) {
-    const parsed = parseInvoice(text, this.#lab.deps.network());
-    const owner = await this.#lab.findByIdentity(parsed.payeeKey, signal);
-    if (owner?.isServing === false) await this.#lab.requireOnline(owner, signal);
-    const invoice = await findInvoice(parsed, this.#lab, signal);
+    const parsed = parseInvoice(text, this.#directory.deps.network());
+    const owner = await this.#directory.findByIdentity(parsed.payeeKey, signal);
+    if (owner?.isServing === false) await this.#directory.requireOnline(owner, signal);
+    const invoice = await findInvoice(parsed, this.#directory, signal);
     const { payee, state } = invoice;
     if (payee === undefined || state === "unknown") {
       const message =
@@ -181,21 +187,21 @@ export class LabInvoices {
   }
 
   async #choosePayee(name: string | undefined, signal: AbortSignal): Promise<CounterpartyNode> {
-    const { deps } = this.#lab;
+    const { deps } = this.#directory;
     const listPeers = () => deps.nodes().filter(({ isPeer }) => isPeer);
     if (name === undefined && listPeers().length === 0) {
-      const isTaken = this.#lab.find(defaultPeer) !== undefined;
+      const isTaken = this.#directory.find(defaultPeer) !== undefined;
       this.#addingPeer ??= deps.addPeer(isTaken ? "bob" : defaultPeer).finally(() => {
         this.#addingPeer = undefined;
       });
     }
     await this.#addingPeer;
     const peers = listPeers();
-    const payee = this.#lab.node(
+    const payee = this.#directory.node(
       "payee",
       name ?? (peers.find((peer) => peer.isServing) ?? peers[0])?.name,
     );
-    return this.#lab.requireServing(payee, signal);
+    return this.#directory.requireServing(payee, signal);
   }
 }
 

@@ -5,7 +5,8 @@ import { invalidArgument, maxSatoshis, requireInteger } from "./arguments.ts";
 import type { Payment, PayOptions } from "./counterparty.ts";
 import { CounterpartyError, PaymentError } from "./errors.ts";
 import { checkAmount, explainInvoice, outboundMsat } from "./explain-failure.ts";
-import type { CounterpartyNode, Lab } from "./lab.ts";
+import type { CounterpartyNode, NodeDirectory } from "./node-directory.ts";
+import { pollUntil } from "./poll-until.ts";
 import { findInvoice, type ParsedInvoice, parseInvoice } from "./read-invoice.ts";
 import { findStuckPayments } from "./release-payment.ts";
 import { payeeStopped, type Settlement, sendPayment } from "./send-payment.ts";
@@ -14,11 +15,11 @@ import { payeeStopped, type Settlement, sendPayment } from "./send-payment.ts";
 export async function pay(
   text: string,
   { from, satoshis, wait = false }: PayOptions,
-  lab: Lab,
+  directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<Payment> {
-  const parsed = parseInvoice(text, lab.deps.network());
-  const named = from === undefined ? undefined : lab.node("from", from);
+  const parsed = parseInvoice(text, directory.deps.network());
+  const named = from === undefined ? undefined : directory.node("from", from);
   const offeredMsat =
     satoshis === undefined
       ? undefined
@@ -27,10 +28,10 @@ export async function pay(
   if (wait) {
     // `waitUntilReady` waits for the app's node, and for longer than `waitUntilStarted` does.
     if (named?.isPeer) await named.waitUntilStarted?.(signal);
-    await waitUntilReady(parsed, lab, signal);
+    await waitUntilReady(parsed, directory, signal);
   }
-  const invoice = await findInvoice(parsed, lab, signal);
-  const failure = await explainInvoice(invoice, lab);
+  const invoice = await findInvoice(parsed, directory, signal);
+  const failure = await explainInvoice(invoice, directory);
   if (failure !== undefined) throw failure;
   const amountMsat = checkAmount(invoice, offeredMsat);
   const { payee, decoded } = invoice;
@@ -40,22 +41,22 @@ export async function pay(
   }
   // The payer is looked up again, because another node of a cluster may lead by now.
   const payer = named
-    ? lab.node("from", named.name)
-    : await choosePayer(invoice, amountMsat, lab, signal);
-  const stuck = lab.deps.lightning.failures?.stuck;
+    ? directory.node("from", named.name)
+    : await choosePayer(invoice, amountMsat, directory, signal);
+  const stuck = directory.deps.lightning.failures?.stuck;
   const getsStuck = stuck?.isArmed === true;
   // A held payment outlives this operation. A node keeps it in flight on its own, but a payment
   // from outside has to keep waiting until the lab stops.
   const sending = sendPayment(
     { invoice, amountMsat, payer },
-    lab,
-    payer ? signal : lab.deps.signal,
+    directory,
+    payer ? signal : directory.deps.signal,
   );
-  const held = payee?.isServing ? waitUntilHeld(invoice, payee, lab, signal) : undefined;
+  const held = payee?.isServing ? waitUntilHeld(invoice, payee, directory, signal) : undefined;
   // A payment that is stuck or held has no settlement yet, and `pay` does not wait for one.
   const settlement: Settlement | undefined = await Promise.race([
     sending,
-    ...(getsStuck ? [waitUntilIgnored(invoice, lab, signal)] : []),
+    ...(getsStuck ? [waitUntilIgnored(invoice, directory, signal)] : []),
     ...(held ? [held.then((isHeld) => (isHeld ? undefined : sending))] : []),
   ]);
   return {
@@ -70,26 +71,35 @@ export async function pay(
   };
 }
 
-function waitUntilReady(invoice: ParsedInvoice, lab: Lab, signal: AbortSignal): Promise<void> {
-  const predicate = () => isReady(invoice, lab, signal);
+function waitUntilReady(
+  invoice: ParsedInvoice,
+  directory: NodeDirectory,
+  signal: AbortSignal,
+): Promise<void> {
+  const predicate = () => isReady(invoice, directory, signal);
   return (
-    lab.deps.waitForNodes?.(predicate, signal) ??
-    lab.waitUntil(async () => {
-      for (const node of lab.deps.nodes()) await node.waitUntilStarted?.(signal);
-      return predicate();
-    }, signal)
+    directory.deps.waitForNodes?.(predicate, signal) ??
+    pollUntil(
+      directory.deps,
+      async () => {
+        for (const node of directory.deps.nodes()) await node.waitUntilStarted?.(signal);
+        return predicate();
+      },
+      signal,
+    )
   );
 }
 
 /** Whether the app's node serves, and the payee too if it is in this lab. */
-async function isReady({ payeeKey }: ParsedInvoice, lab: Lab, signal: AbortSignal) {
-  if (lab.deps.nodes().some(({ isPeer, isServing }) => !isPeer && !isServing)) return false;
-  const payee = await lab.findByIdentity(payeeKey, signal);
+async function isReady({ payeeKey }: ParsedInvoice, directory: NodeDirectory, signal: AbortSignal) {
+  if (directory.deps.nodes().some(({ isPeer, isServing }) => !isPeer && !isServing)) return false;
+  const payee = await directory.findByIdentity(payeeKey, signal);
   if (payee?.isServing === false) return false;
-  for (const node of lab.deps.nodes()) {
+  for (const node of directory.deps.nodes()) {
     if (!node.isServing) continue;
     // SERVER_ACTIVE begins before a node has joined the network, and ends after it has left.
-    if (!(await lab.deps.lightning.find((await lab.identify(node, signal)) ?? ""))) return false;
+    if (!(await directory.deps.lightning.find((await directory.identify(node, signal)) ?? "")))
+      return false;
   }
   return true;
 }
@@ -102,19 +112,19 @@ export async function payAndSettle(
   name: string,
   text: string,
   offeredMsat: bigint | undefined,
-  lab: Lab,
+  directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<string> {
-  const invoice = parseInvoice(text, lab.deps.network());
+  const invoice = parseInvoice(text, directory.deps.network());
   const amountMsat = checkAmount(invoice, offeredMsat);
   const send = async (payer: CounterpartyNode | undefined) =>
-    (await sendPayment({ invoice, amountMsat, payer }, lab, signal)).preimage;
-  if (allowsDirectPayments(lab.deps.lightning)) return send(undefined);
-  const node = lab.node("name", name);
-  if ((await lab.identify(node, signal)) !== invoice.payeeKey) return send(node);
+    (await sendPayment({ invoice, amountMsat, payer }, directory, signal)).preimage;
+  if (allowsDirectPayments(directory.deps.lightning)) return send(undefined);
+  const node = directory.node("name", name);
+  if ((await directory.identify(node, signal)) !== invoice.payeeKey) return send(node);
   // A node's own invoice has always been payable without inbound liquidity. If no other node can
   // pay it over channels, the payment comes from outside.
-  return send(await choosePayer(invoice, amountMsat, lab, signal)).catch((error: unknown) => {
+  return send(await choosePayer(invoice, amountMsat, directory, signal)).catch((error: unknown) => {
     const reason = error instanceof PaymentError ? error.reason : undefined;
     if (reason === "no_route" || reason === "insufficient_balance") return send(undefined);
     if (reason === "payer_offline" && !signal.aborted) return send(undefined);
@@ -129,17 +139,17 @@ export async function payAndSettle(
 async function choosePayer(
   invoice: ParsedInvoice,
   amountMsat: bigint,
-  lab: Lab,
+  directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<CounterpartyNode | undefined> {
   const { payeeKey } = invoice;
-  const { ledger } = lab.deps.lightning;
+  const { ledger } = directory.deps.lightning;
   const candidates: { readonly node: CounterpartyNode; readonly rank: readonly number[] }[] = [];
-  for (const node of lab.deps.nodes()) {
-    const key = (await lab.identify(node, signal)) ?? "";
+  for (const node of directory.deps.nodes()) {
+    const key = (await directory.identify(node, signal)) ?? "";
     if (key === payeeKey) continue;
     // Where no channel is needed, a payment from outside is better than a payer that is down.
-    if (!node.isServing && allowsDirectPayments(lab.deps.lightning)) continue;
+    if (!node.isServing && allowsDirectPayments(directory.deps.lightning)) continue;
     const direct = ledger ? outboundMsat(ledger, key, payeeKey) : 0n;
     const total = ledger ? outboundMsat(ledger, key) : 0n;
     const canRoute =
@@ -165,12 +175,12 @@ function hasRoute(ledger: Ledger, from: string, invoice: ParsedInvoice, amountMs
 /** Resolves when a stuck payment to an invoice has reached its payee, which ignores it. */
 async function waitUntilIgnored(
   invoice: ParsedInvoice,
-  lab: Lab,
+  directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<undefined> {
-  const stuck = lab.deps.lightning.failures?.stuck;
+  const stuck = directory.deps.lightning.failures?.stuck;
   await stuck?.until(
-    () => findStuckPayments(invoice, lab).some(({ hasArrived }) => hasArrived),
+    () => findStuckPayments(invoice, directory).some(({ hasArrived }) => hasArrived),
     signal,
   );
   signal.throwIfAborted();
@@ -181,11 +191,11 @@ async function waitUntilIgnored(
 export async function waitUntilHeld(
   { decoded }: ParsedInvoice,
   payee: CounterpartyNode,
-  lab: Lab,
+  directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<boolean> {
   try {
-    return await lab.call(payee, signal, async (client, settings) => {
+    return await directory.call(payee, signal, async (client, settings) => {
       const { SubscribeSingleInvoice } = lnd.invoices.methods;
       const request = { r_hash: decoded.paymentHash };
       for await (const { state } of client.serverStream(

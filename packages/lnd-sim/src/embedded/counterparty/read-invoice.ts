@@ -10,7 +10,7 @@ import { RpcError } from "@leaderlab/rpc";
 import { invalidArgument } from "./arguments.ts";
 import type { Invoice } from "./counterparty.ts";
 import { PaymentError } from "./errors.ts";
-import type { CounterpartyNode, Lab } from "./lab.ts";
+import type { CounterpartyNode, NodeDirectory } from "./node-directory.ts";
 
 /** A decoded invoice. */
 export interface ParsedInvoice {
@@ -55,26 +55,26 @@ export function parseInvoice(text: unknown, network: Network): ParsedInvoice {
 }
 
 /** Returns whether the expiry time that is written in an invoice has passed. */
-export function isPastExpiry({ decoded }: ParsedInvoice, { deps }: Lab): boolean {
+export function isPastExpiry({ decoded }: ParsedInvoice, { deps }: NodeDirectory): boolean {
   return deps.clock.unixNow() > (decoded.timestampUnix + decoded.expirySeconds) * 1000;
 }
 
 /** Asks an invoice's payee for its state. */
 export async function findInvoice(
   parsed: ParsedInvoice,
-  lab: Lab,
+  directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<FoundInvoice> {
-  const payee = await lab.findByIdentity(parsed.payeeKey, signal);
+  const payee = await directory.findByIdentity(parsed.payeeKey, signal);
   const unknown = { ...parsed, payee, state: "unknown", addIndex: 0 } as const;
   if (payee === undefined || !payee.isServing) return unknown;
   try {
-    const stored = await lab.call(payee, signal, (client, settings) => {
+    const stored = await directory.call(payee, signal, (client, settings) => {
       const request = { r_hash: parsed.decoded.paymentHash };
       return client.unary(lnd.lightning.methods.LookupInvoice, request, settings);
     });
     const expiresAtMs = (Number(stored.creation_date) + Number(stored.expiry)) * 1000;
-    const canceled = lab.deps.clock.unixNow() >= expiresAtMs ? "expired" : "canceled";
+    const canceled = directory.deps.clock.unixNow() >= expiresAtMs ? "expired" : "canceled";
     const states = {
       OPEN: "open",
       ACCEPTED: "held",

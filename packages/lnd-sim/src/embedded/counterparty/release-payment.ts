@@ -4,7 +4,7 @@ import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
 import type { Invoice } from "./counterparty.ts";
 import { CounterpartyError } from "./errors.ts";
-import type { CounterpartyNode, Lab } from "./lab.ts";
+import type { CounterpartyNode, NodeDirectory } from "./node-directory.ts";
 import type { ParsedInvoice } from "./read-invoice.ts";
 
 /** Returns the payment hash in `text`, or undefined if it is anything else. */
@@ -15,16 +15,16 @@ export function readPaymentHash(text: unknown): string | undefined {
 /** Returns the stuck payments to an invoice. An AMP payment has a hash of its own. */
 export function findStuckPayments(
   { request, decoded }: ParsedInvoice,
-  lab: Lab,
+  directory: NodeDirectory,
 ): readonly StuckPayment[] {
   const hash = decoded.paymentHash.toString("hex");
-  const payments = lab.deps.lightning.failures?.stuck.list() ?? [];
+  const payments = directory.deps.lightning.failures?.stuck.list() ?? [];
   return payments.filter((payment) => payment.hash === hash || payment.request === request);
 }
 
 /** Returns the stuck payment with this hash. Throws a `CounterpartyError` if there is none. */
-export function requireStuckPayment(hash: string, lab: Lab): StuckPayment {
-  const payments = lab.deps.lightning.failures?.stuck.list() ?? [];
+export function requireStuckPayment(hash: string, directory: NodeDirectory): StuckPayment {
+  const payments = directory.deps.lightning.failures?.stuck.list() ?? [];
   const found = payments.find((payment) => payment.hash === hash);
   if (found !== undefined) return found;
   throw new CounterpartyError(
@@ -34,8 +34,8 @@ export function requireStuckPayment(hash: string, lab: Lab): StuckPayment {
 }
 
 /** If the next payment is to get stuck, waits until it has started. */
-export async function waitUntilStuck(lab: Lab, signal: AbortSignal): Promise<void> {
-  const stuck = lab.deps.lightning.failures?.stuck;
+export async function waitUntilStuck(directory: NodeDirectory, signal: AbortSignal): Promise<void> {
+  const stuck = directory.deps.lightning.failures?.stuck;
   await stuck?.until(() => !stuck.isArmed, signal);
 }
 
@@ -46,39 +46,44 @@ export async function waitUntilStuck(lab: Lab, signal: AbortSignal): Promise<voi
 export async function releasePayments(
   payments: readonly StuckPayment[],
   state: "delivered" | "rejected",
-  lab: Lab,
+  directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<void> {
-  const stuck = lab.deps.lightning.failures?.stuck;
+  const stuck = directory.deps.lightning.failures?.stuck;
   for (const key of payments.flatMap(({ from, to }) => [from, to])) {
-    const node = await lab.findByIdentity(key, signal);
-    if (node?.isServing === false) await lab.requireOnline(node, signal);
+    const node = await directory.findByIdentity(key, signal);
+    if (node?.isServing === false) await directory.requireOnline(node, signal);
   }
   for (const payment of payments) stuck?.release(payment, state);
-  await lab.deps.lightning.save?.();
+  await directory.deps.lightning.save?.();
   await stuck?.until(() => payments.every((payment) => !stuck.get(payment)), signal);
 }
 
 /** Describes a payment without an invoice, such as a keysend, after it has ended. */
 export async function describeSpontaneous(
   { hash, from, to, amountMsat }: StuckPayment,
-  lab: Lab,
+  directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<Invoice> {
-  const payer = await lab.findByIdentity(from, signal);
-  const isSettled = payer !== undefined && (await hasSucceeded(payer, hash, lab, signal));
+  const payer = await directory.findByIdentity(from, signal);
+  const isSettled = payer !== undefined && (await hasSucceeded(payer, hash, directory, signal));
   return {
     invoice: "",
     paymentHash: hash,
     satoshis: Number(amountMsat) / 1000,
     memo: "",
-    payee: (await lab.findByIdentity(to, signal))?.name ?? null,
+    payee: (await directory.findByIdentity(to, signal))?.name ?? null,
     state: isSettled ? "settled" : "canceled",
   };
 }
 
-function hasSucceeded(payer: CounterpartyNode, hash: string, lab: Lab, signal: AbortSignal) {
-  return lab.call(payer, signal, async (client, settings) => {
+function hasSucceeded(
+  payer: CounterpartyNode,
+  hash: string,
+  directory: NodeDirectory,
+  signal: AbortSignal,
+) {
+  return directory.call(payer, signal, async (client, settings) => {
     const request = { payment_hash: Buffer.from(hash, "hex"), no_inflight_updates: true };
     const { TrackPaymentV2 } = lnd.router.methods;
     for await (const { status } of client.serverStream(TrackPaymentV2, request, settings))

@@ -10,7 +10,7 @@ import {
   outboundMsat,
   rejectedCode,
 } from "./explain-failure.ts";
-import { type CounterpartyNode, describeOffline, type Lab } from "./lab.ts";
+import { type CounterpartyNode, describeOffline, type NodeDirectory } from "./node-directory.ts";
 import { findInvoice, type ParsedInvoice } from "./read-invoice.ts";
 
 /** A payment to send. */
@@ -41,33 +41,33 @@ export const payeeStopped = () =>
 /** Sends a payment and waits until it is settled. Rejects with a `PaymentError` if it fails. */
 export async function sendPayment(
   order: PaymentOrder,
-  lab: Lab,
+  directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<Settlement> {
   const { payer } = order;
   if (payer?.isServing === false) {
     throw new PaymentError("payer_offline", `the payer cannot pay: ${describeOffline(payer)}`);
   }
-  if (payer === undefined && lab.deps.lightning.requiresChannels) {
+  if (payer === undefined && directory.deps.lightning.requiresChannels) {
     const message = `no route: a payment needs a channel, and the lab has no other node; add a peer and a channel with leaderlab add-peer and open-channel, or ${directPaymentsHint}`;
     throw new PaymentError("no_route", message, "FAILURE_REASON_NO_ROUTE");
   }
-  const injected = lab.deps.lightning.failures?.next;
+  const injected = directory.deps.lightning.failures?.next;
   const result = await (payer === undefined
-    ? sendFromOutside(order, lab, signal)
-    : sendFromNode(order, payer, lab, signal));
+    ? sendFromOutside(order, directory, signal)
+    : sendFromNode(order, payer, directory, signal));
   if ("preimage" in result) return result;
   const { code, text = code } = result;
   if (code === injected) {
     throw new PaymentError("injected", `the payment failed as requested, with ${code}`, code);
   }
-  const invoice = await findInvoice(order.invoice, lab, signal);
-  const explained = await explainInvoice(invoice, lab);
+  const invoice = await findInvoice(order.invoice, directory, signal);
+  const explained = await explainInvoice(invoice, directory);
   if (explained !== undefined) throw explained;
-  const { ledger } = lab.deps.lightning;
-  const payerKey = payer && (await lab.identify(payer, signal));
+  const { ledger } = directory.deps.lightning;
+  const payerKey = payer && (await directory.identify(payer, signal));
   if (ledger && payer && payerKey && code !== null && routingCodes.includes(code)) {
-    throw await explainRouting({ ...order, invoice, payer, payerKey, code }, ledger, lab);
+    throw await explainRouting({ ...order, invoice, payer, payerKey, code }, ledger, directory);
   }
   throw new PaymentError("rejected", `payment refused: ${text}`, code);
 }
@@ -80,18 +80,18 @@ interface Failure {
 
 async function sendFromOutside(
   { invoice, amountMsat }: PaymentOrder,
-  lab: Lab,
+  directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<Settlement | Failure> {
-  const { lightning } = lab.deps;
+  const { lightning } = directory.deps;
   const injected = lightning.failures?.take();
   if (injected !== undefined) return { code: injected };
   const payment = {
     request: invoice.request,
-    chain: lab.deps.network(),
+    chain: directory.deps.network(),
     amountMsat,
     blockHeight: lightning.ledger?.chain.tip.height ?? 1,
-    htlcIndex: lab.nextHtlcIndex(),
+    htlcIndex: directory.nextHtlcIndex(),
   };
   const stuck = lightning.failures?.stuck;
   const key = { from: "", hash: invoice.decoded.paymentHash.toString("hex") };
@@ -113,12 +113,12 @@ async function sendFromOutside(
 async function sendFromNode(
   order: PaymentOrder,
   payer: CounterpartyNode,
-  lab: Lab,
+  directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<Settlement | Failure> {
-  const isInjected = lab.deps.lightning.failures?.next !== undefined;
+  const isInjected = directory.deps.lightning.failures?.next !== undefined;
   const send = (maxParts: number) =>
-    lab.call(payer, signal, async (client, settings): Promise<Settlement | Failure> => {
+    directory.call(payer, signal, async (client, settings): Promise<Settlement | Failure> => {
       const request = { ...toRequest(order), max_parts: maxParts, no_inflight_updates: true };
       const { ResetMissionControl, SendPaymentV2 } = lnd.router.methods;
       // A peer must not avoid a route because it failed earlier. The app's node is left as it is.
@@ -135,7 +135,9 @@ async function sendFromNode(
     // A split payment that finds routes for only some parts hangs for two minutes, so it is tried
     // only if one part fails and several channels together have the liquidity.
     const isUnrouted = "code" in result && result.code === routingCodes[0] && !isInjected;
-    return isUnrouted && (await canSplit(order, payer, lab, signal)) ? await send(16) : result;
+    return isUnrouted && (await canSplit(order, payer, directory, signal))
+      ? await send(16)
+      : result;
   } catch (error) {
     if (!(error instanceof RpcError)) throw error;
     if (
@@ -144,7 +146,7 @@ async function sendFromNode(
     ) {
       return { code: null, text: `${payer.name} says "${error.message}"` };
     }
-    const current = lab.find(payer.name);
+    const current = directory.find(payer.name);
     const remedy = current?.isServing === false ? describeOffline(current) : "look up the invoice";
     throw new PaymentError("payer_offline", `the payer stopped before it replied; ${remedy}`);
   }
@@ -153,11 +155,11 @@ async function sendFromNode(
 async function canSplit(
   { invoice: { payeeKey }, amountMsat }: PaymentOrder,
   payer: CounterpartyNode,
-  lab: Lab,
+  directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const { ledger } = lab.deps.lightning;
-  const payerKey = await lab.identify(payer, signal);
+  const { ledger } = directory.deps.lightning;
+  const payerKey = await directory.identify(payer, signal);
   if (ledger === undefined || payerKey === undefined) return false;
   const ends = [payerKey, payeeKey].map((key) => ledger.channelsOf(key).length);
   const liquidity = [outboundMsat(ledger, payerKey), inboundMsat(ledger, payeeKey)];

@@ -60,10 +60,8 @@ export interface CounterpartyDeps {
 /** How long an operation may take, in milliseconds. */
 export const timeoutMs = 30_000;
 
-const pollIntervalMs = 20;
-
 /** Finds a lab's nodes by name or by public key, and calls them. */
-export class Lab {
+export class NodeDirectory {
   readonly deps: CounterpartyDeps;
   readonly #identities = new Map<object | string, string>();
   #nextHtlcIndex = 0;
@@ -102,20 +100,6 @@ export class Lab {
   async requireServing(node: CounterpartyNode, signal: AbortSignal): Promise<CounterpartyNode> {
     await (await this.requireOnline(node, signal)).waitForDatabase?.(signal);
     return this.requireOnline(node, signal);
-  }
-
-  /** Polls until `predicate` returns true, or for at most `limitMs`. Rejects if the signal aborts. */
-  async waitUntil(
-    predicate: () => boolean | Promise<boolean>,
-    signal: AbortSignal,
-    limitMs = Number.POSITIVE_INFINITY,
-  ): Promise<void> {
-    for (let ms = 0; ms < limitMs && !(await predicate()); ms += pollIntervalMs) {
-      await new Promise<void>((resolve) =>
-        this.deps.timeoutClock.setTimer(pollIntervalMs, resolve),
-      );
-      signal.throwIfAborted();
-    }
   }
 
   /** Returns a node's public key, or undefined if it has not been seen serving. */
