@@ -84,3 +84,12 @@ export function findUnmodelledSettings(settings: readonly UnitSetting[]): readon
       position,
     }));
 }
+
+/** Names a setting, with its line if the unit has several of that name. */
+export function describeSetting(
+  settings: readonly UnitSetting[],
+  { name, position }: UnitSetting,
+): string {
+  const isUnique = settings.filter((item) => item.name === name).length === 1;
+  return isUnique ? name : `${name}, line ${position.line}`;
+}
