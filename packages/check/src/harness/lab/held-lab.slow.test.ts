@@ -16,8 +16,11 @@ const clock = createRealClock();
 const lab = await startHeldLab({ clock, random: createSystemRandom() });
 after(() => lab.stop());
 
-/** The result for a client with a timeout: the body, or the error's code. */
-function ask({ ports, certificatePath }: Pick<HeldNode, "ports" | "certificatePath">) {
+/** Requests a node's state over REST, and resolves with the body or the error's code. */
+function getState(
+  { ports, certificatePath }: Pick<HeldNode, "ports" | "certificatePath">,
+  signal?: AbortSignal,
+) {
   return new Promise<string>((resolve) => {
     const outgoing = request(
       {
@@ -26,7 +29,7 @@ function ask({ ports, certificatePath }: Pick<HeldNode, "ports" | "certificatePa
         path: "/v1/state",
         agent: false,
         ca: readFileSync(certificatePath),
-        timeout: 400,
+        signal,
       },
       async (incoming) => {
         let body = "";
@@ -34,35 +37,46 @@ function ask({ ports, certificatePath }: Pick<HeldNode, "ports" | "certificatePa
         resolve(body);
       },
     );
-    outgoing.on("timeout", () => outgoing.destroy(new Error("gave up")));
     outgoing.on("error", (error: NodeJS.ErrnoException) => resolve(error.code ?? error.message));
     outgoing.end();
   });
 }
 
-const says = (state: string) => `{"state":"${state}"}`;
-const seen: readonly (readonly [HeldState, RegExp | string])[] = [
-  ["WAITING_TO_START", says("WAITING_TO_START")],
-  ["NON_EXISTING", says("NON_EXISTING")],
-  ["LOCKED", says("LOCKED")],
-  ["UNLOCKED", says("UNLOCKED")],
-  ["RPC_ACTIVE", says("RPC_ACTIVE")],
-  ["SERVER_ACTIVE", says("SERVER_ACTIVE")],
-  ["migrating", says("WAITING_TO_START")],
+const toBody = (state: string) => `{"state":"${state}"}`;
+
+/** Asserts that a request stays unanswered while a healthy node answers ten, one after another. */
+async function assertSilent(node: HeldNode) {
+  const healthy = await lab.node("SERVER_ACTIVE");
+  const controller = new AbortController();
+  const reply = getState(node, controller.signal);
+  for (let count = 0; count < 10; count++)
+    assert.equal(await getState(healthy), toBody("SERVER_ACTIVE"));
+  controller.abort();
+  assert.equal(await reply, "ABORT_ERR");
+}
+
+const replies: readonly (readonly [HeldState, RegExp | string | undefined])[] = [
+  ["WAITING_TO_START", toBody("WAITING_TO_START")],
+  ["NON_EXISTING", toBody("NON_EXISTING")],
+  ["LOCKED", toBody("LOCKED")],
+  ["UNLOCKED", toBody("UNLOCKED")],
+  ["RPC_ACTIVE", toBody("RPC_ACTIVE")],
+  ["SERVER_ACTIVE", toBody("SERVER_ACTIVE")],
+  ["migrating", toBody("WAITING_TO_START")],
   ["nothing-listening", "ECONNREFUSED"],
-  ["hanging", "gave up"],
-  ["stopped-leader", "gave up"],
+  ["hanging", undefined],
+  ["stopped-leader", undefined],
   ["tls-changed", /CERT|SELF_SIGNED|UNABLE_TO_VERIFY/],
   ["garbage", /SSL|EPROTO/],
-  ["syncing", says("SERVER_ACTIVE")],
+  ["syncing", toBody("SERVER_ACTIVE")],
 ];
 
-for (const [state, reply] of seen) {
+for (const [state, reply] of replies) {
   test(`a node held in ${state} reports that state`, async () => {
     const node = await lab.node(state);
-    const body = await ask(node);
-    if (typeof reply === "string") assert.equal(body, reply);
-    else assert.match(body, reply);
+    if (reply === undefined) await assertSilent(node);
+    else if (typeof reply === "string") assert.equal(await getState(node), reply);
+    else assert.match(await getState(node), reply);
     assert.equal(statSync(node.lndDir).mode & 0o777, 0o700);
     assert.equal(existsSync(node.macaroonPath), state !== "NON_EXISTING");
     assert.equal(
@@ -72,10 +86,14 @@ for (const [state, reply] of seen) {
   });
 }
 
+test("a node that answers is not mistaken for a silent one", async () => {
+  await assert.rejects(assertSilent(await lab.node("LOCKED")), { actual: toBody("LOCKED") });
+});
+
 test("a slow node responds after the given delay", async () => {
   const node = await lab.node("slow", { slowMs: 150 });
   const startMs = clock.now();
-  assert.equal(await ask(node), says("SERVER_ACTIVE"));
+  assert.equal(await getState(node), toBody("SERVER_ACTIVE"));
   assert.ok(clock.now() - startMs >= 149);
   assert.notEqual(await lab.node("slow", { slowMs: 300 }), node);
 });
@@ -86,7 +104,7 @@ test("a garbage node sends random bytes on one port and another server's page on
   assert.ok(bytes !== undefined && page !== undefined);
   assert.deepEqual(bytes.ports, node.ports);
   assert.match(
-    await ask({ ports: page.ports, certificatePath: node.certificatePath }),
+    await getState({ ports: page.ports, certificatePath: node.certificatePath }),
     /It works!/,
   );
 });
@@ -109,7 +127,7 @@ test("a node is held at the given ports until it is released", async () => {
   await assert.rejects(lab.hold("hanging", { ports: first.ports }), { code: "EADDRINUSE" });
   await second.release();
   const third = await lab.hold("nothing-listening", { ports: first.ports });
-  assert.equal(await ask(third), "ECONNREFUSED");
+  assert.equal(await getState(third), "ECONNREFUSED");
 });
 
 test("a connection to a stopped leader stays open", async () => {
@@ -121,13 +139,13 @@ test("a connection to a stopped leader stays open", async () => {
     end = "closed";
   });
   socket.write("GET / HTTP/1.0\r\n\r\n");
-  assert.equal(await ask(node), "gave up");
+  await assertSilent(node);
   assert.equal(end, "");
   socket.destroy();
 });
 
 /** Yields the states from a stream until it ends. */
-async function* statesOf(node: HeldNode) {
+async function* streamStates(node: HeldNode) {
   const client = createRpcClient(`127.0.0.1:${node.ports.rpc}`, { insecureSkipVerify: true });
   try {
     for await (const { state } of client.serverStream(lnd.state.methods.SubscribeState, {}))
@@ -138,38 +156,38 @@ async function* statesOf(node: HeldNode) {
 }
 
 test("a node that moves to a later state keeps its connections, and restarts to go back", async () => {
-  const place = await lab.hold("WAITING_TO_START");
-  const { ports } = place;
-  const states = statesOf(place);
+  const node = await lab.hold("WAITING_TO_START");
+  const { ports } = node;
+  const states = streamStates(node);
   assert.equal((await states.next()).value, "WAITING_TO_START");
-  await place.turn("UNLOCKED");
+  await node.moveTo("UNLOCKED");
   assert.equal((await states.next()).value, "LOCKED");
   assert.equal((await states.next()).value, "UNLOCKED");
-  await place.turn("SERVER_ACTIVE");
+  await node.moveTo("SERVER_ACTIVE");
   assert.equal((await states.next()).value, "RPC_ACTIVE");
   assert.equal((await states.next()).value, "SERVER_ACTIVE");
-  assert.equal(place.state, "SERVER_ACTIVE");
-  await place.turn("LOCKED");
+  assert.equal(node.state, "SERVER_ACTIVE");
+  await node.moveTo("LOCKED");
   await assert.rejects(states.next());
-  assert.deepEqual([place.state, place.ports], ["LOCKED", ports]);
-  assert.equal(await ask(place), says("LOCKED"));
-  await place.turn("nothing-listening");
-  assert.equal(await ask(place), "ECONNREFUSED");
-  await place.release();
-  await assert.rejects(place.turn("LOCKED"), /has been released/);
+  assert.deepEqual([node.state, node.ports], ["LOCKED", ports]);
+  assert.equal(await getState(node), toBody("LOCKED"));
+  await node.moveTo("nothing-listening");
+  assert.equal(await getState(node), "ECONNREFUSED");
+  await node.release();
+  await assert.rejects(node.moveTo("LOCKED"), /has been released/);
 });
 
 test("a node that is stopped and resumed keeps its connections", async () => {
-  const place = await lab.hold("RPC_ACTIVE", { isStoppable: true });
-  const states = statesOf(place);
+  const node = await lab.hold("RPC_ACTIVE", { isStoppable: true });
+  const states = streamStates(node);
   assert.equal((await states.next()).value, "RPC_ACTIVE");
-  await place.turn("stopped-leader");
-  assert.equal(await ask(place), "gave up");
-  await place.turn("SERVER_ACTIVE");
+  await node.moveTo("stopped-leader");
+  await assertSilent(node);
+  await node.moveTo("SERVER_ACTIVE");
   assert.equal((await states.next()).value, "SERVER_ACTIVE");
-  assert.equal(await ask(place), says("SERVER_ACTIVE"));
-  await place.turn("stopped-leader");
-  await place.turn("WAITING_TO_START");
-  assert.equal(await ask(place), says("WAITING_TO_START"));
+  assert.equal(await getState(node), toBody("SERVER_ACTIVE"));
+  await node.moveTo("stopped-leader");
+  await node.moveTo("WAITING_TO_START");
+  assert.equal(await getState(node), toBody("WAITING_TO_START"));
   await states.return();
 });
