@@ -301,6 +301,9 @@ describe("the player beside a running cluster, and with a recording", options, (
     await opened.page.getByText("Recording (read-only)").waitFor();
     assert.deepEqual(opened.errors, []);
 
+    await opened.page.goto(new URL("#file=missing.jsonl", url).href);
+    await opened.page.getByText("missing.jsonl could not be loaded (HTTP 404)").waitFor();
+
     writeFileSync(file, "no timeline\n");
     const refused = leaderlab(["replay", "--page", file]);
     assert.equal((await refused.ended).code, 2);

@@ -120,7 +120,7 @@ export class Contenders {
 }
 
 function viewSpan({ position, isSilent, isCandidate }: Contender) {
-  if (isSilent) return { appearance: "several", caption: "not renewing" } as const;
+  if (isSilent) return { appearance: "danger", caption: "not renewing" } as const;
   if (position > 1) return { appearance: "waits", caption: "waiting" } as const;
   return { appearance: "leads", caption: isCandidate ? "leader" : "holder" } as const;
 }

@@ -131,7 +131,7 @@ test("the lanes of members, proxy and probes follow the majority, the target and
   assert.deepEqual(spansOf(lanes, "proxy"), ["0–1 none no backend", "1– proxy to a"]);
   assert.deepEqual(spansOf(lanes, "probes"), [
     "0–1 ready ready: b",
-    "1–2 several ready: a, b",
+    "1–2 danger ready: a, b",
     "2– none ready: none",
   ]);
   assert.deepEqual(lanesOf(cut("a:etcd")).all, []);

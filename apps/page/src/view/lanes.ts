@@ -27,7 +27,7 @@ export interface LaneSpan {
     | "none"
     | "proxy"
     | "ready"
-    | "several"
+    | "danger"
     | "majority"
     | "minority"
     | "stopping"
@@ -178,7 +178,7 @@ export class Lanes {
     if (state.ready !== before.ready) {
       const ready = state.ready ?? [];
       const caption = ready.length === 0 ? "ready: none" : `ready: ${ready.toSorted().join(", ")}`;
-      const appearance = ready.length > 1 ? "several" : ready.length === 1 ? "ready" : "none";
+      const appearance = ready.length > 1 ? "danger" : ready.length === 1 ? "ready" : "none";
       this.#setSpan("probes", "probes", atMs, appearance, caption);
     }
   }

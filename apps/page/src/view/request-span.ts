@@ -3,7 +3,7 @@ import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
 /** What an etcd client's lane shows from an event onwards. */
 export interface RequestSpan {
   readonly client: string;
-  readonly appearance: "starting" | "ready" | "several" | "none";
+  readonly appearance: "starting" | "ready" | "danger" | "none";
   readonly caption: string;
 }
 
@@ -22,16 +22,10 @@ export function requestSpan(event: TimelineEvent): RequestSpan | undefined {
     }
     case "etcdAnswered": {
       const { client, code } = event;
-      if (code !== "OK")
-        return {
-          client,
-          appearance: "several",
-          caption:
-            event.message?.includes("timed out") || code === "DEADLINE_EXCEEDED"
-              ? "timed out"
-              : "error",
-        };
-      return { client, appearance: "ready", caption: describeResult(event) };
+      if (code === "OK") return { client, appearance: "ready", caption: describeResult(event) };
+      // etcd reports its own timeouts as UNAVAILABLE, so only the message identifies them.
+      const isTimeout = code === "DEADLINE_EXCEEDED" || event.message?.includes("timed out");
+      return { client, appearance: "danger", caption: isTimeout ? "timed out" : "error" };
     }
     case "changeSeen":
       return {
@@ -40,7 +34,7 @@ export function requestSpan(event: TimelineEvent): RequestSpan | undefined {
         caption: describeValue(event.key, event.value),
       };
     case "lockLost":
-      return { client: event.client, appearance: "several", caption: `lost lock “${event.key}”` };
+      return { client: event.client, appearance: "danger", caption: `lost lock “${event.key}”` };
     case "clientPaused":
       return { client: event.client, appearance: "none", caption: "frozen" };
     case "clientResumed":

@@ -28,18 +28,15 @@ export async function loadRecording(
   const name = typeof source === "string" ? source : source.name;
   const player = new Player();
   try {
-    const file =
-      typeof source === "string" ? await (await fetch(source, { signal })).blob() : source;
+    const file = typeof source === "string" ? await download(source, signal) : source;
     const batches = new TimelineBatches();
     const { race, comparison, ttlMs, safeguards, endMs, count } = await (simulation?.request(
       "timeline",
-      {
-        file,
-        name,
-      },
+      { file, name },
     ) ?? batches.read(await file.text(), name));
     player.load([], endMs, 0);
     for (let from = 0; from < count; ) {
+      signal.throwIfAborted();
       const batch = await (simulation?.request("timelinePart", { from }) ??
         batches.batchFrom(from));
       from += batch.length;
@@ -61,4 +58,10 @@ export async function loadRecording(
   } catch (error) {
     return { name, player, ttlMs: defaultTtlMs, problem: (error as Error).message };
   }
+}
+
+async function download(name: string, signal: AbortSignal): Promise<Blob> {
+  const response = await fetch(name, { signal });
+  if (response.ok) return response.blob();
+  throw new Error(`${name} could not be loaded (HTTP ${response.status}). Check the link.`);
 }
