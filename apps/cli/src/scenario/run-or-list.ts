@@ -1,6 +1,7 @@
 import { rmSync } from "node:fs";
 import { namedScenario, scenarioJsonSchema, scenarioNames } from "@leaderlab/experiments/scenarios";
 import type { Cluster } from "@leaderlab/lnd-cluster";
+import { FlagsError } from "@leaderlab/lnd-cluster/flags-error";
 import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import { InputError } from "../command-line/usage-error.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
@@ -69,10 +70,8 @@ async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus>
       terminal.err(wrapColumns(versionNote, getStderrColumns(terminal)));
     return { code: verdictCodes[outcome.verdict] };
   } catch (error) {
-    // lnd reports invalid flags and timings with this prefix.
-    const { message } = error as Error;
-    if (cluster !== undefined || !message.startsWith("failed to load config")) throw error;
-    throw new InputError(`${scenario.scenario}: ${message}`);
+    if (cluster !== undefined || !(error instanceof FlagsError)) throw error;
+    throw new InputError(`${scenario.scenario}: ${error.message}`);
   } finally {
     await cluster?.stop();
     if (folder !== undefined) removeFolder(folder);

@@ -1,6 +1,7 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { ScenarioError } from "@leaderlab/experiments/scenarios";
 import { type SearchRun, WorstCaseSearch } from "@leaderlab/experiments/worst-case";
+import { FlagsError } from "@leaderlab/lnd-cluster/flags-error";
 import { type Harm, harmKinds, harmWords, worstHarm } from "@leaderlab/lnd-cluster/state";
 import { pluralize } from "@leaderlab/options";
 import { InputError } from "../command-line/usage-error.ts";
@@ -36,22 +37,20 @@ export async function runPhases(
   try {
     const search = new WorstCaseSearch({ scenario, etcdLatencyMs });
     for (let index = 0; index < count; index++) {
-      const { events: _, ...result } = await search.play(index, options.seed + index);
-      const { scenario: __, settledMs: ___, ...json } = result;
+      // A run's events take too much memory to keep.
+      const { events, ...result } = await search.play(index, options.seed + index);
       const { shiftMs, harm, seed, leader, hasClients } = result;
       const conditions = [String(seed), leader, hasClients ? "calling" : "none"];
       results.push(result);
       print(
-        json,
+        toJsonRow(result),
         ...(index === 0 ? heading : []),
         formatRow(`+${seconds(shiftMs)}`, ...formatCells(harm, scenario), ...conditions),
       );
     }
   } catch (error) {
-    const { message } = error as Error;
-    if (!(error instanceof ScenarioError) && !message.startsWith("failed to load config"))
-      throw error;
-    throw new InputError(`${scenario.scenario}: ${escapeStrings(message)}`);
+    if (!(error instanceof ScenarioError || error instanceof FlagsError)) throw error;
+    throw new InputError(`${scenario.scenario}: ${escapeStrings(error.message)}`);
   }
   const worst = worstHarm(results);
   const verdict = findWorstVerdict(results);
@@ -86,6 +85,12 @@ export async function runPhases(
   );
   if (worstRunPath !== undefined) await saveWorstRun(results, worstRunPath, terminal);
   return { code: verdictCodes[verdict] };
+}
+
+/** Leaves out the fields that only `saveWorstRun` needs. */
+function toJsonRow(result: PhaseResult): object {
+  const { scenario, settledMs, ...row } = result;
+  return row;
 }
 
 function formatColumnNames(): string {

@@ -15,9 +15,10 @@ import {
   startLndNodeUntil,
   type WalletState,
 } from "@leaderlab/lnd-sim";
-import { checkOptions, maskMessage, type OptionTable } from "@leaderlab/options";
+import { checkOptions, type OptionTable } from "@leaderlab/options";
 import { toGrpcHost } from "@leaderlab/rpc";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
+import { FlagsError } from "../flags-error.ts";
 import { joinHostPort, toConnectAddress } from "../runtimes/listen-address.ts";
 import { PeerProcess } from "./peer-process.ts";
 
@@ -161,7 +162,7 @@ function configure(options: PeerOptions, rpcAddress: string, restAddress: string
 function readFlags(flags: readonly string[]): LndConfig {
   const result = parseLndConfig(flags);
   if (result.outcome === "config") return result.config;
-  throw new Error(maskMessage(result.stderr.at(-1) ?? "the peer's flags were refused", flags));
+  throw new FlagsError(result.stderr, flags);
 }
 
 /** The options of `startPeer`. */

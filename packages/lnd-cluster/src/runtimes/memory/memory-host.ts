@@ -13,6 +13,7 @@ import {
 } from "@leaderlab/lnd-sim";
 import { openPostgresBackend } from "@leaderlab/lnd-sim/postgres";
 import type { RpcClient } from "@leaderlab/rpc/client";
+import { FlagsError } from "../../flags-error.ts";
 import type { Tracer } from "../../trace/tracer.ts";
 import type { CreateWalletOptions, Host } from "../cluster-runtime.ts";
 import { initWallet } from "../create-wallet.ts";
@@ -127,7 +128,7 @@ export class MemoryHost implements Host, NetworkHost {
     const environment = createFakeEnvironment({ hostName: this.name, files });
     const result = loadLndConfig(flags, environment);
     if (result.outcome === "config") return result.config;
-    throw new Error(result.stderr.at(-1) ?? "the node's flags were refused");
+    throw new FlagsError(result.stderr, flags);
   }
 
   readFile(path: string): Buffer {

@@ -4,8 +4,8 @@ import { cleanAndExpandPath } from "@leaderlab/lnd-sim/clean-path";
 import { systemEnvironment } from "@leaderlab/lnd-sim/environment";
 import { protectRealFiles } from "@leaderlab/lnd-sim/real-files";
 import { reportingCounters } from "@leaderlab/lnd-sim/versions";
-import { maskMessage } from "@leaderlab/options";
 import type { RpcClient } from "@leaderlab/rpc/client";
+import { FlagsError } from "../../flags-error.ts";
 import type { CreateWalletOptions, Host } from "../cluster-runtime.ts";
 import { initWallet } from "../create-wallet.ts";
 import { type NodeProcess, type StartNodeOptions, startSimulatedNode } from "../node-process.ts";
@@ -97,7 +97,7 @@ export class SocketsHost extends DiskHost implements Host {
       const isShared = this.#options.openDatabase && result.config.cluster.enableLeaderElection;
       return isShared ? { ...result.config, isDatabaseShared: true } : result.config;
     }
-    throw new Error(maskMessage(result.stderr.at(-1) ?? "the node's flags were refused", flags));
+    throw new FlagsError(result.stderr, flags);
   }
 
   connectLocally(): RpcClient {

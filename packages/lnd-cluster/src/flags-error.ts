@@ -1,0 +1,8 @@
+import { maskMessage } from "@leaderlab/options";
+
+/** lnd refused the flags of a node or a peer. The message is the last line that it printed. */
+export class FlagsError extends Error {
+  constructor(stderr: readonly string[], flags: readonly string[]) {
+    super(maskMessage(stderr.at(-1) ?? "these flags make lnd exit without starting a node", flags));
+  }
+}
