@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { API } from "typescript/unstable/sync";
+import { API, type Project } from "typescript/sync";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { root } from "../tidy/source-files.ts";
 
@@ -72,8 +72,6 @@ export async function listPublishedNames(): Promise<readonly PublishedName[]> {
   );
 }
 
-type Project = ReturnType<ReturnType<API["updateSnapshot"]>["getProjects"]>[number];
-
 /** Loads the package's declarations and one source file into the compiler. */
 function withProgram<Result>(
   text: string,
@@ -91,7 +89,7 @@ function withProgram<Result>(
   );
   const api = new API({ cwd: folder.path });
   try {
-    const [project] = api.updateSnapshot({ openProjects: [config] }).getProjects();
+    const [project] = api.createSnapshot({ openProjects: [config] }).getProjects();
     if (!project) throw new Error(`The compiler could not open ${config}.`);
     return use(project, file);
   } finally {

@@ -7,14 +7,7 @@ import type { NodeConnection } from "./connection.ts";
 
 /** A node is `unknown` while the lab is offline, and `removed` while its last channel closes. */
 export type NodeStatus =
-  | "ready"
-  | "starting"
-  | "locked"
-  | "no wallet"
-  | "offline"
-  | "stopped"
-  | "removed"
-  | "unknown";
+  "ready" | "starting" | "locked" | "no wallet" | "offline" | "stopped" | "removed" | "unknown";
 
 export interface NodeView {
   readonly name: string;
@@ -31,12 +24,7 @@ export interface NodeView {
 }
 
 export type ChannelState =
-  | "opening"
-  | "active"
-  | "inactive"
-  | "closing"
-  | "forceClosing"
-  | "unknown";
+  "opening" | "active" | "inactive" | "closing" | "forceClosing" | "unknown";
 
 export interface ChannelView extends NetworkChannel {
   readonly state: ChannelState;

@@ -3,13 +3,7 @@
  * boolean.
  */
 export type ParameterType =
-  | "string"
-  | "number"
-  | "bool"
-  | "array"
-  | "object"
-  | "amount"
-  | "verbosity";
+  "string" | "number" | "bool" | "array" | "object" | "amount" | "verbosity";
 
 /** A method's parameters, in order. A name that ends in `?` is optional, and `|` separates aliases. */
 export type Signature = Readonly<Record<string, ParameterType>>;

@@ -61,8 +61,7 @@ export interface ReadyAddresses {
 
 /** How the process should end: with an exit code, or by re-raising a signal. */
 export type EtcdExit =
-  | { readonly code: number }
-  | { readonly signal: "SIGINT" | "SIGTERM" | "SIGHUP" };
+  { readonly code: number } | { readonly signal: "SIGINT" | "SIGTERM" | "SIGHUP" };
 
 type ServeCommand = Extract<EtcdCommand, { kind: "serve" }>;
 

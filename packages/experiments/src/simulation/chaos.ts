@@ -76,9 +76,7 @@ function generateChaos({
 }
 
 type Disruption =
-  | { readonly fault: FaultSpec }
-  | { readonly kill: string }
-  | { readonly stop: string };
+  { readonly fault: FaultSpec } | { readonly kill: string } | { readonly stop: string };
 
 /** Generates random faults. */
 class FaultGenerator {

@@ -21,10 +21,7 @@ const patterns = [
 
 /** Bitcoin Core's name for the form of an output script. */
 export type ScriptType =
-  | (typeof patterns)[number][0]
-  | "witness_unknown"
-  | "nulldata"
-  | "nonstandard";
+  (typeof patterns)[number][0] | "witness_unknown" | "nulldata" | "nonstandard";
 
 /**
  * Classifies a hex-encoded script. Mirrors: Bitcoin Core Solver. Deviates: a multisig of more than

@@ -3,11 +3,7 @@ import type { ChannelPolicy } from "./policy.ts";
 
 /** Commitment types, with lnd's names. */
 export type CommitmentType =
-  | "LEGACY"
-  | "ANCHORS"
-  | "STATIC_REMOTE_KEY"
-  | "SIMPLE_TAPROOT"
-  | "TAPROOT";
+  "LEGACY" | "ANCHORS" | "STATIC_REMOTE_KEY" | "SIMPLE_TAPROOT" | "TAPROOT";
 
 /** The constraints that one side of a channel imposes on the other. */
 export interface ChannelLimits {

@@ -32,9 +32,7 @@ export interface RouteOrder extends GraphScope {
 
 /** A route with its success probability, or the reason that there is none. */
 export type FoundRoute =
-  | (Route & { readonly probability: number })
-  | "insufficientBalance"
-  | "noRoute";
+  (Route & { readonly probability: number }) | "insufficientBalance" | "noRoute";
 
 /** The cost of locking one millisatoshi for one block. Mirrors: lnd RiskFactorBillionths. */
 const riskFactor = 15e-9;

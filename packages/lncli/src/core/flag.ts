@@ -1,12 +1,6 @@
 /** The type of a flag's value. Durations are in nanoseconds, and integers have 64 bits. */
 export type FlagKind =
-  | "boolean"
-  | "string"
-  | "integer"
-  | "unsigned"
-  | "duration"
-  | "float"
-  | "list";
+  "boolean" | "string" | "integer" | "unsigned" | "duration" | "float" | "list";
 
 /** The definition of a command-line flag. */
 export interface Flag {

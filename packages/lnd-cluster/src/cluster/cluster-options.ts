@@ -86,8 +86,7 @@ export type StartMemoryClusterOptions = WithDurations<Partial<MemoryClusterOptio
 
 /** The argument of `startCluster`. */
 export type StartClusterOptions =
-  | WithDurations<SocketsClusterOptions, NestedOptions>
-  | StartMemoryClusterOptions;
+  WithDurations<SocketsClusterOptions, NestedOptions> | StartMemoryClusterOptions;
 
 export type AllClusterOptions = Omit<SocketsClusterOptions, "runtime" | "fabric"> &
   Pick<MemoryClusterOptions, "network"> & {

@@ -5,8 +5,7 @@ export type Direction = "toServer" | "toClient";
 
 /** The decoded content of a chunk, if it is an etcd gRPC message that the link can read. */
 export type ChunkContent =
-  | { readonly kind: "keepAlive"; readonly lease: bigint }
-  | { readonly kind: "watchEvents" };
+  { readonly kind: "keepAlive"; readonly lease: bigint } | { readonly kind: "watchEvents" };
 
 /** A unit of data in transit on a connection: a run of bytes, or one message. */
 export interface LinkChunk {

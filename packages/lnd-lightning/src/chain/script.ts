@@ -16,9 +16,7 @@ const templates = [
 
 /** lnd's name for a script type. */
 export type ScriptType =
-  | (typeof templates)[number]["type"]
-  | "SCRIPT_TYPE_NULLDATA"
-  | "SCRIPT_TYPE_NON_STANDARD";
+  (typeof templates)[number]["type"] | "SCRIPT_TYPE_NULLDATA" | "SCRIPT_TYPE_NON_STANDARD";
 
 /** Returns an address's output script in hex. */
 function toScript({ version, program }: FallbackAddress): string {

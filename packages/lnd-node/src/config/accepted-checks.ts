@@ -172,10 +172,7 @@ function checkCacheSize(kind: string, size: number, min: number) {
 }
 
 type TowerNumber =
-  | "sweep-fee-rate"
-  | "max-updates"
-  | "max-tasks-in-mem-queue"
-  | "session-close-range";
+  "sweep-fee-rate" | "max-updates" | "max-tasks-in-mem-queue" | "session-close-range";
 
 function checkTowerSetting(values: FlagValues, name: TowerNumber) {
   return values.get(`wtclient.${name}`) === 0 ? texts.zero(name) : undefined;

@@ -32,11 +32,7 @@ export interface PlainControl {
 
 /** A value that a fix writes into a file. */
 export type FieldValue =
-  | string
-  | number
-  | boolean
-  | readonly FieldValue[]
-  | { readonly [field: string]: FieldValue };
+  string | number | boolean | readonly FieldValue[] | { readonly [field: string]: FieldValue };
 
 /** Fields that a fix writes. */
 export type FieldValues = { readonly [field: string]: FieldValue };

@@ -94,10 +94,7 @@ interface ElectionLink extends ServerLink<"election"> {
 
 /** A link of any kind. */
 export type ResolvedLink =
-  | EntryLink
-  | ElectionLink
-  | ServerLink<"database">
-  | BaseLink<"listen" | "unlock" | "certificate">;
+  EntryLink | ElectionLink | ServerLink<"database"> | BaseLink<"listen" | "unlock" | "certificate">;
 
 /** The route of one group of nodes. */
 export interface ResolvedRoute extends Pick<Route, "isPartial"> {

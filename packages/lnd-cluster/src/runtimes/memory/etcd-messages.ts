@@ -29,8 +29,7 @@ export interface LoginResult {
 
 /** A unary request. */
 export type EtcdUnaryRequest =
-  | StoreRequest
-  | { readonly method: "Authenticate"; readonly request: Credentials };
+  StoreRequest | { readonly method: "Authenticate"; readonly request: Credentials };
 
 /** A unary request on keys or leases. */
 export type StoreRequest =

@@ -14,8 +14,7 @@ const address = "10.0.1.1:5432";
 
 /** The response to the oldest unanswered statement. A FATAL error can also come unasked. */
 export type PostgresResponse =
-  | { readonly rows: readonly KeyValue[] }
-  | { readonly error: SqlError };
+  { readonly rows: readonly KeyValue[] } | { readonly error: SqlError };
 
 /** A Postgres on the in-memory network. It keeps its data across restarts. */
 export class MemoryPostgres implements ManagedPostgres {

@@ -5,8 +5,7 @@ import type { ScriptScanner } from "./script-scanner.ts";
 const redirectOperator = /(?:\d+|\{\w+\})?(<<<|<<-?|<>|<&|<|&>>?|>>|>&|>\||>)/y;
 
 type ExpansionType =
-  | `${"Parameter" | "Arithmetic"}Expansion`
-  | `${"Command" | "Process"}Substitution`;
+  `${"Parameter" | "Arithmetic"}Expansion` | `${"Command" | "Process"}Substitution`;
 type ReadBlock = (statements: readonly StatementNode[], isFile: boolean) => Block;
 
 /** Recovers the source ranges of the words in the shell's syntax tree. */

@@ -1,0 +1,34 @@
+version: 2
+updates:
+  # The versions in test/parts and test/interop are the subjects of tests, so they are not updated.
+  - package-ecosystem: npm
+    directory: /
+    schedule:
+      interval: monthly
+    versioning-strategy: increase
+    groups:
+      # These pin each other's exact versions. Updating only one would bundle two copies.
+      cryptography:
+        patterns: ["@noble/*", "@scure/*"]
+      # Keep the earlier versions in peerDependencies, because users have installed them.
+      pglite:
+        patterns: ["@electric-sql/*"]
+      minor-and-patch:
+        update-types: [minor, patch]
+    ignore:
+      # The types are those of the oldest supported Node.
+      - dependency-name: "@types/node"
+        update-types: ["version-update:semver-major"]
+      # Version 5 needs Node 22.
+      - dependency-name: fast-check
+        update-types: ["version-update:semver-major"]
+      # Our codecs are compared with the version that @grpc/proto-loader uses.
+      - dependency-name: protobufjs
+        update-types: ["version-update:semver-major"]
+  - package-ecosystem: github-actions
+    directory: /
+    schedule:
+      interval: monthly
+    groups:
+      actions:
+        patterns: ["*"]
