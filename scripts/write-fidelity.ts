@@ -37,7 +37,7 @@ export async function renderFidelity(): Promise<string> {
 ${generatedBy("write-fidelity.ts")}
 
 leaderlab imitates etcd 3.6.16, lnd 0.21.99 (master of August 2026; you can choose [an older version](#lnd-versions)) and Bitcoin Core 30. This page lists the known
-differences, and there will be others. Our etcd is tested against the real one. Our lnd follows recordings and lnd's source, and only models the
+differences, and there will be others. Some errors are worded differently, and errors and logs [mask passwords](reference/troubleshooting.md#secrets-in-errors). Our etcd is tested against the real one. Our lnd follows recordings and lnd's source, and only models the
 Lightning protocol and the chain: **test against a real lnd before you move real funds.**
 
 ## The ten differences that matter most
@@ -67,12 +67,10 @@ and in every version. It leaves out lnd's background calls.
 | the first start, which creates the wallet | about 900 | 7.2 s |
 | a shutdown, from SIGTERM to the resignation | 17 | none |
 
-A takeover writes, so it fails under NOSPACE. The leader check starts at RPC_ACTIVE, 100 calls before the end. SIGTERM stops the lease's keep-alives at once, but a node that is
-starting finishes its current step before it shuts down. A node that starts quickly, as in a lab or with \`--sim.kdf-time=0s\`, skips most of the reads if its database answers within 5 ms.
+A takeover writes, so it fails under NOSPACE. A node that starts quickly, as in a lab or with \`--sim.kdf-time=0s\`, skips most of the reads if its database answers within 5 ms.
 
 Version 2 scenarios make every call. To save CPU time, \`sim\`, \`check\`, \`timing\` and the page ["Your cluster"](reference/worst-cases.md#your-cluster) replace most reads with a delay of the same length.
 In \`sim\` and \`check\`, a starting node therefore notices a fault only when that delay ends. \`rpcError\` and \`rpcDelay\` can miss the skipped reads, and the delay leaves out the time that etcd's members need to reach a quorum.
-\`timing\` and "Your cluster" skip reads only where that changes the result by no more than 5 ms.
 
 ### How streams end
 

@@ -18,6 +18,9 @@ const families: readonly (readonly [RuleFamily, string])[] = [
   ["route", "The route from clients to the leader"],
 ];
 
+/** Every remedy that uses `timeout` ends with this sentence. The page prints it once. */
+const reaperAdvice = "In a container, `timeout` needs a PID 1 that reaps orphans (PROBE025).";
+
 /** Renders the page as Markdown. */
 export function renderRules(): string {
   const parts = families.map(([family, heading]) => {
@@ -29,6 +32,7 @@ export function renderRules(): string {
 ${generatedBy("write-rules.ts")}
 
 These are the rules of [\`leaderlab check\`](../guides/check.md), each with its remedy. A rule's id is never reused.
+Many remedies use \`timeout\`. ${reaperAdvice}
 
 \`\`\`
 leaderlab explain PROBE001                  # why the rule matters, with a wrong and a right example
@@ -59,10 +63,9 @@ const severityNames = { error: "Error", warning: "Warning", note: "Note" };
 function section(id: RuleId): string {
   const { title, severity, reason, advice } = ruleTable[id];
   // The terminal prints the advice as plain text, so its lncli commands have no backticks.
-  const text = (advice || reason).replace(
-    /(?:timeout \d+ )?lncli (?:state|getinfo) .*?(?=\)|\.(?: |$))/g,
-    "`$&`",
-  );
+  const text = (advice || reason)
+    .replace(` ${reaperAdvice}`, "")
+    .replace(/(?:timeout \d+ )?lncli (?:state|getinfo) .*?(?=\)|\.(?: |$))/g, "`$&`");
   return `### ${id}: ${title}\n\n${severityNames[severity]}. ${toMarkdown(text)}\n`;
 }
 

@@ -31,12 +31,12 @@ export const etcdDifferences: Differences = {
     "A call without a DATA frame gets a response; etcd leaves it open. The pings with which grpc-go estimates bandwidth are acknowledged up to 250 ms late.",
   "gRPC over TLS":
     "Percent-encoded paths are not decoded. A header above 64 KiB stalls its connection; etcd accepts 1 MiB. A call after the client's GOAWAY is served; etcd ignores it. A stop aborts open calls; etcd ends them without a status. An HTTP-only address negotiates HTTP/1.1.",
-  TLS: "A rejected client is disconnected after the handshake, without an alert. `--client-crl-file` applies to the client's certificate, not its chain. Invalid certificate files are reported before `ready to serve client requests`.",
+  TLS: "A rejected client is disconnected after the handshake, without an alert. `--client-crl-file` applies to the client's certificate, not its chain.",
   Metrics:
     "The `go_*` series, the v2 store's reads and writes, and peer round trips and disconnects are missing. Series about disk writes or a proxy stay at 0, and peer byte counts are estimates. Only the text format is served, with our own HELP lines. There is no `/debug/pprof`, and `/debug/vars` has only the memory statistics that Node has too.",
-  Logs: "A password from a flag or a variable becomes `***`, in errors too. Logs have the configuration and the messages that tools wait for, but not every line of etcd's: no stack traces, slow requests or details of failed TLS handshakes. They are neither sampled nor rotated, and `--log-outputs=systemd/journal` is refused. The value of an unknown `ETCD_*` variable is hidden if its name contains PASSWORD or SECRET.",
+  Logs: "Logs have the configuration and the messages that tools wait for, but not every line of etcd's: no stack traces, slow requests or details of failed TLS handshakes. They are neither sampled nor rotated, and `--log-outputs=systemd/journal` is refused.",
   Configuration:
-    "`etcd gateway`, `etcd grpc-proxy` and an `--initial-cluster` with several members are refused. The data directory is created only for `--auto-tls` and snapshots. The default advertised address stays localhost. Some errors about YAML and key files are worded differently.",
+    "`etcd gateway`, `etcd grpc-proxy` and an `--initial-cluster` with several members are refused. The data directory is created only for `--auto-tls` and snapshots. The default advertised address stays localhost.",
 };
 
 /** Where `leaderlab/election` differs from Go's `clientv3/concurrency`. */

@@ -24,8 +24,6 @@ export const lndDifferences: Differences = {
     "While payments are direct and need no channels, any pair of nodes starts at 0.6. lnd returns 0 for a pair without a channel.",
   VerifyMessageWithAddr:
     "A 65-byte signature that yields no key, or an address of an unsupported type, gives `valid: false` where lnd returns an error.",
-  "lncli's fee flags":
-    "`--sat_per_byte` is an alias of `--sat_per_vbyte`, so passing both fails with `Cannot use two forms of the same flag`. lncli says `either sat_per_vbyte or sat_per_byte should be set, but not both`.",
   Databases:
     "bolt, etcd and Postgres work, in our own format, which lnd cannot open. Only etcd's key layout and Postgres' table names are lnd's. sqlite is refused.",
   "Calls to etcd":
@@ -33,28 +31,28 @@ export const lndDifferences: Differences = {
   Postgres:
     "Transactions have fewer statements than lnd's, so a restart of Postgres under traffic shuts a node down with a different probability. With `--db.use-native-sql`, invoices and payments are in one key-value table, `nativesql_kv`, instead of lnd's relational tables, and the graph stays in `channeldb_kv`. The built-in Postgres (PGlite) runs one transaction at a time.",
   "Postgres DSNs":
-    "Kerberos and OAuth are not supported. `channel_binding=require` acts like `prefer`, and `sslsni` and the protocol versions have no effect. A URL may list several IPv6 addresses, which lnd 0.21 refuses. Errors hide the password, and those about certificates are shorter.",
+    "Kerberos and OAuth are not supported. `channel_binding=require` acts like `prefer`, and `sslsni` and the protocol versions have no effect. A URL may list several IPv6 addresses, which lnd 0.21 refuses.",
   Startup:
-    "Nodes in labs, tests and version 1 scenarios start much faster than lnd, unless they have `--sim.kdf-time=2.4s`. In `timing`, `check`, `sim`, version 2 scenarios and `leaderlab lnd` with leader election, they take [as long as lnd](#startup-costs). With `--noseedbackup`, the first key derivation comes before UNLOCKED instead of after it.",
+    "Nodes in labs, tests and version 1 scenarios start much faster than lnd, unless they have `--sim.kdf-time=2.4s`. In `timing`, `check`, `sim`, version 2 scenarios and `leaderlab lnd` with leader election, they take [as long as lnd](#startup-costs).",
   "etcd lost during a start":
-    "Once its wallet is loaded, a starting node gives up at the first 30 s timeout, with a shorter message. lnd can keep going through more than three such timeouts.",
+    "Once its wallet is loaded, a starting node gives up at the first 30 s timeout. lnd can keep going through more than three such timeouts.",
   "Health checks":
     "Only the leader check runs. With an interval of 0, it runs continuously. Judging by its source, real lnd would panic.",
   Wallet:
     "Passwords are hashed at a lower scrypt cost than lnd's. InitWallet refuses an extended key and watch-only accounts, and an existing seed does not rescan the chain. The only account besides the default one is `imported`, for ImportTapscript. Coin leases, labels, imported scripts and changes to the node announcement are kept by the lab, not in the database.",
   Signer:
-    "Schnorr signatures are valid, but not byte for byte lnd's. Without `key_loc`, SignOutputRaw finds only the keys of the wallet's addresses and about the last 250 derived keys. DeriveSharedKey searches 200 keys of a family. Some errors, such as for a malformed transaction, are worded differently.",
+    "Schnorr signatures are valid, but not byte for byte lnd's. Without `key_loc`, SignOutputRaw finds only the keys of the wallet's addresses and about the last 250 derived keys. DeriveSharedKey searches 200 keys of a family.",
   Files:
-    "A node does not write lnd's log files, and GetDebugInfo returns the last 1,000 lines. In a stored lab's cluster, it reports `db.backend` as `shared`, a value that lnd does not have. A node [never overwrites a real node's files](reference/simulated-lnd.md#a-nodes-files).",
+    "A node does not write lnd's log files, and GetDebugInfo returns the last 1,000 lines. In a stored lab's cluster, it reports `db.backend` as `shared`, a value that lnd does not have.",
   gRPC: "Only the first 64 KiB of a message are read before the state and macaroon checks. A client that offers only HTTP/1.1 is rejected during the TLS handshake, not after it.",
-  REST: "A body has at most 1,000,000 JSON values. Of several invalid query parameters, the error names the first, not a random one. `--http-header-timeout` applies only to a connection's first request. SubscribeState ends without the error line that lnd often sends.",
+  REST: "A body has at most 1,000,000 JSON values. `--http-header-timeout` applies only to a connection's first request. SubscribeState ends without the error line that lnd often sends.",
   "Integer overflow":
     "Responses may differ where a negative number, NaN or a value above 2^53 makes lnd's arithmetic wrap around or lose precision.",
   Configuration:
-    "`--db.etcd.certfile` and `--db.etcd.keyfile` (as lnd's election guide spells them), the flags of lnd's test builds and a missing network only cause a warning; `--sim.strict` rejects them. Host names are not resolved while flags are parsed. Where lnd or lncli repeats a flag or a line of lnd.conf that [may hold a password](reference/troubleshooting.md#secrets-in-errors), `xxxxx` or `***` stands in its place.",
+    "`--db.etcd.certfile` and `--db.etcd.keyfile` (as lnd's election guide spells them), the flags of lnd's test builds and a missing network only cause a warning; `--sim.strict` rejects them. Host names are not resolved while flags are parsed.",
   lncli:
     `These commands are refused: ${codeList([...unsupportedCommands.keys()].sort())}. ` +
-    "So are `--profile`, `--socksproxy`, the backup flags of `create`, and addresses other than regtest's in `wallet psbt fundtemplate`. `chain getblock` prints its time in UTC. The help, the errors for malformed JSON, transactions, keys and PSBT templates, and the PSBT prompts are our own, and Ctrl-C at a prompt exits at once. The spacing of its JSON does not follow the version, so read it with `jq`. The real lncli works too, but 0.18 reports every refused call as `Wallet is encrypted`.",
+    "So are `--profile`, `--socksproxy`, the backup flags of `create`, and addresses other than regtest's in `wallet psbt fundtemplate`. The help and the PSBT prompts are our own. The spacing of its JSON does not follow the version, so read it with `jq`. The real lncli works too, but 0.18 reports every refused call as `Wallet is encrypted`.",
 };
 
 /** Where payments differ from those between real nodes. */

@@ -17,8 +17,7 @@ and which calls succeeded. **${total - causes.length} of ${total} agree.**
 
 ${bulletList(causes)}
 
-The simulation was developed with these recordings, so they are not a blind test. Ten more incidents, written by a language model that had read
-only the manual and lnd's source, all agreed in their first run of \`--real --compare\`, on lnd 0.21.99 and two cores.`;
+The simulation was developed with these recordings, so they are not a blind test.`;
 }
 
 /** Renders how many facts about a real cluster with a channel hold here. A test checks each. */

@@ -1,12 +1,10 @@
 import { electionChanges } from "../../packages/lnd-node/src/versions/election-changes.ts";
 import type { VersionChange } from "../../packages/lnd-node/src/versions/version-change.ts";
-import { versionChanges } from "../../packages/lnd-node/src/versions/version-changes.ts";
-import { bulletList, codeList, groupBy } from "../reference/markdown.ts";
+import { bulletList, groupBy } from "../reference/markdown.ts";
 
-/** Renders the changes between lnd releases that concern the election, or are not simulated. */
+/** Renders the changes between lnd releases that concern the election. */
 export function renderLndVersions(): string {
   const election = Object.values(electionChanges).filter(({ isSimulated }) => isSimulated);
-  const notSimulated = Object.values(versionChanges).filter(({ isSimulated }) => !isSimulated);
   return `Choose a version from 0.17 to 0.21 with \`up --lnd-version\`, \`startLab({ lndVersion })\`, \`--sim.version\` or a scenario's \`lndVersion\`.
 You can name a patch release, such as 0.18.2. A version without a patch number means 0.17.5, 0.18.5, 0.19.3, 0.20.1 or 0.21.0.
 The facts come from lnd's release notes and source; no old release was run. \`lncli\` and the database's format are those of master in every version.
@@ -24,9 +22,8 @@ ${renderChanges(election)}
 
 ### Changes that are not simulated
 
-leaderlab has the flags and fields that came with these changes, but does not simulate the change in behaviour. Check them yourself when you upgrade.
-
-${renderChanges(notSimulated)}`;
+Some changes are not simulated, such as those to the sweeper, gossip and the database. \`upgrade\` marks them, so that you can check them yourself.
+In a cluster, note that a new release can migrate the database at its first start. An older standby that is elected afterwards finds a newer database.`;
 }
 
 function renderChanges(changes: readonly VersionChange[]): string {
@@ -34,12 +31,9 @@ function renderChanges(changes: readonly VersionChange[]): string {
     a.localeCompare(b, "en", { numeric: true }),
   );
   return bulletList(
-    releases.map(([since, group]) => `**${since}**\n${group.map(describeChange).join("\n")}`),
+    releases.map(
+      ([since, group]) =>
+        `**${since}**\n${group.map(({ summary }) => `  - ${summary}`).join("\n")}`,
+    ),
   );
-}
-
-function describeChange({ summary, when, methods = [] }: VersionChange): string {
-  const names = codeList([...new Set(methods.map((name) => name.replace(/.*\./, "")))]);
-  if (when !== undefined) return `  - ${names} ${when}: ${summary}.`;
-  return names === "" || summary.includes(names) ? `  - ${summary}` : `  - ${names}: ${summary}`;
 }

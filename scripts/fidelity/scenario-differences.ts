@@ -24,13 +24,13 @@ export const scenarioDifferences: Differences = {
 /** How `leaderlab check` models Kubernetes. */
 export const kubernetesModel: Differences = {
   Kubelet:
-    "Each probe runs once per period, from a random offset. It is not executed again: its result is the one that `check` measured for the node's state. A container that exits is restarted with a backoff of up to 5 minutes. A container that is stopped runs its `preStop` hook, gets SIGTERM, and is killed after the grace period of the failed probe, or else of the pod. A liveness probe whose program cannot start restarts nothing.",
+    "Each probe runs once per period, from a random offset. It is not executed again: its result is the one that `check` measured for the node's state. A liveness probe whose program cannot start restarts nothing.",
   "Hung probes":
     "An exec probe that times out lasts until its children have closed their output, for up to 2 minutes more. A Compose healthcheck or a `--command` is assumed to end at its timeout.",
   Services:
     "Clients connect through kube-proxy, which sends them to a terminating leader for as long as it is ready and no other pod is. An Ingress controller or load balancer that reads the endpoints itself may drop that leader at once, so a `preStop` hook can then add to the outage.",
   "Overloaded machines":
-    "The model's kubelet is never short of CPU. An overloaded real one took about 40 s to start a container again, timed out a healthy leader's probe, and kept a frozen leader ready for 39 s instead of 9 s. While no pod was ready, a budget of `maxUnavailable: 2` for two pods refused the leader's eviction.",
+    "The model's kubelet is never short of CPU. An overloaded real one restarts containers late, can time out a healthy leader's probe, and keeps a frozen leader ready for longer. While no pod is ready, a disruption budget can refuse the leader's eviction.",
   "Not simulated":
     "Scheduling, image pulls, volumes and init containers take no time. Nothing scales a workload, and a lost machine is simulated as a kill of its pod, whatever its tolerations. `check` names each scheduling constraint, hook and traffic policy that it leaves out.",
   "Rolling updates":

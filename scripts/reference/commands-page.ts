@@ -15,6 +15,17 @@ interface FlagRow {
   readonly help: string;
 }
 
+/** The commands that another page explains. This page gives their first sentence and a link. */
+const explainedIn: Readonly<Record<string, string>> = {
+  link: "faults.md#links",
+  timing: "../guides/timing.md",
+  check: "../guides/check.md",
+  generate: "../guides/proxies.md",
+  drill: "../guides/drill.md",
+  race: "race-programs.md",
+  sim: "scenario-results.md#simulate-random-faults",
+};
+
 const conventions = `## Conventions
 
 Drop-in programs are exempt.
@@ -23,10 +34,7 @@ Drop-in programs are exempt.
 - The exit code is 0 for success, 1 if the operation failed (a payment, a port in use, no running lab), and 2 for bad input.
   \`pay\` exits with 1 for an invalid invoice too. See also [verdicts](troubleshooting.md#verdicts).
 - Errors go to standard error. With \`--json\`, standard output also gets \`{"kind":"error","error":"…","exitCode":2}\`, unless it already has the report.
-- Ctrl-C or SIGTERM ends a command within 2 s, even if nothing reads its output. \`race\` can wait 5 s for a copy that ignores SIGTERM.
-  \`drill\` waits up to a minute for \`--stop\` to finish, and then runs \`--restore\`.
-- An error [names the position of bad input](troubleshooting.md#secrets-in-errors), and repeats it only if it is harmless.
-- Control characters in values from etcd, files and requests are printed as escapes, except in a piped or redirected patch.
+- Ctrl-C or SIGTERM ends a command within 2 s, even if nothing reads its output. \`race\` can wait 5 s for a copy that ignores SIGTERM, and \`drill\` [restores its node first](drill-checks.md#safeguards-and-limits).
 - A DURATION has a unit: \`250ms\`, \`30s\`, \`1m30s\`, \`24h\`. An AMOUNT is in satoshis, or in bitcoin as in \`0.5btc\`.`;
 
 /** Renders docs/reference/commands.md from the tables that also parse command lines and print `--help`. */
@@ -110,9 +118,13 @@ function toSharedRow(rows: readonly FlagRow[]): readonly string[] {
   return [usage, rows.map(({ command }) => command).join(", "), help];
 }
 
+/** Returns the first sentence of a command's help. */
+function summarize(line: Line): string {
+  return line.about.split(/(?<=\.)\s/)[0] ?? "";
+}
+
 /** Describes a lab command by its first sentence, the values of its argument, and its own flags. */
 function toLabRow(line: Line, labFlags: readonly FlagRow[]): readonly string[] {
-  const [summary = ""] = line.about.split(/(?<=\.)\s/);
   const values = line.about.match(/^(NODE|REASON) .*/gm) ?? [];
   const flags = listFlagRows(line)
     .filter(({ name }) => name !== "api" && name !== "dir")
@@ -121,7 +133,10 @@ function toLabRow(line: Line, labFlags: readonly FlagRow[]): readonly string[] {
       return `${usage}: ${first === line.name ? help : `See \`${first}\`.`}`;
     });
   const form = `${line.name} ${line.forms[0]}`.replace(" [flags]", "");
-  return [`\`${form}\``, [toMarkdown([summary, ...values].join(" ")), ...flags].join("<br>")];
+  return [
+    `\`${form}\``,
+    [toMarkdown([summarize(line), ...values].join(" ")), ...flags].join("<br>"),
+  ];
 }
 
 function describe(line: Line, sharedFlags: readonly FlagRow[]): string {
@@ -130,10 +145,11 @@ function describe(line: Line, sharedFlags: readonly FlagRow[]): string {
     .filter((row) => !shared.some(({ name }) => name === row.name))
     .map(({ usage, help }) => [usage, help]);
   const sharedNames = shared.map(({ name }) => `\`--${name}\``).join(", ");
+  const page = explainedIn[line.name];
   return [
     `## ${line.name}`,
     codeBlock(line.forms.map((form) => `leaderlab ${line.name} ${form}`)),
-    ...paragraphs(line.about),
+    ...(page ? [`${toMarkdown(summarize(line))} [Read more](${page}).`] : paragraphs(line.about)),
     ...(own.length > 0 ? [table(["flag", "meaning"], own)] : []),
     ...(shared.length > 0 ? [`[Shared flags](#shared-flags): ${sharedNames}.`] : []),
     // The manual has one table of exit codes, to which the conventions link.

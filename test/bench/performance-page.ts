@@ -58,12 +58,12 @@ The client creates watchers one round trip at a time, so that row measures laten
 
 <details><summary>All measurements</summary>
 
-| measure | unit | ours | real | ours : real | p50, p99 (ms), ours | real | CPU µs a call, ours | real |
-|---|---|---|---|---|---|---|---|---|
+| measure | unit | ours | real | ours : real |
+|---|---|---|---|---|
 ${rows.map(renderRow).join("\n")}
 
 Memory is the resident size after 20 s without load. The real etcd maps its file into memory, so it grows once its keys
-have been read.
+have been read. The command also prints latencies and CPU time.
 
 The cost of a put in the state machine alone, by the number of stored keys:
 
@@ -89,15 +89,9 @@ export function replaceRows(page: string, rows: readonly Row[]): string {
 
 function renderRow(row: Row): string {
   const { words, unit, ours, real } = selectRounds(row);
-  const [own, other] = [median(ours, "value"), median(real, "value")];
+  const [own, other] = [median(ours), median(real)];
   const ratio = ratioOf(row)?.toFixed(2).concat(" ×") ?? "–";
-  const latency = (side: readonly Measured[]) => {
-    const [p50, p99] = [median(side, "p50"), median(side, "p99")];
-    return p50 === undefined || p50 === 0 ? "–" : `${number(p50)}, ${number(p99)}`;
-  };
-  const cpu = (side: readonly Measured[]) => number(median(side, "cpuMicroseconds"));
-  const cells = [words, unit, number(own), number(other), ratio, latency(ours), latency(real)];
-  return `| ${[...cells, cpu(ours), cpu(real)].join(" | ")} |`;
+  return `| ${[words, unit, number(own), number(other), ratio].join(" | ")} |`;
 }
 
 function costTable(what: string, costs: readonly CostAt[]): string {
@@ -118,12 +112,12 @@ function selectRounds(row: Row): Row {
 /** Returns our published value divided by the real etcd's, or undefined if either is missing. */
 export function ratioOf(row: Row): number | undefined {
   const { ours, real } = selectRounds(row);
-  const [own, other] = [median(ours, "value"), median(real, "value")];
+  const [own, other] = [median(ours), median(real)];
   return own === undefined || other === undefined ? undefined : own / other;
 }
 
-function median(side: readonly Measured[], field: keyof Measured): number | undefined {
-  const values = side.flatMap((one) => one[field] ?? []).toSorted((a, b) => a - b);
+function median(side: readonly Measured[]): number | undefined {
+  const values = side.map(({ value }) => value).toSorted((a, b) => a - b);
   return values[Math.floor(values.length / 2)];
 }
 
