@@ -18,7 +18,7 @@ import {
 import { checkOptions, type OptionTable } from "@leaderlab/options";
 import { toGrpcHost } from "@leaderlab/rpc";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
-import { FlagsError } from "../flags-error.ts";
+import { FlagsError } from "../runtimes/flags-error.ts";
 import { joinHostPort, toConnectAddress } from "../runtimes/listen-address.ts";
 import { PeerProcess } from "./peer-process.ts";
 

@@ -13,10 +13,10 @@ import {
 } from "@leaderlab/lnd-sim";
 import { openPostgresBackend } from "@leaderlab/lnd-sim/postgres";
 import type { RpcClient } from "@leaderlab/rpc/client";
-import { FlagsError } from "../../flags-error.ts";
 import type { Tracer } from "../../trace/tracer.ts";
 import type { CreateWalletOptions, Host } from "../cluster-runtime.ts";
 import { initWallet } from "../create-wallet.ts";
+import { FlagsError } from "../flags-error.ts";
 import { type NodeProcess, type StartNodeOptions, startSimulatedNode } from "../node-process.ts";
 import { connectMemoryEtcd } from "./authenticated-client.ts";
 import { forkRandom } from "./fork-random.ts";

@@ -2,7 +2,7 @@ import { baseGraceMs, type DeliveryReport } from "@leaderlab/lnd-lightning";
 import { escapeReport } from "../status/escape-report.ts";
 import { CounterpartyError } from "./errors.ts";
 import type { NodeDirectory } from "./node-directory.ts";
-import { pollUntil } from "./poll-until.ts";
+import { waitUntil } from "./wait-until.ts";
 
 const emptyReport: DeliveryReport = {
   missed: [],
@@ -28,9 +28,9 @@ export async function waitForDeliveries(
     throw new CounterpartyError("conflict", message);
   }
   // A payment may be about to end, such as one that the new leader has yet to resume.
-  await pollUntil(directory.deps, () => log.unresolvedCount === 0, signal, baseGraceMs);
+  await waitUntil(directory.deps, () => log.unresolvedCount === 0, signal, baseGraceMs);
   // Later changes are not waited for, because a busy app always has some.
   const changes = new Set(log.pending);
-  await pollUntil(directory.deps, () => !log.pending.some((change) => changes.has(change)), signal);
+  await waitUntil(directory.deps, () => !log.pending.some((change) => changes.has(change)), signal);
   return escapeReport(log.report());
 }

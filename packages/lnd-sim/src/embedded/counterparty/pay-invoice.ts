@@ -6,10 +6,10 @@ import type { Payment, PayOptions } from "./counterparty.ts";
 import { CounterpartyError, PaymentError } from "./errors.ts";
 import { checkAmount, explainInvoice, outboundMsat } from "./explain-failure.ts";
 import type { CounterpartyNode, NodeDirectory } from "./node-directory.ts";
-import { pollUntil } from "./poll-until.ts";
 import { findInvoice, type ParsedInvoice, parseInvoice } from "./read-invoice.ts";
 import { findStuckPayments } from "./release-payment.ts";
 import { payeeStopped, type Settlement, sendPayment } from "./send-payment.ts";
+import { waitUntil } from "./wait-until.ts";
 
 /** Implements `Counterparty.pay`. `signal` aborts when the operation times out or has ended. */
 export async function pay(
@@ -79,7 +79,7 @@ function waitUntilReady(
   const predicate = () => isReady(invoice, directory, signal);
   return (
     directory.deps.waitForNodes?.(predicate, signal) ??
-    pollUntil(
+    waitUntil(
       directory.deps,
       async () => {
         for (const node of directory.deps.nodes()) await node.waitUntilStarted?.(signal);

@@ -2,7 +2,7 @@ import { poll } from "@leaderlab/clock";
 import type { CounterpartyDeps } from "./node-directory.ts";
 
 /** Polls until `predicate` returns true, or for at most `timeoutMs`. Rejects if the signal aborts. */
-export async function pollUntil(
+export async function waitUntil(
   { timeoutClock }: CounterpartyDeps,
   predicate: () => boolean | Promise<boolean>,
   signal: AbortSignal,
