@@ -15,14 +15,15 @@ export function servePage(
   initialView: "live" | "develop" | "simulation",
 ): RequestHandler[] {
   const opens = initialView === "simulation" ? initialView : "live";
-  const html = readFileSync(join(pageFolder, "index.html"), "utf8").replace(
-    "<html ",
-    `<html data-api="${apiUrl}" data-opens="${opens}" data-view="${initialView}" `,
-  );
+  const readHtml = () =>
+    readFileSync(join(pageFolder, "index.html"), "utf8").replace(
+      "<html ",
+      `<html data-api="${apiUrl}" data-opens="${opens}" data-view="${initialView}" `,
+    );
   return [
     (request, response, next) => {
       if (request.path === "/" && request.originalUrl.split("?")[0]?.endsWith("/")) {
-        response.type("html").send(html);
+        response.type("html").send(readHtml());
       } else next();
     },
     express.static(pageFolder, { cacheControl: false }),
