@@ -21,11 +21,12 @@ const ignored = new RegExp(`(^|/)(${ignoredNames.join("|")})$`);
 /** Other hidden entries belong to git, an editor or a lab. */
 const foreignEntry = /^\.(?!(ci|github|gitattributes|gitignore|dockerignore|npmrc)$)/;
 
-function listFiles(prefix: string): readonly string[] {
+/** Lists the paths of all files, except those in .gitignore. */
+export function listProjectPaths(prefix = ""): readonly string[] {
   return readdirSync(join(root, prefix), { withFileTypes: true }).flatMap((entry) => {
     const path = prefix + entry.name;
     if (ignored.test(path) || foreignEntry.test(entry.name)) return [];
-    if (entry.isDirectory()) return listFiles(`${path}/`);
+    if (entry.isDirectory()) return listProjectPaths(`${path}/`);
     return entry.isFile() ? [path] : [];
   });
 }
@@ -34,7 +35,7 @@ let files: readonly SourceFile[] | undefined;
 
 /** Lists the project's text files, except those in .gitignore. */
 export function projectFiles(): readonly SourceFile[] {
-  files ??= listFiles("")
+  files ??= listProjectPaths()
     .filter((path) => !/\.(gz|png|ico)$|^package-lock\.json$|go\.sum$/.test(path))
     .sort()
     .map((path) => ({ path, text: readFileSync(join(root, path), "utf8") }));
