@@ -10,7 +10,7 @@ import { ensureInstalled, hasDevDependencies, isInstalled, root } from "./instal
 import { linkSelf } from "./link-self.mjs";
 import { buildSite } from "./site.mjs";
 import { transpile } from "./transpile.mjs";
-import { runTurbo } from "./turbo.mjs";
+import { runTurboQuietly } from "./turbo.mjs";
 
 /** Builds the workspace. Exits the process if that fails. */
 export async function build({ withTypes = true } = {}) {
@@ -21,7 +21,7 @@ export async function build({ withTypes = true } = {}) {
   } else {
     await transpile();
     if (withTypes && hasDevDependencies()) {
-      await emitOrRestoreDeclarations();
+      exitOnFailure(await runTurboQuietly("declarations"));
       copyToWorkspaces();
       copyToPackage();
     }
@@ -39,15 +39,6 @@ export async function build({ withTypes = true } = {}) {
 function isNpmCacheClone() {
   const cache = process.env["npm_config_cache"];
   return cache !== undefined && root.startsWith(cache + sep);
-}
-
-async function emitOrRestoreDeclarations() {
-  /** @type {string[]} */
-  const output = [];
-  const args = ["declarations", "--output-logs=errors-only"];
-  const exitCode = await runTurbo(args, (line) => output.push(line));
-  if (exitCode !== 0) console.error(output.join("\n"));
-  exitOnFailure(exitCode);
 }
 
 /** @param {number} exitCode */

@@ -6,6 +6,7 @@
 // `dependencies`. The others are only bundled, with their licenses in dist/LICENSES.txt.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { createCommonJsEntry } from "./bundle/commonjs-entry.mjs";
 import {
   inlineEtcd3Protos,
@@ -79,3 +80,5 @@ export async function bundle() {
     { path: join(dist, "LICENSES.txt"), contents: collectLicenses(root, [metafile]) },
   ]);
 }
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) await bundle();

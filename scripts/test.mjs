@@ -1,61 +1,88 @@
-// `npm test` installs and builds what is missing, then lets turbo lint and typecheck the repository,
-// and test each package whose inputs have changed since it last passed. `--force` ignores the cache.
-// `npm test -- FOLDER|FILE ...` runs only those tests, and `--wide` only the slow ones.
+// `npm test` installs what is missing, and reruns what has changed since it last passed.
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import { build } from "./build.mjs";
 import { ensureInstalled, requireNode, root } from "./install.mjs";
-import { isSlow, testFiles } from "./tests/find-files.mjs";
-import { formatMark } from "./tests/print-run.mjs";
-import { clearSummaries, readTaskResults } from "./tests/task-results.mjs";
-import { runTurbo } from "./turbo.mjs";
+import { linkSelf } from "./link-self.mjs";
+import { isSlow, needsBuild, testFiles } from "./tests/find-files.mjs";
+import { findNearestTests, markTested } from "./tests/nearest-tests.mjs";
+import { runTasks } from "./tests/run-tasks.mjs";
+import { parseRunnerOptions } from "./tests/runner-options.mjs";
+import { runTurbo, runTurboQuietly } from "./turbo.mjs";
 
-const tasks = ["lint", "typecheck", "test", "test:root"];
+const usage = `Usage: npm test                       Rerun what your edits affect.
+       npm test -- --watch            Do that again after every edit.
+       npm test -- --force            Ignore the cache.
+       npm test -- FOLDER|FILE ...    Run only these tests; see node scripts/run-tests.mjs --help.`;
+
+/** The packages' tests come first, because the other tasks rerun after almost any edit. */
+const stages = [["test"], ["lint", "typecheck", "test:root"]];
 
 requireNode();
 const args = process.argv.slice(2);
-ensureInstalled();
-await build();
-if (args.every((arg) => arg === "--force")) {
-  process.exitCode = await runAllTasks();
+if (args.includes("--help") || args.includes("-h")) {
+  console.log(usage);
+} else if (args.length > 1 && args.some((arg) => arg === "--watch" || arg === "--force")) {
+  console.error(`--watch and --force take no other arguments.\n\n${usage}`);
+  process.exitCode = 2;
 } else {
-  const runnerArgs = args.flatMap((arg) => (arg === "--wide" ? ["--slow", root] : [arg]));
+  ensureInstalled();
+  // The link is part of the build, but turbo's cache does not restore it.
+  linkSelf();
+  process.exitCode = await run();
+}
+
+function run() {
+  if (args.length === 0) return runAffected();
+  if (args[0] === "--force") return runStages(args);
+  if (args[0] === "--watch") return runTurbo(["watch", "//#test:once", "--log-prefix=none"]);
+  return runSelected(args.flatMap((arg) => (arg === "--wide" ? ["--slow", root] : [arg])));
+}
+
+/** Stops early if a test next to an edit fails. Like the functions below, returns the exit code. */
+function runAffected() {
+  const nearest = findNearestTests();
+  if (nearest.length > 0) {
+    console.log("Running the tests next to your edits. The rest follows if they pass.");
+    if (runFiles(nearest) !== 0) return 1;
+    console.log("\nRunning everything else that your edits affect.");
+  }
+  return runStages([]);
+}
+
+/** @param {string[]} runnerArgs */
+async function runSelected(runnerArgs) {
+  const { suites } = parseRunnerOptions(runnerArgs);
+  const isBuildNeeded = suites.some(({ files }) => files.some(needsBuild));
+  if (isBuildNeeded && (await runTurboQuietly("build")) !== 0) return 1;
+  return runFiles(runnerArgs);
+}
+
+/** @param {string[]} runnerArgs */
+function runFiles(runnerArgs) {
   const runner = join(root, "scripts", "run-tests.mjs");
-  const { status } = spawnSync(process.execPath, [runner, ...runnerArgs], { stdio: "inherit" });
-  process.exitCode = status ?? 1;
+  return spawnSync(process.execPath, [runner, ...runnerArgs], { stdio: "inherit" }).status ?? 1;
 }
 
-/** @type {(id: string, isPassed: boolean, counts?: string) => void} */
-function printTask(id, isPassed, counts = "") {
-  const name = id.replace(/^(@leaderlab\/|\/\/[#:])|[#:]test$/g, "");
-  console.log(`${formatMark(isPassed)} ${name.padEnd(16)} ${counts}`.trimEnd());
+/** @param {string[]} turboFlags */
+async function runStages(turboFlags) {
+  markTested();
+  const results = [];
+  for (const tasks of stages) {
+    const stage = await runTasks([...tasks, ...turboFlags]);
+    if (stage.isAborted) return 1;
+    results.push(...stage.results);
+  }
+  return printSummary(results);
 }
 
-/** Runs the tasks, prints a line for each and then the failures, and returns the exit code. */
-async function runAllTasks() {
-  clearSummaries();
-  /** @type {string[]} */
-  const turboMessages = [];
-  const output = ["--output-logs=full", "--log-order=stream", "--log-prefix=task"];
-  const flags = ["--continue", "--summarize", ...output, ...args];
-  const status = await runTurbo([...tasks, ...flags], (line) => {
-    const [, id, text = ""] = /^((?:@leaderlab|\/)\/\S+): ?(.*)/.exec(line) ?? [];
-    const [, passed, failed] = /^(\d+) passed, (\d+) failed, \d+ skipped$/.exec(text) ?? [];
-    if (id === undefined) turboMessages.push(line);
-    else if (passed) printTask(id, passed !== "0" && failed === "0", text.replace(/, 0 \w+/g, ""));
-  });
-  const results = readTaskResults();
-  for (const { id, hasFailed, hasCounts } of results) if (!hasCounts) printTask(id, !hasFailed);
-  const failedTasks = results.filter(({ hasFailed }) => hasFailed);
-  for (const { id, failures } of failedTasks) console.log(`\n${id} failed:\n${failures}\n`);
-  // If turbo itself failed or was interrupted, no task reports it.
-  if (status !== 0 && failedTasks.length === 0) console.log(turboMessages.join("\n"));
+/** @param {Awaited<ReturnType<typeof runTasks>>["results"]} results */
+function printSummary(results) {
+  for (const { id, hasFailed, failures } of results)
+    if (hasFailed) console.log(`\n${id} failed:\n${failures}\n`);
   /** @param {"passed" | "failed" | "skipped"} field */
   const sum = (field, items = results) => items.reduce((total, result) => total + result[field], 0);
-  const fromCache = sum(
-    "passed",
-    results.filter(({ isCached }) => isCached),
-  );
+  const cached = results.filter(({ isCached }) => isCached);
+  const fromCache = sum("passed", cached);
   if (fromCache > 0) {
     console.log(
       `${fromCache} results came from the cache. Rerun them with \`npm test -- --force\`.`,
@@ -63,7 +90,6 @@ async function runAllTasks() {
   }
   const slowCount = testFiles(root).filter(isSlow).length;
   console.log(`Skipped ${slowCount} slow test files. Run them with \`npm run test:wide\`.`);
-  const failed = Math.max(sum("failed"), status === 0 ? 0 : 1);
-  console.log(`${sum("passed")} passed, ${failed} failed, ${sum("skipped")} skipped`);
-  return failed === 0 && sum("passed") > 0 ? 0 : 1;
+  console.log(`${sum("passed")} passed, ${sum("failed")} failed, ${sum("skipped")} skipped`);
+  return sum("failed") === 0 && sum("passed") > 0 ? 0 : 1;
 }

@@ -9,7 +9,7 @@ import { stripVTControlCharacters } from "node:util";
 import { root } from "./install.mjs";
 
 /**
- * Runs `turbo run` with these arguments, and resolves with its exit code. Its output goes to
+ * Runs turbo with these arguments, and resolves with its exit code. Its output goes to
  * `onLine`, or else to the terminal.
  * @param {string[]} args
  * @param {(line: string) => void} [onLine]
@@ -32,7 +32,7 @@ export async function runTurbo(args, onLine) {
     npm_config_update_notifier: "false",
   };
   const turbo = join(root, "node_modules", "turbo", "bin", "turbo");
-  const child = spawn(process.execPath, [turbo, "run", ...args], {
+  const child = spawn(process.execPath, [turbo, ...args], {
     cwd: root,
     env,
     stdio: onLine ? ["ignore", "pipe", "pipe"] : "inherit",
@@ -45,8 +45,22 @@ export async function runTurbo(args, onLine) {
   return code ?? 1;
 }
 
+/**
+ * Runs a task, or restores its files from the cache. Prints its output only if it fails.
+ * @param {string} task
+ */
+export async function runTurboQuietly(task) {
+  /** @type {string[]} */
+  const output = [];
+  const exitCode = await runTurbo(["run", task, "--output-logs=errors-only"], (line) =>
+    output.push(line),
+  );
+  if (exitCode !== 0) console.error(output.join("\n"));
+  return exitCode;
+}
+
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const args = process.argv.slice(2);
   if (!args.some((arg) => arg.startsWith("--output-logs"))) args.push("--output-logs=new-only");
-  process.exitCode = await runTurbo(args);
+  process.exitCode = await runTurbo(["run", ...args]);
 }

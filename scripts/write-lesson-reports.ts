@@ -1,7 +1,7 @@
 /**
  * Compares each recording of real lnd that a lesson links to with its prediction, and writes the
  * reports. That takes a few minutes, so `npm run gen` leaves it out. Run `npm run gen:reports` when
- * test/conformance/incidents/lesson-reports.test.ts says that a report is out of date.
+ * test/lesson-reports.test.ts says that a report is out of date.
  */
 import { writeFileSync } from "node:fs";
 import { writeReport } from "@leaderlab/experiments/comparison";

@@ -7,6 +7,7 @@ import { build, formatMessages } from "esbuild";
 import { root } from "../install.mjs";
 
 const cacheDir = join(root, ".cache", "tests");
+const moduleUrl = /import\.meta\.url/g;
 const fastCheck = join(root, "scripts", "tests", "fast-check.mjs");
 
 /**
@@ -44,7 +45,27 @@ export async function compileTests(files) {
  * @param {Map<string, string>} replaced
  */
 export function compile(files, folder, replaced = new Map()) {
-  return build({
+  return build(createBuildOptions(files, folder, replaced));
+}
+
+/**
+ * Returns these files, and all workspace files that they import, directly or not.
+ * @param {string[]} files
+ */
+export async function listImportedFiles(files) {
+  const options = createBuildOptions(files, cacheDir, new Map());
+  const { metafile } = await build({ ...options, sourcemap: false, write: false, metafile: true });
+  return Object.keys(metafile.inputs);
+}
+
+/**
+ * @param {string[]} files
+ * @param {string} folder
+ * @param {Map<string, string>} replaced
+ * @returns {import("esbuild").BuildOptions}
+ */
+function createBuildOptions(files, folder, replaced) {
+  return {
     absWorkingDir: root,
     entryPoints: files,
     outbase: root,
@@ -60,7 +81,7 @@ export function compile(files, folder, replaced = new Map()) {
     sourcesContent: false,
     logLevel: "silent",
     plugins: [workspaceOnly(replaced)],
-  });
+  };
 }
 
 /**
@@ -92,9 +113,9 @@ const workspaceOnly = (replaced) => ({
     onLoad({ filter: /\.(ts|mjs)$/ }, ({ path }) => {
       const text = replaced.get(path) ?? readFileSync(path, "utf8");
       // Let esbuild read an unchanged file itself, which is faster than passing it the text.
-      if (!replaced.has(path) && !text.includes("import.meta.url")) return undefined;
+      if (!replaced.has(path) && text.search(moduleUrl) < 0) return undefined;
       const url = JSON.stringify(pathToFileURL(path).href);
-      return { loader: "ts", contents: text.replaceAll("import.meta.url", url) };
+      return { loader: "ts", contents: text.replaceAll(moduleUrl, url) };
     });
   },
 });

@@ -57,6 +57,14 @@ export function isSlow(file) {
 }
 
 /**
+ * Returns whether a test file may use the built package. The packages' quick tests may not.
+ * @param {string} file
+ */
+export function needsBuild(file) {
+  return isSlow(file) || file.startsWith("test/");
+}
+
+/**
  * Returns whether a test file draws its inputs from a seed that the environment can change.
  * @param {string} file
  */

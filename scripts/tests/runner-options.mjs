@@ -36,8 +36,8 @@ const flags = /** @type {const} */ ({
 });
 
 /** Returns the selected suites and the options of the run. Exits with code 2 on bad input. */
-export function parseRunnerOptions() {
-  const { values, positionals: paths } = parse();
+export function parseRunnerOptions(args = process.argv.slice(2)) {
+  const { values, positionals: paths } = parse(args);
   if (values.help) {
     console.log(usage);
     process.exit(0);
@@ -82,9 +82,10 @@ function getSuites(name, paths) {
   return list?.listSuites() ?? exitWithUsage(`there is no list of suites called ${name}`);
 }
 
-function parse() {
+/** @param {string[]} args */
+function parse(args) {
   try {
-    return parseArgs({ options: flags, allowPositionals: true });
+    return parseArgs({ args, options: flags, allowPositionals: true });
   } catch (error) {
     return exitWithUsage(/** @type {Error} */ (error).message);
   }

@@ -102,7 +102,10 @@ function listGate() {
     suite("", select(["packages", "apps"], leftOut).filter(isSlow)),
     suite("", select(["test/conformance", "test/compatibility"], leftOut).filter(isSlow)),
     suite("", named("test/e2e", "playground check project-lab")),
-    suite("", named("test", "sweep/verdicts sweep/first-answer package.slow")),
+    suite(
+      "",
+      named("test", "sweep/verdicts sweep/first-answer package.slow tooling/cache-inputs.slow"),
+    ),
     suite(
       "",
       named("test/embedding", "start-lab embedding watchdog fence start-contract lab-errors"),

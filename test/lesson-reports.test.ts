@@ -7,11 +7,11 @@ import {
   readRunSettings,
   realRuns,
   reportFileName,
-} from "../../../apps/page/src/course/real-runs.ts";
-import { readLesson } from "../../../apps/page/src/lessons/lesson.ts";
-import { readRecordedIncident, reportFolder } from "./lesson-reports.ts";
-import { readPolls } from "./read-polls.ts";
-import { toTimeline } from "./to-timeline.ts";
+} from "../apps/page/src/course/real-runs.ts";
+import { readLesson } from "../apps/page/src/lessons/lesson.ts";
+import { readRecordedIncident, reportFolder } from "./conformance/incidents/lesson-reports.ts";
+import { readPolls } from "./conformance/incidents/read-polls.ts";
+import { toTimeline } from "./conformance/incidents/to-timeline.ts";
 
 const outOfDate = "run `npm run gen:reports`";
 

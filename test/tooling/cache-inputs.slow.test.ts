@@ -1,0 +1,58 @@
+import assert from "node:assert/strict";
+import { join, posix } from "node:path";
+import { test } from "node:test";
+import { listImportedFiles } from "../../scripts/tests/compile-tests.mjs";
+import { isSlow, testFiles } from "../../scripts/tests/find-files.mjs";
+import { runTurbo } from "../../scripts/turbo.mjs";
+import { root } from "../tidy/source-files.ts";
+
+interface Task {
+  readonly taskId: string;
+  readonly directory: string;
+  readonly command: string;
+  readonly inputs: Readonly<Record<string, string>>;
+  readonly dependencies: readonly string[];
+}
+
+const lines: string[] = [];
+await runTurbo(["run", "test", "test:root", "--dry=json"], (line) => lines.push(line));
+const json = lines.slice(lines.indexOf("{"), lines.lastIndexOf("}") + 1).join("\n");
+const tasks: readonly Task[] = JSON.parse(json).tasks;
+
+/** Returns the files whose contents decide whether turbo reuses a task's result. */
+function listHashedFiles(taskId: string): ReadonlySet<string> {
+  const ids = new Set([taskId]);
+  const files = new Set<string>();
+  for (const id of ids) {
+    const task = tasks.find((candidate) => candidate.taskId === id) ?? assert.fail(`no task ${id}`);
+    for (const file of Object.keys(task.inputs)) files.add(posix.join(task.directory, file));
+    for (const dependency of task.dependencies) ids.add(dependency);
+  }
+  return files;
+}
+
+for (const { taskId, directory, command } of tasks) {
+  const [, folder] = /run-tests\.mjs --quick (\S+)/.exec(command) ?? [];
+  if (folder === undefined) continue;
+  test(`${taskId} reruns after an edit to any file that its tests import`, async () => {
+    const quick = testFiles(join(root, directory, folder)).filter((file) => !isSlow(file));
+    // The conformance tests start this command in a process of its own.
+    const started = directory === "test" ? ["apps/cli/src/commands/etcd.ts"] : [];
+    const imported = await listImportedFiles([...quick, ...started]);
+    assert.ok(imported.length > quick.length);
+    const hashed = listHashedFiles(taskId);
+    assert.deepEqual(
+      imported.filter((file) => !hashed.has(file) && !file.includes("node_modules/")),
+      [],
+    );
+  });
+}
+
+test("an edit to check, the lab or the page does not rerun the conformance tests", () => {
+  const hashed = [...listHashedFiles("@leaderlab/test#test")];
+  assert.ok(hashed.includes("packages/etcd-core/src/index.ts"));
+  assert.deepEqual(
+    hashed.filter((file) => /^(packages\/(check|lab)|apps\/page)\//.test(file)),
+    [],
+  );
+});
