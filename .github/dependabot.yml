@@ -10,12 +10,11 @@ updates:
       # These pin each other's exact versions. Updating only one would bundle two copies.
       cryptography:
         patterns: ["@noble/*", "@scure/*"]
-      # Keep the earlier versions in peerDependencies, because users have installed them.
-      pglite:
-        patterns: ["@electric-sql/*"]
       minor-and-patch:
         update-types: [minor, patch]
     ignore:
+      # Users install this exact PGlite as a peer, so another version would break their upgrade.
+      - dependency-name: "@electric-sql/*"
       # The types are those of the oldest supported Node.
       - dependency-name: "@types/node"
         update-types: ["version-update:semver-major"]

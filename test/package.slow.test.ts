@@ -43,13 +43,9 @@ test("the package depends on the versions that the workspace is tested with", ()
     readdirSync(join(root, place)).map((name) => `${place}/${name}`),
   );
   const used = Object.assign({}, ...folders.map((folder) => manifestOf(folder).dependencies));
-  // A peer dependency also accepts the versions that earlier releases told users to install.
-  const peers = Object.entries(manifest.peerDependencies).map(
-    ([name, range]) => [name, range.split(" || ").at(-1)] as const,
-  );
-  const wanted = { ...manifest.dependencies, ...Object.fromEntries(peers) };
+  const wanted = { ...manifest.dependencies, ...manifest.peerDependencies };
   for (const [name, version] of Object.entries(wanted)) assert.equal(used[name], version, name);
-  const optional = peers.map((row) => row.join("@"));
+  const optional = Object.entries(manifest.peerDependencies).map((row) => row.join("@"));
   assert.deepEqual([pglitePackages[0]], optional);
 });
 
