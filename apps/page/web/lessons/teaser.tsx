@@ -2,6 +2,8 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { GuessValue } from "../../src/lessons/prompt.ts";
 import { prefersReducedMotion } from "../ui/frames.ts";
 
+type Bounds = Record<"left" | "top" | "width" | "height", string>;
+
 /**
  * What a reader brings from the landing page, which has asked its own question. The guess is not
  * scored, because that page gives no facts to reason from.
@@ -9,16 +11,16 @@ import { prefersReducedMotion } from "../ui/frames.ts";
 export interface Teaser {
   readonly guess: GuessValue | undefined;
   /** Where lnd-1 and lnd-2 were on that page. */
-  readonly boxes: readonly Keyframe[];
+  readonly boxes: readonly Bounds[];
 }
 
-export function getBounds(element: Element): Keyframe {
+export function getBounds(element: Element): Bounds {
   const { x, y, width, height } = element.getBoundingClientRect();
   return { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` };
 }
 
 /** A box of the landing page on its way to its node in the lesson's diagram. */
-export function MovingBox({ from, node }: { from: Keyframe; node: string }) {
+export function MovingBox({ from, node }: { from: Bounds; node: string }) {
   const [hasArrived, setArrived] = useState(prefersReducedMotion);
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
