@@ -23,7 +23,8 @@ ${renderChanges(election)}
 ### Changes that are not simulated
 
 Some changes are not simulated, such as those to the sweeper, gossip and the database. \`upgrade\` marks them, so that you can check them yourself.
-In a cluster, note that a new release can migrate the database at its first start. An older standby that is elected afterwards finds a newer database.`;
+In a cluster, note that a new release can migrate the database at its first start. An older standby that is elected afterwards finds a newer database.
+On SQLite and Postgres, a channel that 0.21 closed looks open to older versions.`;
 }
 
 function renderChanges(changes: readonly VersionChange[]): string {

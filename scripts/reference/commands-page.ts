@@ -35,6 +35,7 @@ Drop-in programs are exempt.
   \`pay\` exits with 1 for an invalid invoice too. See also [verdicts](troubleshooting.md#verdicts).
 - Errors go to standard error. With \`--json\`, standard output also gets \`{"kind":"error","error":"…","exitCode":2}\`, unless it already has the report.
 - Ctrl-C or SIGTERM ends a command within 2 s, even if nothing reads its output. \`race\` can wait 5 s for a copy that ignores SIGTERM, and \`drill\` [restores its node first](drill-checks.md#safeguards-and-limits).
+- Control characters in values from etcd, files and requests are printed as escapes, except in a piped or redirected patch.
 - A DURATION has a unit: \`250ms\`, \`30s\`, \`1m30s\`, \`24h\`. An AMOUNT is in satoshis, or in bitcoin as in \`0.5btc\`.`;
 
 /** Renders docs/reference/commands.md from the tables that also parse command lines and print `--help`. */
