@@ -49,13 +49,13 @@ export function compile(files, folder, replaced = new Map()) {
 }
 
 /**
- * Returns these files, and all workspace files that they import, directly or not.
+ * Returns the imports of these files, and of every workspace file that they lead to.
  * @param {string[]} files
  */
-export async function listImportedFiles(files) {
+export async function readImportGraph(files) {
   const options = createBuildOptions(files, cacheDir, new Map());
   const { metafile } = await build({ ...options, sourcemap: false, write: false, metafile: true });
-  return Object.keys(metafile.inputs);
+  return metafile.inputs;
 }
 
 /**

@@ -45,12 +45,12 @@ test("no workspace imports another by a relative path, which turbo's cache would
   assert.deepEqual(escaping, []);
 });
 
-test("a workspace whose quick tests read test/data declares those files as turbo inputs", () => {
+test("a workspace whose quick tests read test/data or examples declares those files as turbo inputs", () => {
   const undeclared = workspaces.flatMap(({ folder }) => {
     const config = files.find(({ path }) => path === `${folder}/turbo.json`)?.text ?? "";
     return files
       .filter(({ path }) => path.startsWith(`${folder}/`) && /(?<!\.slow\.test)\.ts$/.test(path))
-      .flatMap(({ text }) => text.match(/(?<=\.\.\/)test\/data\/[\w.-]*/g) ?? [])
+      .flatMap(({ text }) => text.match(/(?<=\.\.\/)(?:test\/data|examples)\/[\w.-]*/g) ?? [])
       .filter((data) => !config.includes(data))
       .map((data) => `${folder}: ${data}`);
   });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { join, posix } from "node:path";
 import { test } from "node:test";
-import { listImportedFiles } from "../../scripts/tests/compile-tests.mjs";
+import { readImportGraph } from "../../scripts/tests/compile-tests.mjs";
 import { isSlow, testFiles } from "../../scripts/tests/find-files.mjs";
 import { runTurbo } from "../../scripts/turbo.mjs";
 import { root } from "../tidy/source-files.ts";
@@ -19,6 +19,22 @@ await runTurbo(["run", "test", "test:root", "--dry=json"], (line) => lines.push(
 const json = lines.slice(lines.indexOf("{"), lines.lastIndexOf("}") + 1).join("\n");
 const tasks: readonly Task[] = JSON.parse(json).tasks;
 
+/** The conformance tests start this command, without the flags for which it loads more on demand. */
+const etcdCommand = "apps/cli/src/commands/etcd.ts";
+const listQuickTests = (folder: string) => testFiles(folder).filter((file) => !isSlow(file));
+const graph = await readImportGraph([...listQuickTests(root), etcdCommand]);
+
+function listImportedFiles(entryPoints: readonly string[]): readonly string[] {
+  const files = new Set(entryPoints);
+  for (const file of files) {
+    for (const { path, external, kind } of graph[file]?.imports ?? []) {
+      const isOnDemand = file === etcdCommand && kind === "dynamic-import";
+      if (!external && !isOnDemand) files.add(path);
+    }
+  }
+  return [...files];
+}
+
 /** Returns the files whose contents decide whether turbo reuses a task's result. */
 function listHashedFiles(taskId: string): ReadonlySet<string> {
   const ids = new Set([taskId]);
@@ -34,11 +50,9 @@ function listHashedFiles(taskId: string): ReadonlySet<string> {
 for (const { taskId, directory, command } of tasks) {
   const [, folder] = /run-tests\.mjs --quick (\S+)/.exec(command) ?? [];
   if (folder === undefined) continue;
-  test(`${taskId} reruns after an edit to any file that its tests import`, async () => {
-    const quick = testFiles(join(root, directory, folder)).filter((file) => !isSlow(file));
-    // The conformance tests start this command in a process of its own.
-    const started = directory === "test" ? ["apps/cli/src/commands/etcd.ts"] : [];
-    const imported = await listImportedFiles([...quick, ...started]);
+  test(`${taskId} reruns after an edit to any file that its tests import`, () => {
+    const quick = listQuickTests(join(root, directory, folder));
+    const imported = listImportedFiles(directory === "test" ? [...quick, etcdCommand] : quick);
     assert.ok(imported.length > quick.length);
     const hashed = listHashedFiles(taskId);
     assert.deepEqual(
@@ -53,6 +67,7 @@ test("an edit to check, the lab or the page does not rerun the conformance tests
   assert.ok(hashed.includes("packages/etcd-core/src/index.ts"));
   assert.deepEqual(
     hashed.filter((file) => /^(packages\/(check|lab)|apps\/page)\//.test(file)),
-    [],
+    // Every command uses this file to print its errors.
+    ["packages/check/src/report/visible-text.ts"],
   );
 });
