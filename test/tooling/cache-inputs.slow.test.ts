@@ -65,9 +65,12 @@ for (const { taskId, directory, command } of tasks) {
 test("an edit to check, the lab or the page does not rerun the conformance tests", () => {
   const hashed = [...listHashedFiles("@leaderlab/test#test")];
   assert.ok(hashed.includes("packages/etcd-core/src/index.ts"));
+  // Every command uses these files to print its errors.
+  const shared = /lab\/src\/messages\/|visible-text/;
   assert.deepEqual(
-    hashed.filter((file) => /^(packages\/(check|lab)|apps\/page)\//.test(file)),
-    // Every command uses this file to print its errors.
-    ["packages/check/src/report/visible-text.ts"],
+    hashed.filter(
+      (file) => /^(packages\/(check|lab)|apps\/page)\//.test(file) && !shared.test(file),
+    ),
+    [],
   );
 });
