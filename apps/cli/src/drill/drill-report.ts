@@ -48,7 +48,7 @@ export function renderVerdict(report: DrillReport, style: Style): string {
     const seconds =
       Math.ceil(Math.max(100, ...failovers.map(({ takeoverMs }) => takeoverMs)) / 100) / 10;
     const command = formatCommand(["timing", "--takeover", `${seconds}s`, "lnd.conf"]);
-    lines.push(`For the worst case with this takeover: ${command}`);
+    lines.push(`For the worst case with this takeover and no watchdog: ${command}`);
   }
   return `${lines.join("\n")}\n`;
 }
