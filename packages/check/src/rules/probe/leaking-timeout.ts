@@ -17,7 +17,7 @@ export const leakingTimeout: CheckRule = {
   reason:
     "lnd's image has BusyBox's `timeout`, which forks a detached timer. The container's PID 1 has to reap that timer, and lnd reaps nothing. Every probe therefore leaves a zombie, which holds a process ID until the container restarts.",
   advice:
-    "Give the container a PID 1 that reaps orphans: set `shareProcessNamespace: true` in the pod's spec, or `init: true` in the Compose service. Or use curl or GNU wget, which have time limits of their own.",
+    "Give the container a PID 1 that reaps orphans: set `shareProcessNamespace: true` in the pod's spec, or `init: true` in the Compose service (we have run only the first). Or use curl or GNU wget, which have time limits of their own.",
   example: {
     wrong:
       'lnd:\n  image: lightninglabs/lnd\n  healthcheck: {test: "timeout 4 lncli state | grep -q SERVER_ACTIVE"}',
