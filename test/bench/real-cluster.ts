@@ -64,6 +64,10 @@ export async function timeRealCluster(): Promise<number> {
   await using btcd = await startBtcd(folder);
   await using etcd = await startBenchServer("real", parts.etcd.program);
   await poll(() => btcd.call("generate", 101));
+  // btcd 0.25 activates segwit only at height 432. Later versions don't need these blocks, so they are not timed.
+  const miningStartMs = performance.now();
+  await btcd.call("generate", 340);
+  const miningMs = performance.now() - miningStartMs;
   const startNode = (id: string) =>
     startLnd(join(folder, id), [
       ...btcd.lndFlags,
@@ -90,5 +94,5 @@ export async function timeRealCluster(): Promise<number> {
     alice.waitForChannel(),
     standby.waitForState("WAITING_TO_START"),
   ]);
-  return performance.now() - startMs;
+  return performance.now() - startMs - miningMs;
 }
