@@ -2,7 +2,7 @@ import { type ConfEntry, detectDeclaredElection } from "../../../model/deploymen
 import type { ServiceUnit } from "../../../model/deployment/service-unit.ts";
 import { describeSetting, type UnitSetting, unitTimeMs } from "./unit-settings.ts";
 
-/** Reads how systemd supervises a unit, with systemd's defaults. A limit of 0 disables that limit. */
+/** Reads a unit's start and restart settings, and applies systemd's defaults. Zero means no limit. */
 export function buildUnit(
   settings: readonly UnitSetting[],
   entries: readonly ConfEntry[],

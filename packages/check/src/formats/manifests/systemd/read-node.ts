@@ -3,7 +3,7 @@ import type { FindScript } from "../../../harness/scripts/script-file.ts";
 import type { DeclaredNode } from "../../../model/deployment/declared-node.ts";
 import { flagEntries } from "../../../model/deployment/flag-entries.ts";
 import type { LndLaunch } from "../../../model/deployment/launch.ts";
-import { readUnitCommand, type UnitEnvironment } from "./unit-commands.ts";
+import type { UnitEnvironment } from "./unit-commands.ts";
 import { findUnmodelledSettings, type UnitSetting } from "./unit-settings.ts";
 
 export interface CommandContext {
@@ -12,11 +12,17 @@ export interface CommandContext {
   readonly find: FindScript;
 }
 
-/** Reads the flags in a unit's `ExecStart`, and how it launches lnd if it does. */
+interface NodeContext extends CommandContext {
+  /** The command line of `ExecStart`, with its variables expanded. */
+  readonly words: readonly string[];
+  readonly isLnd: boolean;
+}
+
+/** Reads the flags in a unit's `ExecStart`. If it starts lnd, the result also describes the launch. */
 export function readNode(
   execStart: UnitSetting,
   settings: readonly UnitSetting[],
-  { environment, find, isLnd }: CommandContext & { readonly isLnd: boolean },
+  { environment, find, words, isLnd }: NodeContext,
 ): DeclaredNode {
   const sources = [...settings.filter(({ name }) => name === "Environment"), execStart];
   const scripts = sources.map(({ text, range }) =>
@@ -24,7 +30,6 @@ export function readNode(
   );
   // Specifiers such as %H differ between machines.
   const entries = flagEntries(scripts, (value) => /%[HliImn]|\$\{?HOSTNAME/.test(value));
-  const words = readUnitCommand(execStart, environment)?.argv ?? [];
   if (!isLnd) return { subject: "ExecStart", isUnit: true, entries };
   // With `docker run … IMAGE FLAGS`, lnd's flags follow the image.
   const imageIndex = findLndImage(words);

@@ -50,13 +50,13 @@ export function readUnit(
     const installed = locateInstalledFile(source, path, (item) => readFile(item) !== undefined);
     return readHostFile(path, readFile(installed ?? baseName(path)));
   });
-  const argv = (execStart && readUnitCommand(execStart, environment)?.argv) ?? [];
-  const isLnd = startsLnd(argv, (path) => (path.startsWith("/") ? find(path)?.text : undefined));
+  const words = (execStart && readUnitCommand(execStart, environment)?.argv) ?? [];
+  const isLnd = startsLnd(words, (path) => (path.startsWith("/") ? find(path)?.text : undefined));
   const waitCommands = settings.filter((setting) => waitsForLnd(setting, isLnd));
   const containers = waitCommands.flatMap((item) =>
     readWaitCommand(item, describeSetting(settings, item), { environment, unjudged, find }),
   );
-  const node = execStart && readNode(execStart, settings, { environment, find, isLnd });
+  const node = execStart && readNode(execStart, settings, { environment, find, words, isLnd });
   return {
     containers,
     notices: [],
