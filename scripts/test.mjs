@@ -69,8 +69,12 @@ async function runStages(turboFlags) {
   const results = [];
   for (const tasks of stages) {
     const stage = await runTasks([...tasks, ...turboFlags]);
-    if (stage.isAborted) return 1;
     results.push(...stage.results);
+    if (stage.isAborted) {
+      printSummary(results);
+      console.log("The run was aborted, so these counts are incomplete.");
+      return 1;
+    }
   }
   return printSummary(results);
 }
