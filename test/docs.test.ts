@@ -11,11 +11,11 @@ import { listExamples } from "../scripts/manual/example-links.ts";
 import { referencePages } from "../scripts/write-reference.ts";
 import { assertShows } from "./harness/sample-output.ts";
 import { temporaryFolder } from "./harness/temporary-folder.ts";
+import { withoutCode } from "./tidy/markdown.ts";
 import { projectFiles, root } from "./tidy/source-files.ts";
 
 const read = (path: string) => readFileSync(join(root, path), "utf8");
 const pages = projectFiles().filter(({ path }) => /^(docs\/.*|[A-Z]+|.*\/README)\.md$/.test(path));
-const withoutCode = (text: string) => text.replace(/^```.*?^```/gms, "");
 
 for (const [page, render] of Object.entries(referencePages)) {
   test(`${page} matches the code`, async () => {

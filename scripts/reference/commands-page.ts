@@ -15,7 +15,7 @@ interface FlagRow {
   readonly help: string;
 }
 
-/** The commands that another page explains. This page gives their first sentence and a link. */
+/** Maps a command to the page that explains it. The reference links there instead of repeating it. */
 const explainedIn: Readonly<Record<string, string>> = {
   link: "faults.md#links",
   timing: "../guides/timing.md",

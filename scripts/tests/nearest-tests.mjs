@@ -5,7 +5,7 @@ import { dirname, join, posix } from "node:path";
 import { root } from "../install.mjs";
 import { filesIn, isSlow } from "./find-files.mjs";
 
-/** Its modification time is when the nearest tests last passed. */
+/** A source file counts as edited if it is newer than this file. */
 const stampFile = join(root, ".cache", "nearest-tests.stamp");
 /** More files than this would delay the first verdict. */
 const maxFiles = 8;

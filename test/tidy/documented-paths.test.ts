@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { withoutCode } from "./markdown.ts";
 import { listProjectPaths, projectFiles } from "./source-files.ts";
 
-/** Every run of whole names in a path, because a page may name a file relative to any folder. */
+/** All subpaths of the project's files, because a page may give a path relative to any folder. */
 const knownPaths = new Set(
   listProjectPaths()
     // ARCHITECTURE.md leaves out each package's src folder.
@@ -15,14 +16,14 @@ const knownPaths = new Set(
     }),
 );
 
-/** A path below one of the repository's folders, or a TypeScript file. Other files may be a user's. */
+/** Matches our own folders and TypeScript files. Any other path may refer to the user's project. */
 const projectPath =
   /^(?:apps|clients|compat|docs|examples|packages|scripts|src|stubs|test|web|\.ci)\/|^\w.*\.tsx?$/;
-/** A word in capitals, such as NAME, stands for any name. */
+/** Matches an uppercase placeholder, as in `test/NAME.ts`. */
 const placeholder = /\b(?!README|LICENSE)[A-Z]{2,}\b/;
 
 function findMissingPaths(markdown: string): readonly string[] {
-  const spans = markdown.replace(/^```.*?^```/gms, "").match(/`[^`\n]+`/g) ?? [];
+  const spans = withoutCode(markdown).match(/`[^`\n]+`/g) ?? [];
   return spans
     .flatMap((span) => span.slice(1, -1).split(" "))
     .filter((word) => /^[\w./-]+$/.test(word) && projectPath.test(word) && !placeholder.test(word))

@@ -19,7 +19,7 @@ await runTurbo(["run", "test", "test:root", "--dry=json"], (line) => lines.push(
 const json = lines.slice(lines.indexOf("{"), lines.lastIndexOf("}") + 1).join("\n");
 const tasks: readonly Task[] = JSON.parse(json).tasks;
 
-/** The conformance tests start this command, without the flags for which it loads more on demand. */
+/** The conformance tests spawn this command. They pass no flag that triggers its dynamic imports. */
 const etcdCommand = "apps/cli/src/commands/etcd.ts";
 const listQuickTests = (folder: string) => testFiles(folder).filter((file) => !isSlow(file));
 const graph = await readImportGraph([...listQuickTests(root), etcdCommand]);
@@ -47,10 +47,16 @@ function listHashedFiles(taskId: string): ReadonlySet<string> {
   return files;
 }
 
-for (const { taskId, directory, command } of tasks) {
-  const [, folder] = /run-tests\.mjs --quick (\S+)/.exec(command) ?? [];
-  if (folder === undefined) continue;
+// turbo also lists a task for each workspace that lacks the script.
+const testTasks = tasks.filter(
+  ({ taskId, command }) => taskId.includes("#test") && command !== "<NONEXISTENT>",
+);
+assert.ok(testTasks.length > 20);
+
+for (const { taskId, directory, command } of testTasks) {
   test(`${taskId} reruns after an edit to any file that its tests import`, () => {
+    const [, folder] = /run-tests\.mjs --quick (\S+)/.exec(command) ?? [];
+    assert.ok(folder, `cannot tell which tests this command runs: ${command}`);
     const quick = listQuickTests(join(root, directory, folder));
     const imported = listImportedFiles(directory === "test" ? [...quick, etcdCommand] : quick);
     assert.ok(imported.length > quick.length);

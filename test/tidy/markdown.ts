@@ -1,0 +1,2 @@
+/** Removes the fenced code blocks from a page. */
+export const withoutCode = (markdown: string) => markdown.replace(/^```.*?^```/gms, "");
