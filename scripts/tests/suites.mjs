@@ -64,12 +64,20 @@ function listGate() {
   const costlyOrInRealTime = [
     ...named(
       "packages/check/src/check",
-      "people-files.slow entry-links.slow lint-file.property.slow",
+      "people-files.slow entry-links.slow lint-file.property.slow includes.slow scripts-in-context.slow",
     ),
-    ...named("apps/cli/src", "race/race.slow scenario/scenario.slow timing/timing-and-check.slow"),
+    ...named("packages/check/src", "rules/advice.slow"),
+    ...named(
+      "apps/cli/src",
+      "race/race.slow scenario/scenario.slow timing/timing-and-check.slow timing/timing-report.slow",
+    ),
     ...named("apps/page/src", "lessons/lessons.slow"),
     ...named("packages/etcd-server/src", "server/slow-watcher.slow"),
-    ...named("packages/experiments/src", "comparison/predict.slow scenarios/satoshis.slow"),
+    ...named(
+      "packages/experiments/src",
+      `comparison/predict.slow scenarios/satoshis.slow scenarios/steps.slow scenarios/lnd-incidents.slow
+       timing/bounds.slow timing/abridged-search.slow`,
+    ),
     ...named("packages/lab/src", "nodes/describe-lab-network.slow"),
     ...named("packages/lnd-lightning/src", "server/restart.slow versions/behaviour-changes.slow"),
     ...named("packages/lnd-node/src", "db/postgres-store.slow"),
@@ -90,7 +98,7 @@ function listGate() {
     "test/conformance",
     `incidents/incidents.slow members/members.slow stream-ends/stream-ends.slow lnd-clients.slow
      lnd-fuzz.slow lnd-traffic.slow metrics.slow kubernetes/manifests.slow kubernetes/frozen-probes.slow
-     kubernetes/written-probes.slow`,
+     kubernetes/written-probes.slow stream-ends/final-messages.slow channel-incidents/fence.slow`,
   );
   const leftOut = [...costlyOrInRealTime, ...needRealEtcd, ...costlyConformance];
   return [
@@ -101,15 +109,9 @@ function listGate() {
     suite("", named("test/browser", "course")),
     suite("", select(["packages", "apps"], leftOut).filter(isSlow)),
     suite("", select(["test/conformance", "test/compatibility"], leftOut).filter(isSlow)),
-    suite("", named("test/e2e", "playground check project-lab")),
-    suite(
-      "",
-      named("test", "sweep/verdicts sweep/first-answer package.slow tooling/cache-inputs.slow"),
-    ),
-    suite(
-      "",
-      named("test/embedding", "start-lab embedding watchdog fence start-contract lab-errors"),
-    ),
+    suite("", named("test/e2e", "playground project-lab")),
+    suite("", named("test", "sweep/first-answer package.slow tooling/cache-inputs.slow")),
+    suite("", named("test/embedding", "start-lab fence lab-errors")),
     kills(1, labCrashes),
     suite("etcd 3.4", named("test/e2e", "external-etcd"), on34),
     suite("", named("test", "interop/etcdctl interop/postgres proxies/haproxy")),

@@ -64,7 +64,7 @@ export async function timeRealCluster(): Promise<number> {
   await using btcd = await startBtcd(folder);
   await using etcd = await startBenchServer("real", parts.etcd.program);
   await poll(() => btcd.call("generate", 101));
-  // btcd 0.25 activates segwit only at height 432. Later versions don't need these blocks, so they are not timed.
+  // btcd 0.25 activates segwit only at height 432. 0.26 doesn't need these blocks, so they aren't timed.
   const miningStartMs = performance.now();
   await btcd.call("generate", 340);
   const miningMs = performance.now() - miningStartMs;
