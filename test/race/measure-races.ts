@@ -4,7 +4,7 @@
 // node --import tsx --conditions=source test/race/measure-races.ts --results FILE
 //   [--faulty SEEDS] [--mutants SEEDS] [--correct SEEDS] [--concurrency RACES] [--only REGEXP]
 //
-// The published figures use --faulty 3 --mutants 3 --correct 100 --concurrency 16. Each race is one
+// The published figures use --faulty 3 --mutants 3 --correct 12 --concurrency 8. Each race is one
 // default round with 3 copies and a TTL of 3 s, on the built-in etcd or a real Redis or Postgres.
 // Most of the bugs were made by removing one safeguard from a correct worker.
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
