@@ -51,6 +51,7 @@ const on36 = { LEADERLAB_TEST_ETCD: tools36.LEADERLAB_ETCD36 };
 /** Debian's and Ubuntu's etcd. */
 const on34 = { LEADERLAB_TEST_ETCD: "etcd" };
 
+const checkCommand = named("test/e2e", "check");
 const labCrashes = named("test/e2e", "lab-crash");
 const labSequences = named("test/embedding", "lab-sequences");
 const sweep = named("test/simulation", "sweep.slow");
@@ -201,7 +202,7 @@ function listClusterArea() {
   const nodeCrashes = named("test/interop", "lnd-crash");
   return listArea(
     [
-      "test/e2e",
+      ...select(["test/e2e"], checkCommand),
       "test/embedding",
       "test/sweep",
       ...named(
@@ -246,7 +247,7 @@ function listCheckArea() {
   );
   // On a busy machine a leader can miss a proxy's health checks, and is then marked down.
   const timed = quietSuite("", named("test/proxies", "proxies lesson-model"));
-  return listArea([...interop, "test/proxies", "packages/check"], [timed]);
+  return listArea([...interop, ...checkCommand, "test/proxies", "packages/check"], [timed]);
 }
 
 function listRaceArea() {

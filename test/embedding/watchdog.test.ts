@@ -78,7 +78,7 @@ test("a stored lab remembers its watchdog, which kills a frozen leader after it 
   assert.match(listKills(lab).join(), /^lnd-1 watchdog/);
 });
 
-/** The embedded Postgres takes seconds to start, so the gate leaves it out. */
+/** The embedded Postgres takes seconds to start, so it runs only with LEADERLAB_THOROUGH. */
 const onPostgres = process.env["LEADERLAB_THOROUGH"] === "1" ? [{ db: "postgres" } as const] : [];
 
 for (const options of [{ fence: true }, { watchdog: true }, ...onPostgres]) {
