@@ -11,13 +11,19 @@ interface Task {
   readonly directory: string;
   readonly command: string;
   readonly inputs: Readonly<Record<string, string>>;
+  readonly outputs: readonly string[] | null;
   readonly dependencies: readonly string[];
 }
 
-const lines: string[] = [];
-await runTurbo(["run", "test", "test:root", "--dry=json"], (line) => lines.push(line));
-const json = lines.slice(lines.indexOf("{"), lines.lastIndexOf("}") + 1).join("\n");
-const tasks: readonly Task[] = JSON.parse(json).tasks;
+/** Returns the tasks that turbo would run, including their dependencies. */
+async function planTasks(...names: readonly string[]): Promise<readonly Task[]> {
+  const lines: string[] = [];
+  await runTurbo(["run", ...names, "--dry=json"], (line) => lines.push(line));
+  const json = lines.slice(lines.indexOf("{"), lines.lastIndexOf("}") + 1).join("\n");
+  return JSON.parse(json).tasks;
+}
+
+const tasks = await planTasks("test", "test:root");
 
 /** The conformance tests spawn this command. They pass no flag that triggers its dynamic imports. */
 const etcdCommand = "apps/cli/src/commands/etcd.ts";
@@ -77,6 +83,15 @@ test("an edit to check, the lab or the page does not rerun the conformance tests
     hashed.filter(
       (file) => /^(packages\/(check|lab)|apps\/page)\//.test(file) && !shared.test(file),
     ),
+    [],
+  );
+});
+
+test("a watched task restores nothing from the cache, which would restart it", async () => {
+  const watched = await planTasks("dev", "test:once");
+  assert.ok(watched.length >= 2);
+  assert.deepEqual(
+    watched.filter(({ outputs }) => outputs !== null).map(({ taskId }) => taskId),
     [],
   );
 });
