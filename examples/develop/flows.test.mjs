@@ -114,6 +114,20 @@ const flows = {
     run: async ({ user, createInvoice, mayRefuse }) =>
       mayRefuse(user.withdraw(await createInvoice(0), { sats: 3000 })),
   },
+  "withdrawal of an amount out of range": {
+    funded: 0,
+    async run({ user, createInvoice, forgeAmount, withSlowNode, mayRefuse }) {
+      // DecodePayReq reports this amount as -2,000,000 sat, and to reserve that would be a credit.
+      const forged = forgeAmount(await createInvoice(1), 2n ** 64n - 2_000_000_000n);
+      const invoice = await createInvoice(3000);
+      await withSlowNode(async () => {
+        // The credit would last only until the payment fails, so try to spend it meanwhile.
+        let isOver = false;
+        void mayRefuse(user.withdraw(forged)).then(() => (isOver = true));
+        while (!isOver) await mayFail(setTimeout(20).then(() => user.withdraw(invoice)));
+      });
+    },
+  },
   // The invoices of these two flows expire during the outage.
   "deposit that expires": {
     funded: 0,
@@ -163,6 +177,23 @@ async function withdrawAndRelease({ user, counterparty }, invoice, release, timi
   await counterparty[wasHeld ? release : "cancelInvoice"](invoice);
   await withdrawal;
   return wasHeld;
+}
+
+/** Encodes a bech32 string from its prefix and its data, which has no checksum yet. */
+function encodeBech32(prefix, data) {
+  const alphabet = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
+  const generator = [0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd, 0x2a1462b3];
+  const bytes = [...Buffer.from(prefix)];
+  const values = [...bytes.map((byte) => byte >> 5), 0, ...bytes.map((byte) => byte & 31)];
+  values.push(...[...data].map((letter) => alphabet.indexOf(letter)), 0, 0, 0, 0, 0, 1);
+  let checksum = 1;
+  for (const value of values) {
+    const top = checksum >> 25;
+    checksum = ((checksum & 0x1ffffff) << 5) ^ value;
+    for (const [bit, term] of generator.entries()) if (top & (1 << bit)) checksum ^= term;
+  }
+  const digits = [...checksum.toString(32).padStart(6, "0")];
+  return `${prefix}1${data}${digits.map((digit) => alphabet[parseInt(digit, 32)]).join("")}`;
 }
 
 // The books.
@@ -217,6 +248,19 @@ function createSteps(lab, [user, other], invoices) {
       sats,
     });
   }
+  /** Changes an invoice's amount. Its signature then names a node that does not exist. */
+  function forgeAmount(invoice, msat) {
+    const [, prefix, data] = /^([a-z]+).*1(.*).{6}$/.exec(invoice);
+    return record(encodeBech32(`${prefix}${msat / 100n}n`, data), { sats: 0, isForged: true });
+  }
+  /** Delays the calls that start a payment while `act` runs. */
+  async function withSlowNode(act) {
+    const leader = await lab.waitForLeader();
+    leader.override({
+      callDelayMs: { SendPaymentV2: 500, SendPaymentSync: 500, SendPayment: 500 },
+    });
+    await act().finally(() => leader.override({ callDelayMs: {} }));
+  }
   return {
     user: watch(user),
     other: watch(other),
@@ -224,6 +268,8 @@ function createSteps(lab, [user, other], invoices) {
     fund,
     createInvoice,
     wrapInvoice,
+    forgeAmount,
+    withSlowNode,
     callPeer,
     counterparty,
   };
@@ -355,9 +401,10 @@ class Harness {
     const { balances, needsReview } = await readBalances(run.users, allowsReview);
     // Checking all earlier users after each fault would be slow, so most wait for the end of the test.
     await this.audit([...this.#earlier.slice(0, 1), ...this.#earlier.slice(-1)]);
-    for (const [invoice, entry] of run.invoices)
-      entry.isSettled =
-        !entry.owner && (await this.lab.counterparty.lookupInvoice(invoice)).state === "settled";
+    for (const [invoice, entry] of run.invoices) {
+      if (entry.owner || entry.isForged) continue;
+      entry.isSettled = (await this.lab.counterparty.lookupInvoice(invoice)).state === "settled";
+    }
     checkBooks(run, balances, gainSats);
     run.verified = { balances, gainSats, needsReview };
     return { needsReview };

@@ -66,6 +66,8 @@ async function withdraw({ user, invoice }) {
   // lnd pays an AMP invoice as often as it is sent, so `pay` could not send it again.
   const isAmp = decoded.features[30] || decoded.features[31];
   if (msat === 0 || isAmp) throw new Error("This kind of invoice is not supported.");
+  // lnd reports an amount of 2^63 msat or more as negative, and to reserve that would be a credit.
+  if (msat < 0) throw new Error("This invoice's amount is out of range.");
   const expiryMs = 1000 * (Number(decoded.timestamp) + Number(decoded.expiry));
   if (expiryMs < Date.now()) throw new Error("This invoice has expired.");
   if (db.withdrawals[hash]) throw new Error("This invoice is paid, or is being paid.");

@@ -8,7 +8,7 @@ describe("the standard flows", { concurrency: true }, () => {
     const args = ["--test-name-pattern=^without faults$", "flows.test.mjs"];
     const { code, output } = await runExample(args, { adapter: [sweepWith('patience: "1m"')] });
     assert.equal(code, 0, output);
-    assert.match(output, /ℹ pass 20\n/);
+    assert.match(output, /ℹ pass 21\n/);
   });
 
   test("catch a wallet that forgets its withdrawals in a crash", async () => {

@@ -40,7 +40,12 @@ describe("the standard flows", { concurrency: 3 }, () => {
     assertShown("failover.md", /the other \d+ flows/.exec(output)?.[0] ?? "");
   });
 
-  const unswept = ["restart", "another app's invoice", "withdrawal without an amount"];
+  const unswept = [
+    "restart",
+    "another app's invoice",
+    "withdrawal without an amount",
+    "withdrawal of an amount out of range",
+  ];
   for (const flow of flows.filter((name) => !unswept.includes(name))) {
     test(`pass on the sample wallet: ${flow}`, async () => {
       const { code, output } = await runFlows(flow, { env: { SWEEP: "all" } });
@@ -57,7 +62,7 @@ describe("the standard flows", { concurrency: 3 }, () => {
     const { code, output } = await runFlows(unswept.join("|"), { env: { SWEEP: "all" } });
     assert.deepEqual(
       [code, output.match(/# the app refuses this invoice/g)?.length],
-      [0, 2],
+      [0, 3],
       output,
     );
   });

@@ -4,6 +4,9 @@ import { test } from "node:test";
 import { startLab } from "@leaderlab/lab";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { readRefundSteps } from "../harness/refund-steps.ts";
+import { runFlows, sweepWith } from "./copy-example.ts";
+
+const impatient = sweepWith('patience: "4s", only: "kill"');
 
 test("the guide's check of a withdrawal finds a payment that is older than a page", async () => {
   await using lab = await startLab({ lndVersion: "0.21" });
@@ -23,4 +26,13 @@ test("the guide's check of a withdrawal finds a payment that is older than a pag
     return steps.decide(lncli.output);
   };
   assert.deepEqual([await decide(paid), await decide("00".repeat(32))], ["Book", "Refund"]);
+});
+
+test("the standard flows catch a wallet that reserves a negative amount", async () => {
+  const { code, output } = await runFlows("withdrawal of an amount out of range", {
+    wallet: [[/if \(msat < 0\).*/, ""]],
+    adapter: [impatient],
+  });
+  assert.match(output, /a user is overdrawn: the users have -3005.5 \+ 0 sat/);
+  assert.equal(code, 1);
 });

@@ -31,7 +31,8 @@ export function describePaymentRequest(
     route_hints: describeRouteHints(request.routeHints),
     payment_addr: request.paymentAddr ?? Buffer.alloc(32),
     blinded_paths: request.blindedPaths?.map(describeBlindedPath),
-    num_msat: String(amountMsat),
+    // lnd's amounts are unsigned, but this field is signed, so 2^63 msat or more is negative.
+    num_msat: String(BigInt.asIntN(64, amountMsat)),
     features: describeFeatures(request.features),
   };
 }

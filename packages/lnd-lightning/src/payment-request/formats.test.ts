@@ -47,14 +47,18 @@ const field = (kind: number, words: readonly number[]) => [
 ];
 const [hashField, descriptionField] = [field(1, toWords(bytes(32))), field(13, [])];
 
-/** Encodes a payment request with these fields, and returns it decoded. */
-function decode(...fields: (readonly number[])[]) {
+function encode(prefix: string, fields: (readonly number[])[]): string {
   const words = [0, 0, 0, 0, 0, 0, 1, ...fields.flat()];
-  const { signature, recoveryId } = signDigest(secret, sha256("lnbc", toBytes(words, true)));
-  const text = encodeBech32({
-    prefix: "lnbc",
+  const { signature, recoveryId } = signDigest(secret, sha256(prefix, toBytes(words, true)));
+  return encodeBech32({
+    prefix,
     words: [...words, ...toWords(Buffer.of(...signature, recoveryId))],
   });
+}
+
+/** Encodes a payment request with these fields, and returns it decoded. */
+function decode(...fields: (readonly number[])[]) {
+  const text = encode("lnbc", fields);
   const { encodeResponse, decodeResponse } = lnd.lightning.methods.DecodePayReq;
   return decodeResponse(encodeResponse(describePaymentRequest(text, mainnet)));
 }
@@ -149,6 +153,25 @@ test("a request with a broken field is refused", () => {
       text,
     );
   }
+});
+
+// The expected values are those of real lnd 0.21.2.
+test("an amount, expiry or CLTV delta that overflows wraps around, as in lnd", () => {
+  const describe = (amount: string, ...fields: (readonly number[])[]) =>
+    describePaymentRequest(
+      encode(`lnbc${amount}`, [hashField, descriptionField, ...fields]),
+      mainnet,
+    );
+  assertHas(describe("184467440717095516n"), {
+    num_msat: "-2000000016",
+    num_satoshis: "18446744071709551",
+  });
+  assertHas(describe("92233721"), { num_msat: "-9223371973709551616" });
+  assertHas(describe("92233720"), { num_msat: "9223372000000000000" });
+  const largest = Array(13).fill(31);
+  assertHas(describe("", field(6, largest), field(24, largest)), { expiry: -1, cltv_expiry: -1 });
+  assertHas(describe("", field(6, numberToWords(10_000_000_000))), { expiry: -8_446_744_073 });
+  assertHas(describe("", field(6, numberToWords(9_000_000_000))), { expiry: 9_000_000_000 });
 });
 
 test("the largest numbers that a request can hold are decoded without a fault", () => {

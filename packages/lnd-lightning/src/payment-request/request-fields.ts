@@ -91,8 +91,10 @@ const allReaders: FieldReaders = {
   [fieldKinds.n]: firstOccurrence("destination", (words) =>
     words.length === publicKeyWords ? parsePublicKey(toBytes(words)) : undefined,
   ),
-  [fieldKinds.x]: firstOccurrence("expirySeconds", (words) => Number(wordsToNumber(words))),
-  [fieldKinds.c]: firstOccurrence("minFinalCltvDelta", (words) => Number(wordsToNumber(words))),
+  [fieldKinds.x]: firstOccurrence("expirySeconds", readExpiry),
+  [fieldKinds.c]: firstOccurrence("minFinalCltvDelta", (words) =>
+    Number(BigInt.asIntN(64, wordsToNumber(words))),
+  ),
   [fieldKinds.f]: firstOccurrence("fallback", readFallback),
   [fieldKinds.features]: firstOccurrence("features", readFeatures),
   [fieldKinds.b]: (fields, words) => {
@@ -169,4 +171,10 @@ export function readHops(bytes: Buffer, readKey: (bytes: Buffer) => Buffer): rea
       cltvExpiryDelta: hop.readUInt16BE(49),
     };
   });
+}
+
+/** Reads an expiry in seconds. lnd keeps it in nanoseconds, which wrap around after 292 years. */
+function readExpiry(words: readonly number[]): number {
+  const nsPerSecond = 1_000_000_000n;
+  return Number(BigInt.asIntN(64, wordsToNumber(words) * nsPerSecond) / nsPerSecond);
 }

@@ -35,7 +35,7 @@ export function describePayment(
     fee_msat: String(feeMsat),
     payment_preimage: payment.preimage === "" ? noPreimage : payment.preimage,
     value_sat: toSat(payment.valueMsat),
-    value_msat: payment.valueMsat,
+    value_msat: String(BigInt.asIntN(64, BigInt(payment.valueMsat))),
     payment_request: payment.paymentRequest,
     status: payment.status,
     creation_time_ns: nanoseconds(payment.createdUnixMs),
