@@ -533,8 +533,8 @@ function startHarness() {
       nodes: 2,
       peers: ["alice", "bob"],
       channels: ["lnd:alice=16000000,15000000", "alice:bob=16000000"],
-      lndFlags: ["--bitcoin.basefee=5500", "--bitcoin.feerate=0"],
       ...options.lab,
+      lndFlags: ["--bitcoin.basefee=5500", "--bitcoin.feerate=0", ...(options.lab?.lndFlags ?? [])],
     });
     harness = new Harness(lab, mkdtempSync(join(tmpdir(), "flows-")));
     await app.start(lab, harness.dir);

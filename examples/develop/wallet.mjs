@@ -48,7 +48,7 @@ async function deposit({ user, sats, expirySeconds }) {
     expiry: expirySeconds,
   });
   const hash = Buffer.from(r_hash, "base64").toString("hex");
-  db.deposits[hash] = { user, isPending: true };
+  db.deposits[hash] = { user, invoice: payment_request, isPending: true };
   save();
   void finishDeposit(hash);
   return { invoice: payment_request };
@@ -149,17 +149,25 @@ function track(hash) {
 
 /** One of our own invoices is paid in the books, once nobody else can pay it through lnd. */
 async function cancelOwn(invoice, hash) {
-  // Another node's invoice can have the same hash as ours.
-  const { payment_request } = await retry(() => lnd(`/v1/invoice/${hash}`));
-  if (payment_request !== invoice.toLowerCase()) return { status: "FAILED" };
+  // Another node's invoice can have the same hash as ours. An older file lacks our invoice.
+  const own = db.deposits[hash].invoice ?? (await retry(() => readInvoice(hash))).payment_request;
+  if (own !== invoice.toLowerCase()) return { status: "FAILED" };
   const payment_hash = Buffer.from(hash, "hex").toString("base64");
   const cancel = () => lnd("/v2/invoices/cancel", { payment_hash }).catch(() => {});
   const { state } = await retry(() => cancel().then(() => readFinalInvoice(hash)));
   return { status: state === "CANCELED" ? "SUCCEEDED" : "FAILED", fee_msat: 0 };
 }
 
+/** Reads one of our invoices. lnd can be set to delete canceled ones, and never deletes any other. */
+function readInvoice(hash) {
+  return lnd(`/v1/invoice/${hash}`).catch((error) => {
+    if (error.grpcCode !== grpcCodes.notFound) throw error;
+    return { state: "CANCELED" };
+  });
+}
+
 async function readFinalInvoice(hash) {
-  const invoice = await lnd(`/v1/invoice/${hash}`);
+  const invoice = await readInvoice(hash);
   if (!["SETTLED", "CANCELED"].includes(invoice.state)) throw new Error("It is still open.");
   return invoice;
 }

@@ -156,7 +156,7 @@ describe("the standard flows", { concurrency: 3 }, () => {
       "takes any invoice with a deposit's hash for its own",
       "another node's invoice with a deposit's hash",
       "kill",
-      [[/if \(payment_request !== invoice.*/, ""]],
+      [[/if \(own !== invoice.*/, ""]],
       /canceled/,
     ],
     [

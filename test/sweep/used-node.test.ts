@@ -36,3 +36,21 @@ test("the standard flows catch a wallet that reserves a negative amount", async 
   assert.match(output, /a user is overdrawn: the users have -3005.5 \+ 0 sat/);
   assert.equal(code, 1);
 });
+
+test("the standard flows catch a wallet that waits for a deleted invoice to be canceled", async () => {
+  const { code, output } = await runFlows("own invoice twice", {
+    wallet: [['return { state: "CANCELED" };', "throw error;"]],
+    adapter: [impatient, ["30_000", "2000"]],
+  });
+  assert.match(output, /the users lose 3050 sat/);
+  assert.equal(code, 1);
+});
+
+test("the sample wallet finishes a payment between its users after lnd has deleted the invoice", async () => {
+  const { code, output } = await runFlows("own invoice, then paid from outside", {
+    adapter: [sweepWith('patience: "1m", only: "crash lost:CancelInvoice"')],
+    env: { SWEEP: "all" },
+  });
+  assert.match(output, /Your app survived/);
+  assert.equal(code, 0, output);
+});
