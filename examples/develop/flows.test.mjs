@@ -16,6 +16,7 @@ const { skip = [], knownFailures = [], feeSats = 0, ...options } = app.settings 
 const mayFail = (promise) => promise.catch(() => {});
 const succeeds = async (promise) => (await Promise.allSettled([promise]))[0].status === "fulfilled";
 const expiry = { expirySeconds: 3 };
+const pageSize = 100;
 const slowAppHint = "If your app is just slow, raise settings.sweep.patience.";
 
 // The flows. Each gets two new users. `funded` says how many of them start with funds; the default is one.
@@ -524,6 +525,16 @@ async function stopHarness() {
   }
 }
 
+/** Gives the node more invoices and payments than lnd lists at once, as any node in use has. */
+async function addHistory({ counterparty }) {
+  const create = async (payee) =>
+    (await counterparty.createInvoice({ satoshis: 1, payee })).invoice;
+  for (let count = 0; count <= pageSize; count++) {
+    await create("lnd");
+    await counterparty.pay(await create("alice"), { from: "lnd" });
+  }
+}
+
 /** Replaces the lab and the app with new ones. */
 function startHarness() {
   return enqueue(async () => {
@@ -537,6 +548,7 @@ function startHarness() {
       lndFlags: ["--bitcoin.basefee=5500", "--bitcoin.feerate=0", ...(options.lab?.lndFlags ?? [])],
     });
     harness = new Harness(lab, mkdtempSync(join(tmpdir(), "flows-")));
+    await addHistory(lab);
     await app.start(lab, harness.dir);
     return harness;
   });

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { startLab } from "@leaderlab/lab";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { readRefundSteps } from "../harness/refund-steps.ts";
-import { runFlows, sweepWith } from "./copy-example.ts";
+import { type Edit, runFlows, sweepWith } from "./copy-example.ts";
 
 const impatient = sweepWith('patience: "4s", only: "kill"');
 
@@ -54,3 +54,33 @@ test("the sample wallet finishes a payment between its users after lnd has delet
   assert.match(output, /Your app survived/);
   assert.equal(code, 0, output);
 });
+
+const firstPageBugs: readonly [list: string, flow: string, Edit, RegExp][] = [
+  [
+    "invoices",
+    "deposit",
+    [
+      "const invoice = await readInvoice(hash);",
+      `const invoice = (await lnd("/v1/invoices")).invoices.find(
+        ({ r_hash }) => Buffer.from(r_hash, "base64").toString("hex") === hash);`,
+    ],
+    /no deposit was credited/,
+  ],
+  [
+    "payments",
+    "withdrawal",
+    [
+      'if (payment.status === "SUCCEEDED") return payment;',
+      `const { payments } = await lnd("/v1/payments?include_incomplete=true");
+      if (payments.some((one) => one.payment_hash === hash && one.status === "SUCCEEDED")) return payment;`,
+    ],
+    /The payment failed, and was refunded/,
+  ],
+];
+for (const [list, flow, bug, verdict] of firstPageBugs) {
+  test(`the standard flows catch a wallet that reads only the first page of ${list}`, async () => {
+    const { code, output } = await runFlows(flow, { wallet: [bug], adapter: [impatient] });
+    assert.match(output, verdict);
+    assert.equal(code, 1);
+  });
+}
