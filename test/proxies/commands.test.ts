@@ -42,7 +42,7 @@ test(
     })) {
       const fixed = run(`fix --write ${file}`, { [file]: text });
       assert.deepEqual([fixed.status, fixed.text === text], [0, false], fixed.stderr);
-      const invalid = text.replace(/^\s*(retries|proxy_buffering|flush_interval)/m, "$&_typo");
+      const invalid = text.replace(/^\s*(retries|proxy_buffering|dial_timeout)/m, "$&_typo");
       const kept = run(`fix --write ${file}`, { [file]: invalid });
       assert.deepEqual([kept.status, kept.text], [2, invalid]);
       assert.match(kept.stderr, /without the fix too.*_typo/s);

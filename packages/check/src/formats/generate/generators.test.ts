@@ -79,3 +79,7 @@ test("by default HAProxy listens on lnd's ports, and checks one REST port for al
   assert.match(text, /default-server check-ssl verify none port 8080 /);
   assert.match(text, /server lnd-3 10\.0\.0\.3:10009 check\n/);
 });
+
+test("a generated Caddyfile has no flush_interval, with which Caddy 2.6 keeps an abandoned stream open", () => {
+  assert.doesNotMatch(generators.caddy(generateDefaults), /^\s*flush_interval/m);
+});

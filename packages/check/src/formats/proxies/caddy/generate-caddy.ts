@@ -24,8 +24,8 @@ ${site}:${listen.grpcPort} {
 
 ${site}:${listen.restPort} {
 	reverse_proxy https://${leaderProxy.host}:${leaderProxy.restPort} {
-		# leaderlab proxy, too. Each message of a stream is passed on at once.
-		flush_interval -1
+		# leaderlab proxy, too. Caddy passes on each message of a stream at once by itself. Don't set flush_interval
+		# to -1, with which older versions keep a stream open after its client has left.
 		transport http {
 			tls_insecure_skip_verify
 			versions 1.1

@@ -38,6 +38,8 @@ http {
     ssl_certificate_key /etc/nginx/lnd.key;
 
     server {
+        # This form works in every version, although nginx 1.25.1 and newer warn that it is deprecated.
+        # There, you can remove http2 from this line, and add the line \`http2 on;\`.
         listen ${formatAddress(listen.grpcPort)} ssl http2;
 
         location / {
