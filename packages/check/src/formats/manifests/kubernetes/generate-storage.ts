@@ -23,8 +23,10 @@ export const etcdStorage: StorageYaml = {
   header: `# This cluster keeps its data in etcd, so it is unfenced: an old leader that comes back can corrupt a channel. For a
 # new cluster, use \`leaderlab generate kubernetes --fence\` instead.
 `,
-  flags: `        # etcd needs --max-txn-ops=16384 and --max-request-bytes=104857600. Remove disabletls if it uses TLS.
-        # lnd has no option for etcd's CA, so mount a private one, and name its file in the variable SSL_CERT_FILE.
+  flags: `        # etcd needs --max-txn-ops=16384, --max-request-bytes=104857600 and --auto-compaction-retention=1h. By default
+        # it keeps every old value, and once it holds 2 GiB, it refuses lnd's writes and any new node's lease.
+        # Remove disabletls if etcd uses TLS. lnd has no option for etcd's CA, so mount a private one, and name its
+        # file in the variable SSL_CERT_FILE.
         - --db.backend=etcd
 `,
   replacementComment: `# After a change, delete the standbys' pods, and 3 minutes later the leader's: until then the old standbys' keys in
