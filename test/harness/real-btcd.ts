@@ -10,7 +10,7 @@ import { freePort } from "./free-port.ts";
 export type Btcd = Awaited<ReturnType<typeof startBtcd>>;
 
 /** The P2SH address of the script OP_TRUE. Its coins can be spent without a wallet. */
-const miningAddress = "2ND8PB9RrfCaAcjfjP1Y6nAgFd9zWHYX4DN";
+export const miningAddress = "2ND8PB9RrfCaAcjfjP1Y6nAgFd9zWHYX4DN";
 
 /** Sends a request over TLS, and returns its JSON reply. Rejects unless the status is 200. */
 export async function requestJson(url: string, certPath: string, body?: object) {
@@ -52,9 +52,8 @@ export async function startBtcd(folder: string, program = "btcd") {
  */
 export async function fund({ call }: Btcd, address: string, height = 1) {
   const { tx } = await call("getblock", await call("getblockhash", height));
-  const unsigned = await call("createrawtransaction", [{ txid: tx[0], vout: 0 }], {
-    [address]: 49.9999,
-  });
+  const input = { txid: tx[0], vout: 0, sequence: 0xffffffff };
+  const unsigned = await call("createrawtransaction", [input], { [address]: 49.9999 });
   // The input's empty script, which precedes its sequence number, becomes a push of OP_TRUE.
   await call("sendrawtransaction", unsigned.replace("00ffffffff", "020151ffffffff"));
   await call("generate", 1);

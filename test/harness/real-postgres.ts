@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { chownSync, mkdirSync } from "node:fs";
+import { chownSync, mkdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { TestProcess } from "./child-process.ts";
 import { freePort } from "./free-port.ts";
@@ -8,7 +8,11 @@ import { parts } from "./required-part.ts";
 /** A PostgreSQL server for a test. */
 export interface RealPostgres extends AsyncDisposable {
   readonly dsn: string;
-  /** Does a fast shutdown, which disconnects clients, and restarts on the same port. */
+  /** Stops the server. SIGINT, the default, is a fast shutdown. SIGQUIT is like a crash. */
+  stop(signal?: "SIGINT" | "SIGQUIT"): Promise<void>;
+  /** Starts the stopped server on the same port. */
+  start(): Promise<void>;
+  /** Does a fast shutdown, which disconnects clients, and starts the server again. */
   restart(): Promise<void>;
 }
 
@@ -43,12 +47,19 @@ export async function startRealPostgres(folder: string): Promise<RealPostgres> {
     return server;
   };
   let server = await serve();
+  const start = async () => {
+    server = await serve();
+  };
+  const stop: RealPostgres["stop"] = async (signal = "SIGINT") => {
+    // `server` may be runuser, which would pass on another signal.
+    process.kill(parseInt(readFileSync(join(cluster, "postmaster.pid"), "utf8"), 10), signal);
+    await server.ended;
+  };
   return {
     dsn: `postgres://lab@127.0.0.1:${port}/postgres?sslmode=disable`,
-    async restart() {
-      await server.kill("SIGINT");
-      server = await serve();
-    },
+    stop,
+    start,
+    restart: () => stop().then(start),
     [Symbol.asyncDispose]: async () => {
       await server.kill("SIGINT");
     },

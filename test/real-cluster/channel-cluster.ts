@@ -1,30 +1,24 @@
-import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { poll } from "@leaderlab/clock";
 import { freePort } from "../harness/free-port.ts";
-import { type Btcd, fund, startBtcd } from "../harness/real-btcd.ts";
-import { startRealPostgres } from "../harness/real-postgres.ts";
-import type { EtcdCluster } from "./etcd-cluster.ts";
-import { createFencedDatabase } from "./fenced-database.ts";
+import { awaitSync, type Chain, initialBlocks, openChannel, startChain } from "./chain.ts";
+import { type ClusterDatabase, startClusterDatabase } from "./cluster-database.ts";
+import type { Environment } from "./environment.ts";
 import { LdkPeer } from "./ldk-peer.ts";
 import type { Wallet } from "./lnd-client.ts";
 import { LndPeer } from "./lnd-peer.ts";
-import { programs } from "./programs.ts";
 import { RealLnd } from "./real-lnd.ts";
-import { clock, retry, waitFor } from "./wait-for.ts";
-
-/** The resources for one incident. `defer` registers a resource for cleanup. */
-export interface Environment {
-  readonly folder: string;
-  readonly etcd: EtcdCluster;
-  defer<T extends AsyncDisposable>(resource: T): T;
-}
+import { commonSettings } from "./used-node/common-settings.ts";
+import { restoreChain } from "./used-node/snapshot.ts";
+import { clock, waitFor } from "./wait-for.ts";
 
 export interface ChannelClusterOptions {
   /** The watchdogs of the first leader and of the standby. */
   readonly scripts: readonly [string, string];
   /** Whether the cluster forwards LDK's payments from and to an lnd peer, instead of making its own. */
   readonly forwards?: boolean | undefined;
+  /** The empty chain on which blocks are mined, and each node's backend. Default: one btcd for all. */
+  readonly chains?: { readonly miner: Chain; readonly backends: readonly [Chain, Chain] };
 }
 
 const payersInEachDirection = 2;
@@ -34,49 +28,57 @@ export class ChannelCluster {
   leader: RealLnd;
   standby: RealLnd;
   readonly ldk: LdkPeer;
+  readonly database: ClusterDatabase;
   /** The other end of forwarded payments, which is also the cluster's watchtower. */
   lndPeer: LndPeer | undefined;
-  readonly #btcd: Btcd;
+  readonly #chain: Chain;
   #ldkChannels = 0;
-  #fundings = 0;
+  /** The last block whose reward has been spent. A snapshot's own channel has spent the first. */
+  #rewardHeight = 1;
 
-  private constructor(leader: RealLnd, standby: RealLnd, ldk: LdkPeer, btcd: Btcd) {
+  private constructor(
+    [leader, standby]: readonly [RealLnd, RealLnd],
+    ldk: LdkPeer,
+    chain: Chain,
+    database: ClusterDatabase,
+  ) {
     this.leader = leader;
     this.standby = standby;
     this.ldk = ldk;
-    this.#btcd = btcd;
+    this.#chain = chain;
+    this.database = database;
   }
 
   static async start(
-    { folder, etcd, defer }: Environment,
-    { scripts, forwards }: ChannelClusterOptions,
+    environment: Environment,
+    { scripts, forwards, chains }: ChannelClusterOptions,
   ): Promise<ChannelCluster> {
-    const btcd = defer(await startBtcd(folder, programs.btcd));
-    await retry("btcd", () => btcd.call("generate", 140));
-    const { dsn } = defer(await startRealPostgres(folder));
-    const database = await createFencedDatabase(dsn, "lnd");
-    writeFileSync(join(folder, "wallet-password"), "password");
-    const chainFlags = ["--bitcoin.node=btcd", ...btcd.lndFlags];
+    const { folder, etcd, defer, setup } = environment;
+    const chain = chains?.miner ?? defer(await startChain(folder));
+    if (setup.snapshot) await restoreChain(chain, setup.snapshot);
+    // lnd waits for a chain whose newest block is recent.
+    await chain.call("generate", setup.snapshot ? 1 : initialBlocks);
+    const database = await startClusterDatabase(environment);
     const createNode = (index: 0 | 1) => {
-      const flags = [...chainFlags, `--db.postgres.dsn=${database.nodes[index]}`];
+      const { lndFlags } = chains?.backends[index] ?? chain;
+      const flags = [...lndFlags, `--db.postgres.dsn=${database.nodes[index]}`];
+      if (setup.tables === "native-sql") flags.push("--db.use-native-sql");
+      if (setup.snapshot) flags.push(...commonSettings);
       if (forwards) flags.push("--wtclient.active");
       const member = etcd.members[index];
       return defer(new RealLnd({ name: `lnd-${index + 1}`, folder, etcd, member, flags }));
     };
     const [leader, standby] = [createNode(0), createNode(1)];
     await leader.start(scripts[0]);
-    await leader.createWallet();
-    // Keep mining, because a new wallet's initial sync can stall otherwise.
-    const awaitSync = (node: RealLnd | LndPeer) =>
-      retry("a new wallet", async () => (await btcd.call("generate", 1)) && node.isActive());
-    await awaitSync(leader);
+    await (setup.snapshot ? leader.awaitActive() : leader.createWallet());
+    await awaitSync(chain, leader);
     await standby.start(scripts[1]);
-    const ldk = defer(new LdkPeer(await freePort(), btcd));
-    const cluster = new ChannelCluster(leader, standby, ldk, btcd);
+    const ldk = defer(new LdkPeer(await freePort(), chain));
+    const cluster = new ChannelCluster([leader, standby], ldk, chain, database);
     if (!forwards) return cluster;
 
-    const peer = defer(await LndPeer.start(join(folder, "peer"), chainFlags));
-    await awaitSync(peer);
+    const peer = defer(await LndPeer.start(join(folder, "peer"), chain.lndFlags));
+    await awaitSync(chain, peer);
     await peer.watchOver(leader);
     await cluster.#openChannelTo(await peer.read("/v1/getinfo", "identity_pubkey"), peer.address);
     await peer.routeThroughItsPeer();
@@ -87,6 +89,20 @@ export class ChannelCluster {
   /** Whether LDK has a channel with the cluster. */
   get hasChannel(): boolean {
     return this.#ldkChannels > this.ldk.closeReasons.length;
+  }
+
+  /** Makes `leader` the node that serves, and returns whether one does. */
+  async findLeader(): Promise<boolean> {
+    if (await this.leader.isActive()) return true;
+    if (!(await this.standby.isActive())) return false;
+    [this.leader, this.standby] = [this.standby, this.leader];
+    return true;
+  }
+
+  /** Tries one payment in each direction, and returns whether each has succeeded. */
+  async tryPayments(): Promise<{ pays: boolean; "is paid": boolean }> {
+    const results = await Promise.all(this.#listPayments(this.leader).map((pay) => pay()));
+    return { pays: results[0] === true, "is paid": results[1] === true };
   }
 
   async openChannel(): Promise<void> {
@@ -135,19 +151,12 @@ export class ChannelCluster {
     };
   }
 
-  async #openChannelTo(pubkey: string, host: string): Promise<void> {
-    const { leader, ldk } = this;
-    const address = await leader.read("/v1/newaddress?type=NESTED_PUBKEY_HASH", "address");
-    await fund(this.#btcd, address, ++this.#fundings);
-    await ldk.mine(1);
-    const amounts = { local_funding_amount: 4_000_000, push_sat: 2_000_000 };
-    const request = { node_pubkey_string: pubkey, private: true, ...amounts };
-    await waitFor("a new channel", async () => {
-      await leader.call("/v1/peers", { addr: { pubkey, host }, perm: true });
-      return (await leader.call("/v1/channels", request, 60_000))?.funding_txid_bytes;
+  #openChannelTo(pubkey: string, host: string): Promise<void> {
+    const plan = { pubkey, host, rewardHeight: ++this.#rewardHeight };
+    return openChannel(this.#chain, this.leader, {
+      ...plan,
+      mine: (count) => this.ldk.mine(count),
     });
-    await waitFor("its funding", async () => (await this.#btcd.call("getrawmempool")).length > 0);
-    await ldk.mine(6);
   }
 
   #listPayments(leader: RealLnd): (() => Promise<boolean>)[] {

@@ -1,9 +1,8 @@
-import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
 import { poll } from "@leaderlab/clock";
 import pg from "pg";
 import { startRealPostgres } from "../harness/real-postgres.ts";
-import type { Environment } from "./channel-cluster.ts";
+import type { Environment } from "./environment.ts";
 import { createFencedDatabase, query } from "./fenced-database.ts";
 import { RealLnd } from "./real-lnd.ts";
 import { clock } from "./wait-for.ts";
@@ -36,7 +35,6 @@ async function awaitMigration(dsn: string, version: number): Promise<number | un
  * If lnd then can't start, it follows the manual, and compares the schema with an undisturbed one.
  */
 export async function playKilledMigration({ folder, etcd, defer }: Environment, count: number) {
-  writeFileSync(join(folder, "wallet-password"), "password");
   const { dsn } = defer(await startRealPostgres(folder));
   const createNode = async (name: string) => {
     const { admin, nodes } = await createFencedDatabase(dsn, name);

@@ -1,6 +1,6 @@
 import { withTimeout } from "@leaderlab/clock";
 import { TestProcess } from "../harness/child-process.ts";
-import type { Btcd } from "../harness/real-btcd.ts";
+import type { Chain } from "./chain.ts";
 import { paymentTimeoutMs, type Wallet } from "./lnd-client.ts";
 import { programs } from "./programs.ts";
 import { clock, retry } from "./wait-for.ts";
@@ -8,15 +8,15 @@ import { clock, retry } from "./wait-for.ts";
 /** Drives the program in test/parts/ldk-peer. */
 export class LdkPeer extends TestProcess implements Wallet {
   readonly address: string;
-  readonly #btcd: Btcd;
+  readonly #chain: Chain;
   #height = 0;
   #lastId = 0;
   #payments = 0;
 
-  constructor(port: number, btcd: Btcd) {
+  constructor(port: number, chain: Chain) {
     super([programs.ldkPeer, `${port}`], { input: "open" });
     this.address = `127.0.0.1:${port}`;
-    this.#btcd = btcd;
+    this.#chain = chain;
     void this.ended.then(
       ({ code }) => code === null || console.error(`LDK exited:\n${this.output.slice(-2000)}`),
     );
@@ -33,13 +33,13 @@ export class LdkPeer extends TestProcess implements Wallet {
 
   /** Publishes LDK's transactions, mines `blocks`, and gives LDK the blocks that it lacks. */
   async mine(blocks: number): Promise<void> {
-    const btcd = this.#btcd;
-    // btcd rejects a transaction that it has seen before.
+    const chain = this.#chain;
+    // A backend rejects a transaction that it has seen before.
     for (const hex of this.#readAll("broadcast"))
-      await btcd.call("sendrawtransaction", hex).catch(() => {});
-    await btcd.call("generate", blocks);
+      await chain.call("sendrawtransaction", hex).catch(() => {});
+    await chain.call("generate", blocks);
     const read = (method: string, ...params: unknown[]) =>
-      retry(method, () => btcd.call(method, ...params));
+      retry(method, () => chain.call(method, ...params));
     for (const tip = await read("getblockcount"); this.#height < tip; ) {
       const hash = await read("getblockhash", ++this.#height);
       this.write(`block ${this.#height} ${await read("getblock", hash, 0)}`);

@@ -1,10 +1,22 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { freePort } from "../harness/free-port.ts";
 import { type Json, requestJson } from "./request-json.ts";
-import { waitFor } from "./wait-for.ts";
+import { clock, waitFor } from "./wait-for.ts";
 
 export const paymentTimeoutMs = 30_000;
+/** A node with a long history can take this long to start, or to migrate its tables. */
+export const maxStartMs = 3_600_000;
+const walletPassword = "password";
+const pageSize = 1000;
+const startUnix = Math.floor(clock.unixNow() / 1000);
+
+/** Writes the wallet's password into `folder`, and returns the flags with which lnd reads it. */
+export function writePasswordFile(folder: string): string[] {
+  const file = join(folder, "wallet-password");
+  writeFileSync(file, walletPassword);
+  return [`--wallet-unlock-password-file=${file}`, "--wallet-unlock-allow-create"];
+}
 
 /** A node that can pay and be paid. */
 export interface Wallet {
@@ -20,6 +32,7 @@ export class LndClient implements Wallet {
   /** The routes that its invoices suggest. Default: its private channels to public nodes. */
   routeHints: readonly object[] | undefined;
   readonly #folder: string;
+  #grpcPort = 0;
   #restPort = 0;
   #peerPort = 0;
 
@@ -39,12 +52,18 @@ export class LndClient implements Wallet {
     return readFileSync(this.#macaroonPath, "hex");
   }
 
+  /** The flags with which lncli reaches this node, except for its certificate. */
+  protected get lncliFlags(): string[] {
+    return [`--rpcserver=127.0.0.1:${this.#grpcPort}`, `--macaroonpath=${this.#macaroonPath}`];
+  }
+
   /** Chooses ports for lnd's next start, and returns the flags that keep it on loopback. */
   protected async listFlags(name: string): Promise<string[]> {
+    this.#grpcPort = await freePort();
     [this.#restPort, this.#peerPort] = [await freePort(), await freePort()];
     return [
       ...[`--lnddir=${join(this.#folder, name)}`, `--adminmacaroonpath=${this.#macaroonPath}`],
-      ...[`--rpclisten=127.0.0.1:${await freePort()}`, `--restlisten=127.0.0.1:${this.#restPort}`],
+      ...[`--rpclisten=127.0.0.1:${this.#grpcPort}`, `--restlisten=127.0.0.1:${this.#restPort}`],
       ...[`--listen=${this.address}`, "--nobootstrap", "--bitcoin.regtest"],
     ];
   }
@@ -63,7 +82,7 @@ export class LndClient implements Wallet {
 
   async createWallet(): Promise<void> {
     const seed = await this.read("/v1/genseed", "cipher_seed_mnemonic");
-    const wallet = { wallet_password: btoa("password"), cipher_seed_mnemonic: seed };
+    const wallet = { wallet_password: btoa(walletPassword), cipher_seed_mnemonic: seed };
     await this.call("/v1/initwallet", wallet, 120_000);
   }
 
@@ -71,9 +90,9 @@ export class LndClient implements Wallet {
     return (await this.call("/v1/state"))?.state === "SERVER_ACTIVE";
   }
 
-  async createInvoice(): Promise<string | undefined> {
+  async createInvoice(value = 1000): Promise<string | undefined> {
     const routes = this.routeHints ? { route_hints: this.routeHints } : { private: true };
-    return (await this.call("/v1/invoices", { value: 1000, ...routes }))?.payment_request;
+    return (await this.call("/v1/invoices", { value, ...routes }))?.payment_request;
   }
 
   async pay(invoice: string): Promise<boolean> {
@@ -83,15 +102,32 @@ export class LndClient implements Wallet {
     return reply?.result?.status === "SUCCEEDED";
   }
 
-  /** Counts its payments with a status. */
-  async countPayments(status: string): Promise<number> {
-    const path = "/v1/payments?include_incomplete=true&omit_hops=true&max_payments=100000";
-    const payments: Json[] = await this.read(path, "payments");
-    return payments.filter((payment) => payment.status === status).length;
+  /** Lists the payments that it has made since this process started, which leaves out a restored history. */
+  listPayments(): Promise<Json[]> {
+    const filter = `include_incomplete=true&omit_hops=true&creation_date_start=${startUnix}`;
+    return this.#readPages(`/v1/payments?${filter}&max_payments=${pageSize}`, "payments");
   }
 
-  countInFlight(): Promise<number> {
-    return this.countPayments("IN_FLIGHT");
+  listInvoices(): Promise<Json[]> {
+    return this.#readPages(`/v1/invoices?num_max_invoices=${pageSize}`, "invoices");
+  }
+
+  async countInFlight(): Promise<number> {
+    return (await this.listPayments()).filter(({ status }) => status === "IN_FLIGHT").length;
+  }
+
+  /** Reads every page of a list of invoices or payments. */
+  async #readPages(path: string, field: string): Promise<Json[]> {
+    const entries = [];
+    for (let offset = 0; ; ) {
+      const page = await waitFor(path, async () => {
+        const reply = await this.call(`${path}&index_offset=${offset}`, undefined, 120_000);
+        return reply?.[field] && reply;
+      });
+      if (page[field].length === 0) return entries;
+      entries.push(...page[field]);
+      offset = page.last_index_offset;
+    }
   }
 
   get #macaroonPath(): string {

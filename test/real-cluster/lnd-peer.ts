@@ -1,7 +1,8 @@
+import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { TestProcess } from "../harness/child-process.ts";
+import { runToEnd, TestProcess } from "../harness/child-process.ts";
 import { freePort } from "../harness/free-port.ts";
-import { LndClient } from "./lnd-client.ts";
+import { LndClient, writePasswordFile } from "./lnd-client.ts";
 import { programs } from "./programs.ts";
 import type { Json } from "./request-json.ts";
 import { waitFor } from "./wait-for.ts";
@@ -19,17 +20,20 @@ export class LndPeer extends LndClient implements AsyncDisposable {
     this.#flags = flags;
   }
 
+  /** Starts lnd, and creates its wallet. */
   static async start(folder: string, flags: readonly string[]): Promise<LndPeer> {
-    const peer = new LndPeer(folder, flags);
+    mkdirSync(folder);
+    const peer = new LndPeer(folder, [...writePasswordFile(folder), ...flags]);
     await peer.launch();
+    await peer.createWallet();
     return peer;
   }
 
-  /** Starts lnd on new ports, with the data that it had. */
-  async launch(): Promise<void> {
+  /** Starts lnd on new ports, with the data that it had, and with `flags` after its own. */
+  async launch(flags: readonly string[] = []): Promise<void> {
     this.#process = new TestProcess([
       programs.lnd,
-      ...[...(await this.listFlags("lnd")), ...this.#flags, "--noseedbackup"],
+      ...[...(await this.listFlags("lnd")), ...this.#flags, ...flags],
       ...["--watchtower.active", `--watchtower.listen=127.0.0.1:${await freePort()}`],
       // Otherwise it would avoid its only route after an interrupted payment.
       "--routerrpc.apriori.penaltyhalflife=1ms",
@@ -39,6 +43,12 @@ export class LndPeer extends LndClient implements AsyncDisposable {
   /** Sends a signal, and waits for lnd to exit. */
   async kill(signal: NodeJS.Signals): Promise<void> {
     await this.#process?.kill(signal);
+  }
+
+  /** Runs lncli for at most 20 s, and returns its output. */
+  async runLncli(args: readonly string[]): Promise<string> {
+    const flags = [`--lnddir=${this.lndDir}`, "--network=regtest", ...this.lncliFlags];
+    return (await runToEnd(["timeout", "20", programs.lncli, ...flags, ...args])).output;
   }
 
   setFrozen(isFrozen: boolean): void {
@@ -64,9 +74,9 @@ export class LndPeer extends LndClient implements AsyncDisposable {
 
   /** Counts the payments that it has made or received. */
   async countSettled(): Promise<number> {
-    const invoices: Json[] = await this.read("/v1/invoices?num_max_invoices=100000", "invoices");
-    const received = invoices.filter(({ state }) => state === "SETTLED").length;
-    return received + (await this.countPayments("SUCCEEDED"));
+    const received = (await this.listInvoices()).filter(({ state }) => state === "SETTLED");
+    const sent = (await this.listPayments()).filter(({ status }) => status === "SUCCEEDED");
+    return received.length + sent.length;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Environment } from "./channel-cluster.ts";
+import type { Environment } from "./environment.ts";
 import type { EtcdCluster } from "./etcd-cluster.ts";
 import type { EtcdMember } from "./etcd-member.ts";
 import { RealLnd } from "./real-lnd.ts";

@@ -1,10 +1,11 @@
 import { createSystemRandom } from "@leaderlab/clock";
-import { ChannelCluster, type Environment } from "./channel-cluster.ts";
+import { ChannelCluster } from "./channel-cluster.ts";
+import type { Environment } from "./environment.ts";
 import type { EtcdCluster } from "./etcd-cluster.ts";
 import { watchdogScript } from "./guarded-process.ts";
 import type { LdkIncident } from "./ldk-incidents.ts";
 import type { Json } from "./request-json.ts";
-import { clock } from "./wait-for.ts";
+import { clock, startStopwatch } from "./wait-for.ts";
 
 /** In every third round, the leader is the control. */
 const controlInterval = 3;
@@ -26,8 +27,11 @@ export async function playRounds(
   const scripts = [chooseScript(0), chooseScript(1)] as const;
   const cluster = await ChannelCluster.start(environment, { scripts, forwards });
   await incident.prepare?.(etcd);
-  const results = new Map<string, { rounds: object[] }>();
-  let before: Record<string, number> = {};
+  await cluster.openChannel();
+  const roundTripMs = await cluster.database.addLatency();
+  const results = new Map<string, { "ms to Postgres and back": number; rounds: object[] }>();
+  // The old channel in a snapshot can have HTLCs that its peer never removed.
+  let before = await countLosses(cluster);
   for (let index = 0; index < count; index++) {
     if (!cluster.hasChannel) await cluster.openChannel();
     const { script } = cluster.leader.process;
@@ -37,7 +41,8 @@ export async function playRounds(
     const round = { ...failover, ...Object.fromEntries(losses) };
     before = totals;
     console.error(`round ${index + 1}: ${JSON.stringify(round)}`);
-    results.set(script, { rounds: [...(results.get(script)?.rounds ?? []), round] });
+    const rounds = [...(results.get(script)?.rounds ?? []), round];
+    results.set(script, { "ms to Postgres and back": roundTripMs, rounds });
     // The old leader leads again in two rounds.
     await cluster.standby.start(chooseScript(index + 2));
   }
@@ -52,8 +57,7 @@ async function playRound(incident: LdkIncident, cluster: ChannelCluster, etcd: E
   let seconds: number[] = [];
   const payments = await cluster.amidPayments(async () => {
     await clock.sleep(2000 + 1000 * createSystemRandom().nextFloat());
-    const injectedMs = clock.now();
-    const readSeconds = () => Math.round((clock.now() - injectedMs) / 10) / 100;
+    const readSeconds = startStopwatch();
     const times = Promise.all([
       // The old leader has ended by the time that its watchdog logs this, or exits.
       old.line(/^watchdog: (killed lnd|revoked)/).then(readSeconds, readSeconds),

@@ -1,47 +1,84 @@
 /** Plays one incident on real programs, and prints a line of JSON for each watchdog or database that it used. See README.md. */
 import { loadavg } from "node:os";
+import { resolve } from "node:path";
+import { parseArgs } from "node:util";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
-import type { Environment } from "./channel-cluster.ts";
+import { type Environment, type Resources, type Setup, tableKinds } from "./environment.ts";
 import { EtcdCluster } from "./etcd-cluster.ts";
 import { watchdogScript } from "./guarded-process.ts";
 import { playKilledMigration } from "./killed-migration.ts";
 import { ldkIncidents } from "./ldk-incidents.ts";
 import { playMaintenance } from "./maintenance.ts";
+import { outages } from "./outages/outages.ts";
+import { playOutage } from "./outages/play-outage.ts";
 import { playRounds } from "./play-rounds.ts";
 import { readVersions } from "./programs.ts";
 import { playRefunds } from "./refunds/play-refunds.ts";
+import { playMigration } from "./used-node/play-migration.ts";
+import { createSnapshot, readSnapshotSize } from "./used-node/snapshot.ts";
 
 const otherIncidents: Record<string, (environment: Environment, count: number) => Promise<object>> =
   {
     maintenance: playMaintenance,
     "killed-migration": playKilledMigration,
+    "to-native-sql": playMigration.bind(undefined, false),
+    "to-native-sql-killed": playMigration.bind(undefined, true),
+    ...Object.fromEntries(
+      Object.entries(outages).map(([name, outage]) => [name, playOutage.bind(undefined, outage)]),
+    ),
   };
 
-const [name = "", rounds = "1", earlierScript] = process.argv.slice(2);
-const [incident, playOther] = [ldkIncidents[name], otherIncidents[name]];
-const names = [...Object.keys({ ...ldkIncidents, ...otherIncidents }), "refunds"];
-if (!names.includes(name) || !/^[1-9]\d*$/.test(rounds) || (incident?.upgrades && !earlierScript)) {
-  console.error(
-    `Usage: play.ts INCIDENT [ROUNDS [EARLIER_WATCHDOG]]\nIncidents: ${names.join(", ")}`,
-  );
+function exitWithUsage(): never {
+  console.error(`Usage: play.ts INCIDENT [ROUNDS [EARLIER_WATCHDOG]] [--snapshot FOLDER] [--tables ${tableKinds.join("|")}] [--latency MS]
+       play.ts snapshot SIZE --snapshot NEW_FOLDER
+Incidents: ${names.join(", ")}`);
   process.exit(2);
 }
 
+function readArguments() {
+  const text = { type: "string" } as const;
+  const options = { snapshot: text, tables: text, latency: text };
+  try {
+    return parseArgs({ options, allowPositionals: true });
+  } catch {
+    return exitWithUsage();
+  }
+}
+
+const names = [...Object.keys({ ...ldkIncidents, ...otherIncidents }), "refunds"];
+const { values, positionals } = readArguments();
+const [name = "", rounds = "1", earlierScript] = positionals;
+const [incident, playOther] = [ldkIncidents[name], otherIncidents[name]];
+const setup: Setup = {
+  tables: tableKinds.find((kind) => kind === (values.tables ?? "native-sql")) ?? exitWithUsage(),
+  snapshot: values.snapshot && resolve(values.snapshot),
+  latencyMs: Number(values.latency ?? 0),
+};
+const isKnown = name === "snapshot" ? setup.snapshot : names.includes(name);
+const hasNumbers = /^[1-9]\d*$/.test(rounds) && /^\d+$/.test(values.latency ?? "0");
+if (!isKnown || !hasNumbers || (incident?.upgrades && !earlierScript)) exitWithUsage();
+
 /** Plays the incident, and returns what was seen with each watchdog or database. */
-async function play(folder: string): Promise<{ programs: unknown; seen: unknown }[]> {
+async function play(folder: string): Promise<object[]> {
+  const { snapshot, tables } = setup;
   if (name === "refunds") return playRefunds({ folder, defer }, Number(rounds));
   const scripts = [watchdogScript, earlierScript ?? watchdogScript];
   const versions = new Map(scripts.map((script) => [script, readVersions(script)]));
-  const environment = { folder, etcd: defer(await EtcdCluster.start(folder)), defer };
+  if (name === "snapshot" && snapshot) {
+    const seen = await createSnapshot({ folder, defer }, Number(rounds), snapshot);
+    return [{ programs: versions.get(watchdogScript), seen }];
+  }
+  const node = { tables, history: snapshot ? readSnapshotSize(snapshot) : 0 };
+  const environment = { folder, etcd: defer(await EtcdCluster.start(folder)), defer, setup };
   const results = incident
     ? await playRounds(incident, Number(rounds), environment, earlierScript)
     : new Map([[watchdogScript, await playOther?.(environment, Number(rounds))]]);
-  return [...results].map(([script, seen]) => ({ programs: versions.get(script), seen }));
+  return [...results].map(([script, seen]) => ({ programs: versions.get(script), node, seen }));
 }
 
 const folder = temporaryFolder();
 const resources: AsyncDisposable[] = [];
-const defer: Environment["defer"] = (resource) => {
+const defer: Resources["defer"] = (resource) => {
   resources.unshift(resource);
   return resource;
 };
@@ -52,8 +89,7 @@ try {
   });
   const results = await Promise.race([play(folder.path), interrupted]);
   const load = Math.round(loadavg()[0] ?? 0);
-  for (const { programs, seen } of results)
-    console.log(JSON.stringify({ incident: name, programs, load, seen }));
+  for (const result of results) console.log(JSON.stringify({ incident: name, load, ...result }));
 } catch (error) {
   console.error(error);
   process.exitCode = 1;

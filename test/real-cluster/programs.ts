@@ -9,6 +9,9 @@ import { watchdogScript } from "./guarded-process.ts";
 /** Programs that you install yourself. Environment variables override the lookup on the PATH. */
 export const programs = {
   lnd: process.env["LEADERLAB_REAL_LND"] ?? "lnd",
+  lncli: process.env["LEADERLAB_REAL_LNCLI"] ?? "lncli",
+  lndinit: process.env["LEADERLAB_LNDINIT"] ?? "lndinit",
+  bitcoind: process.env["LEADERLAB_REAL_BITCOIND"] ?? "bitcoind",
   btcd: process.env["LEADERLAB_BTCD"] ?? "btcd",
   ldkPeer: process.env["LEADERLAB_LDK_PEER"] ?? "ldk-peer",
 };

@@ -1,15 +1,19 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { TestProcess } from "../harness/child-process.ts";
 import type { EtcdCluster } from "./etcd-cluster.ts";
 import type { EtcdMember } from "./etcd-member.ts";
 import { GuardedProcess, watchdogScript } from "./guarded-process.ts";
-import { LndClient } from "./lnd-client.ts";
+import { LndClient, maxStartMs, writePasswordFile } from "./lnd-client.ts";
 import { programs } from "./programs.ts";
-import { waitFor } from "./wait-for.ts";
+import { clock, waitFor } from "./wait-for.ts";
+
+/** The `RestartSec` of lnd.service. */
+const restartDelayMs = 5000;
 
 export interface RealLndOptions {
   readonly name: string;
-  /** The folder for all nodes of the cluster, which has their `wallet-password`. */
+  /** The folder for all nodes of the cluster. */
   readonly folder: string;
   readonly etcd: EtcdCluster;
   /** The member that lnd itself uses. */
@@ -21,15 +25,21 @@ export interface RealLndOptions {
 export class RealLnd extends LndClient implements AsyncDisposable {
   readonly name: string;
   readonly member: EtcdMember;
+  /** Its own flags. A change takes effect at its next start. */
+  readonly flags: string[];
   /** Every process that this node has run, oldest first. */
   readonly processes: GuardedProcess[] = [];
   readonly #options: RealLndOptions;
+  readonly #passwordFlags: readonly string[];
+  #supervision: AbortController | undefined;
 
   constructor(options: RealLndOptions) {
     super(options.folder);
     this.name = options.name;
     this.member = options.member;
+    this.flags = [...options.flags];
     this.#options = options;
+    this.#passwordFlags = writePasswordFile(options.folder);
   }
 
   /** The current or most recent process. */
@@ -39,17 +49,16 @@ export class RealLnd extends LndClient implements AsyncDisposable {
     return process;
   }
 
+  /** Starts lnd as from a terminal: with `flags` in place of the wallet's password, and without the watchdog. */
+  async launchByHand(flags: readonly string[]): Promise<TestProcess> {
+    return new TestProcess(await this.#buildCommand(dirname(watchdogScript), flags));
+  }
+
   /** Starts the node once, with the lnd.conf and watchdog.env that are beside `script`. */
   async launch(script = watchdogScript): Promise<GuardedProcess> {
-    const { name, folder, etcd, member, flags } = this.#options;
+    const { name, folder, etcd } = this.#options;
     const files = dirname(script);
-    const command = [
-      programs.lnd,
-      ...[`--configfile=${join(files, "lnd.conf")}`, ...(await this.listFlags(name))],
-      ...[`--cluster.id=${name}`, `--db.etcd.host=${new URL(member.url).host}`],
-      `--wallet-unlock-password-file=${join(folder, "wallet-password")}`,
-      ...["--wallet-unlock-allow-create", "--externalip=127.0.0.1", ...flags],
-    ];
+    const command = await this.#buildCommand(files, this.#passwordFlags);
     const hasHandover = /^WATCHDOG_LEASE_FILE=/m.test(
       readFileSync(join(files, "watchdog.env"), "utf8"),
     );
@@ -68,14 +77,46 @@ export class RealLnd extends LndClient implements AsyncDisposable {
     );
   }
 
+  /** From now on, restarts the node after each exit, as lnd.service does. */
+  supervise(): void {
+    const supervision = new AbortController();
+    const { signal } = supervision;
+    this.#supervision = supervision;
+    const restartForever = async () => {
+      for (;;) {
+        await this.process.ended;
+        await clock.sleep(restartDelayMs, signal);
+        await this.launch(this.process.script);
+      }
+    };
+    restartForever().catch((error) => signal.aborted || console.error(error));
+  }
+
+  /** Makes a planned stop, and leaves the node down, as `systemctl stop` does. */
+  async stop(): Promise<void> {
+    this.#supervision?.abort();
+    await this.process.kill("SIGTERM");
+  }
+
   async awaitActive(): Promise<void> {
-    await waitFor(`${this.name} to serve`, () => this.isActive()).catch((error) => {
+    await waitFor(`${this.name} to serve`, () => this.isActive(), maxStartMs).catch((error) => {
       throw new Error(`${error.message} Its log ends with:\n${this.process.output.slice(-3000)}`);
     });
   }
 
   /** Kills the script, after which its guard kills lnd. */
   async [Symbol.asyncDispose](): Promise<void> {
+    this.#supervision?.abort();
     await this.processes.at(-1)?.kill("SIGKILL");
+  }
+
+  async #buildCommand(files: string, flags: readonly string[]): Promise<[string, ...string[]]> {
+    const { name, member } = this;
+    return [
+      programs.lnd,
+      ...[`--configfile=${join(files, "lnd.conf")}`, ...(await this.listFlags(name))],
+      ...[`--cluster.id=${name}`, `--db.etcd.host=${new URL(member.url).host}`],
+      ...["--externalip=127.0.0.1", ...this.flags, ...flags],
+    ];
   }
 }

@@ -1,17 +1,13 @@
 import { createHash, randomBytes } from "node:crypto";
-import { join } from "node:path";
-import { fund, startBtcd } from "../../harness/real-btcd.ts";
 import { startRealPostgres } from "../../harness/real-postgres.ts";
-import type { Environment } from "../channel-cluster.ts";
+import { initialBlocks, startChain } from "../chain.ts";
+import type { Resources } from "../environment.ts";
 import { query } from "../fenced-database.ts";
-import { LndPeer } from "../lnd-peer.ts";
-import { programs } from "../programs.ts";
-import type { Json } from "../request-json.ts";
-import { retry, waitFor } from "../wait-for.ts";
+import type { LndPeer } from "../lnd-peer.ts";
+import { addHistory, payUntilSettled, startPair } from "../used-node/history.ts";
 
 export const databases = ["bolt", "postgres", "postgres with native SQL"] as const;
 export type Database = (typeof databases)[number];
-export type Resources = Pick<Environment, "folder" | "defer">;
 
 export const amountMsat = 3_000_000;
 
@@ -21,7 +17,7 @@ export interface Invoice {
   readonly preimage: Buffer;
 }
 
-/** A real lnd on one kind of database, with a channel to a payee, on a chain of their own. */
+/** A real lnd with the common settings on one kind of database, with a channel to a payee, on a chain of their own. */
 export class PaymentNetwork {
   readonly payer: LndPeer;
   readonly payee: LndPeer;
@@ -33,37 +29,26 @@ export class PaymentNetwork {
     this.#dsn = dsn;
   }
 
-  static async start({ folder, defer }: Resources, database: Database): Promise<PaymentNetwork> {
-    const btcd = defer(await startBtcd(folder, programs.btcd));
-    // Some versions of btcd activate segwit only at height 432.
-    await retry("btcd", () => btcd.call("generate", 440));
+  static async start(resources: Resources, database: Database): Promise<PaymentNetwork> {
+    const { folder, defer } = resources;
+    const chain = defer(await startChain(folder));
+    await chain.call("generate", initialBlocks);
     const dsn = database === "bolt" ? "" : defer(await startRealPostgres(folder)).dsn;
-    const chainFlags = ["--bitcoin.node=btcd", ...btcd.lndFlags];
     const flags = dsn ? ["--db.backend=postgres", `--db.postgres.dsn=${dsn}`] : [];
     if (database === "postgres with native SQL") flags.push("--db.use-native-sql");
-    const payer = defer(await LndPeer.start(join(folder, "payer"), [...chainFlags, ...flags]));
-    const payee = defer(await LndPeer.start(join(folder, "payee"), chainFlags));
-    for (const node of [payer, payee])
-      await retry("a new wallet", async () => (await btcd.call("generate", 1)) && node.isActive());
-
-    await fund(btcd, await payer.read("/v1/newaddress?type=NESTED_PUBKEY_HASH", "address"));
-    const pubkey = await payee.read("/v1/getinfo", "identity_pubkey");
-    await waitFor("a new channel", async () => {
-      await payer.call("/v1/peers", { addr: { pubkey, host: payee.address }, perm: true });
-      const request = { node_pubkey_string: pubkey, local_funding_amount: 4_000_000 };
-      return (await payer.call("/v1/channels", request, 60_000))?.funding_txid_bytes;
-    });
-    await waitFor("its funding", async () => (await btcd.call("getrawmempool")).length > 0);
-    await btcd.call("generate", 6);
-    return new PaymentNetwork(payer, payee, dsn);
+    const { node, peer } = await startPair(resources, chain, flags);
+    return new PaymentNetwork(node, peer, dsn);
   }
 
   /** Waits until the payer can pay the payee. */
-  async awaitRoute(): Promise<void> {
-    await waitFor("a payment", async () => {
-      const invoice = await this.payee.createInvoice();
-      return invoice !== undefined && this.payer.pay(invoice);
-    });
+  awaitRoute(): Promise<void> {
+    return payUntilSettled(this.payer, this.payee);
+  }
+
+  /** Gives the payer more than a page of invoices and of successful payments. */
+  async addHistory(): Promise<void> {
+    await this.awaitRoute();
+    await addHistory(this.payer, this.payee, 150);
   }
 
   /** Makes payments of `amountMsat` find no route, by lowering the channel's largest HTLC. */
@@ -96,8 +81,7 @@ export class PaymentNetwork {
 
   /** Returns the status of the payer's payment, and says so if it is in flight without an HTLC. */
   async readPaymentStatus({ hash }: Invoice): Promise<string> {
-    const path = "/v1/payments?include_incomplete=true&max_payments=100000";
-    const payments: Json[] = await this.payer.read(path, "payments");
+    const payments = await this.payer.listPayments();
     const payment = payments.find(({ payment_hash }) => payment_hash === hash.toString("hex"));
     if (payment?.status === "IN_FLIGHT" && payment.htlcs.length === 0) return "IN_FLIGHT, no HTLC";
     return payment?.status ?? "NOT_FOUND";

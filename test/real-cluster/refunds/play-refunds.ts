@@ -1,6 +1,8 @@
 import { chmodSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { readRefundSteps } from "../../harness/refund-steps.ts";
+import type { Resources } from "../environment.ts";
 import { readWalletVersions, walletScript } from "../programs.ts";
 import { waitFor } from "../wait-for.ts";
 import { type Fault, faults } from "./broken-calls.ts";
@@ -10,7 +12,6 @@ import {
   databases,
   type Invoice,
   PaymentNetwork,
-  type Resources,
 } from "./payment-network.ts";
 import {
   awaitBooking,
@@ -34,6 +35,7 @@ export interface Withdrawal {
   readonly booked: Booking;
   readonly status: string;
   afterRestart?: { readonly status: string; readonly booked: Booking };
+  advice?: string | undefined;
   invoice?: string;
   isRight?: boolean;
 }
@@ -52,14 +54,25 @@ function listPlans(database: Database) {
   return [...plans, ...controls.map((plan) => ({ ...plan, script: cancelableScript }))];
 }
 
-/** Does what the guide tells a person to do once lnd has restarted. The sample wallet opens the file. */
-async function review(network: PaymentNetwork, wallet: WalletProcess, invoice: Invoice) {
+/** Runs the guide's command for a payment, and returns what the guide says to do about its output. */
+async function askGuide({ payer }: PaymentNetwork, { hash }: Invoice) {
+  const { listArguments, decide } = readRefundSteps();
+  return decide(await payer.runLncli(listArguments(hash.toString("hex"))));
+}
+
+/** Follows the guide's advice for a withdrawal that stays reserved. The sample wallet opens the file. */
+async function review(
+  network: PaymentNetwork,
+  wallet: WalletProcess,
+  invoice: Invoice,
+  advice: Withdrawal["advice"],
+) {
   await wallet.start(walletScript);
   const status = await network.readPaymentStatus(invoice);
-  if (status === "SUCCEEDED") await waitFor("the booking", () => wallet.booking === "paid");
+  if (advice === "Book") await waitFor("the booking", () => wallet.booking === "paid");
   const booked = await awaitBooking(wallet);
   await wallet.kill();
-  if (booked === "in review" && /^(FAILED|NOT_FOUND)$/.test(status)) wallet.refundManually();
+  if (booked === "in review" && advice === "Refund") wallet.refundManually();
   return { status, booked };
 }
 
@@ -70,6 +83,7 @@ async function playRound(
   { folder, defer }: Resources,
 ) {
   const played = [];
+  await network.addHistory();
   for (const [index, plan] of listPlans(database).entries()) {
     const wallet = defer(new WalletProcess(network.payer, join(folder, `wallet-${index}.json`)));
     const invoice = await playWithdrawal(network, wallet, plan);
@@ -90,10 +104,12 @@ async function playRound(
   await network.payer.kill("SIGTERM");
   await network.payer.launch();
   await waitFor("lnd", () => network.payer.isActive());
-  await network.awaitRoute();
+  // After this, no withdrawal is among the newest or the oldest 100 payments.
+  await network.addHistory();
   for (const { wallet, invoice, withdrawal } of played) {
+    withdrawal.advice = await askGuide(network, invoice);
     if (withdrawal.booked === "in review" || withdrawal.booked === "pending")
-      withdrawal.afterRestart = await review(network, wallet, invoice);
+      withdrawal.afterRestart = await review(network, wallet, invoice, withdrawal.advice);
     withdrawal.invoice = await network.readInvoiceState(invoice);
     const paidMsat = withdrawal.invoice === "SETTLED" ? amountMsat : 0;
     withdrawal.isRight = wallet.balanceMsat === initialMsat - paidMsat;

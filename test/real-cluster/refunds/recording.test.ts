@@ -30,3 +30,10 @@ test("each recorded withdrawal ended with the right balance", () => {
     [],
   );
 });
+
+test("the guide's check gave the right advice for each recorded withdrawal", () => {
+  const withdrawals = runs.flatMap(({ seen }) => seen.withdrawals);
+  const isWrong = ({ advice, invoice }: Withdrawal) =>
+    advice !== (invoice === "SETTLED" ? "Book" : "Refund");
+  assert.deepEqual(withdrawals.filter(isWrong), []);
+});

@@ -1,0 +1,26 @@
+import type { EtcdCluster } from "./etcd-cluster.ts";
+
+/** A temporary folder, and a function that registers a resource for cleanup. */
+export interface Resources {
+  readonly folder: string;
+  defer<T extends AsyncDisposable>(resource: T): T;
+}
+
+/** Where lnd keeps its invoices and payments in Postgres. */
+export const tableKinds = ["native-sql", "key-value"] as const;
+export type Tables = (typeof tableKinds)[number];
+
+/** The node and the database with which a cluster starts. */
+export interface Setup {
+  readonly tables: Tables;
+  /** The folder of a snapshot of a used node. Default: a new node. */
+  readonly snapshot?: string | undefined;
+  /** The delay to add to each round trip between lnd and Postgres. Default: none. */
+  readonly latencyMs?: number | undefined;
+}
+
+/** What an incident of a cluster runs in. */
+export interface Environment extends Resources {
+  readonly etcd: EtcdCluster;
+  readonly setup: Setup;
+}
