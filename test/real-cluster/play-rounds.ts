@@ -85,8 +85,17 @@ async function playRound(incident: LdkIncident, cluster: ChannelCluster, etcd: E
     "seconds until it ended": ended,
     "seconds until the successor was elected": elected,
     "seconds until the successor served": served,
+    "seconds of its takeover, by its log": readTakeover(standby.process.output),
     "seconds until it had paid and been paid": cluster.hasChannel ? paid : undefined,
   };
+}
+
+/** Reads a takeover's length from lnd's log, as docs/guides/native-sql.md tells users to. */
+function readTakeover(log: string): number {
+  const readTime = (text: string) =>
+    Date.parse(new RegExp(`^(\\S+ \\S+) .*${text}`, "m").exec(log)?.[1] ?? "");
+  const ms = readTime("BlockbeatDispatcher is starting") - readTime("Opening the main database");
+  return Math.round(ms / 10) / 100;
 }
 
 /** Counts what all rounds so far have left stuck or unrecorded. */
