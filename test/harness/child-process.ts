@@ -57,6 +57,10 @@ export class TestProcess implements AsyncDisposable {
     return this.#child.pid ?? -1;
   }
 
+  get hasEnded(): boolean {
+    return this.#end !== undefined;
+  }
+
   /** The output so far, with stdout and stderr interleaved. */
   get output(): string {
     return this.#lines.join("\n");

@@ -72,6 +72,9 @@ export class ChannelCluster {
     await leader.start(scripts[0]);
     await (setup.snapshot ? leader.awaitActive() : leader.createWallet());
     await awaitSync(chain, leader);
+    const newestPayment = "/v1/payments?include_incomplete=true&reversed=true&max_payments=1";
+    const offset = Number(await leader.read(newestPayment, "last_index_offset"));
+    for (const node of [leader, standby]) node.paymentOffset = offset;
     await standby.start(scripts[1]);
     const ldk = defer(new LdkPeer(await freePort(), chain));
     const cluster = new ChannelCluster([leader, standby], ldk, chain, database);
@@ -93,9 +96,10 @@ export class ChannelCluster {
 
   /** Makes `leader` the node that serves, and returns whether one does. */
   async findLeader(): Promise<boolean> {
-    if (await this.leader.isActive()) return true;
-    if (!(await this.standby.isActive())) return false;
-    [this.leader, this.standby] = [this.standby, this.leader];
+    const { leader, standby } = this;
+    if (await leader.isActive()) return true;
+    if (!(await standby.isActive())) return false;
+    [this.leader, this.standby] = [standby, leader];
     return true;
   }
 

@@ -1,15 +1,15 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { TestProcess } from "../harness/child-process.ts";
 import { freePort } from "../harness/free-port.ts";
 import { type Json, requestJson } from "./request-json.ts";
-import { clock, waitFor } from "./wait-for.ts";
+import { waitFor } from "./wait-for.ts";
 
 export const paymentTimeoutMs = 30_000;
 /** A node with a long history can take this long to start, or to migrate its tables. */
 export const maxStartMs = 3_600_000;
 const walletPassword = "password";
 const pageSize = 1000;
-const startUnix = Math.floor(clock.unixNow() / 1000);
 
 /** Writes the wallet's password into `folder`, and returns the flags with which lnd reads it. */
 export function writePasswordFile(folder: string): string[] {
@@ -31,6 +31,8 @@ export interface Wallet {
 export class LndClient implements Wallet {
   /** The routes that its invoices suggest. Default: its private channels to public nodes. */
   routeHints: readonly object[] | undefined;
+  /** The index of the last payment that `listPayments` leaves out, such as the end of a restored history. */
+  paymentOffset = 0;
   readonly #folder: string;
   #grpcPort = 0;
   #restPort = 0;
@@ -90,6 +92,17 @@ export class LndClient implements Wallet {
     return (await this.call("/v1/state"))?.state === "SERVER_ACTIVE";
   }
 
+  /** Waits until it serves. Rejects with the end of its log if `process` exits first. */
+  protected async awaitServing(process: TestProcess): Promise<void> {
+    await waitFor(
+      `${process.name} to serve`,
+      () => process.hasEnded || this.isActive(),
+      maxStartMs,
+    );
+    if (process.hasEnded)
+      throw new Error(`${process.name} exited:\n${process.output.slice(-3000)}`);
+  }
+
   async createInvoice(value = 1000): Promise<string | undefined> {
     const routes = this.routeHints ? { route_hints: this.routeHints } : { private: true };
     return (await this.call("/v1/invoices", { value, ...routes }))?.payment_request;
@@ -102,10 +115,9 @@ export class LndClient implements Wallet {
     return reply?.result?.status === "SUCCEEDED";
   }
 
-  /** Lists the payments that it has made since this process started, which leaves out a restored history. */
   listPayments(): Promise<Json[]> {
-    const filter = `include_incomplete=true&omit_hops=true&creation_date_start=${startUnix}`;
-    return this.#readPages(`/v1/payments?${filter}&max_payments=${pageSize}`, "payments");
+    const path = `/v1/payments?include_incomplete=true&omit_hops=true&max_payments=${pageSize}`;
+    return this.#readPages(path, "payments", this.paymentOffset);
   }
 
   listInvoices(): Promise<Json[]> {
@@ -117,9 +129,9 @@ export class LndClient implements Wallet {
   }
 
   /** Reads every page of a list of invoices or payments. */
-  async #readPages(path: string, field: string): Promise<Json[]> {
+  async #readPages(path: string, field: string, firstOffset = 0): Promise<Json[]> {
     const entries = [];
-    for (let offset = 0; ; ) {
+    for (let offset = firstOffset; ; ) {
       const page = await waitFor(path, async () => {
         const reply = await this.call(`${path}&index_offset=${offset}`, undefined, 120_000);
         return reply?.[field] && reply;

@@ -1,3 +1,4 @@
+import assert from "node:assert/strict";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { runToEnd, TestProcess } from "../harness/child-process.ts";
@@ -38,6 +39,10 @@ export class LndPeer extends LndClient implements AsyncDisposable {
       // Otherwise it would avoid its only route after an interrupted payment.
       "--routerrpc.apriori.penaltyhalflife=1ms",
     ]);
+  }
+
+  awaitActive(): Promise<void> {
+    return this.awaitServing(this.#process ?? assert.fail("lnd has not been started."));
   }
 
   /** Sends a signal, and waits for lnd to exit. */

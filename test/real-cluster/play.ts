@@ -57,6 +57,9 @@ const setup: Setup = {
 const isKnown = name === "snapshot" ? setup.snapshot : names.includes(name);
 const hasNumbers = /^[1-9]\d*$/.test(rounds) && /^\d+$/.test(values.latency ?? "0");
 if (!isKnown || !hasNumbers || (incident?.upgrades && !earlierScript)) exitWithUsage();
+/** These incidents create their own nodes, so no option applies to them. */
+const hasOwnNodes = ["maintenance", "killed-migration", "refunds"].includes(name);
+if (hasOwnNodes && Object.keys(values).length > 0) exitWithUsage();
 
 /** Plays the incident, and returns what was seen with each watchdog or database. */
 async function play(folder: string): Promise<object[]> {
@@ -68,7 +71,8 @@ async function play(folder: string): Promise<object[]> {
     const seen = await createSnapshot({ folder, defer }, Number(rounds), snapshot);
     return [{ programs: versions.get(watchdogScript), seen }];
   }
-  const node = { tables, history: snapshot ? readSnapshotSize(snapshot) : 0 };
+  const history = snapshot ? readSnapshotSize(snapshot) : 0;
+  const node = hasOwnNodes ? undefined : { tables, history };
   const environment = { folder, etcd: defer(await EtcdCluster.start(folder)), defer, setup };
   const results = incident
     ? await playRounds(incident, Number(rounds), environment, earlierScript)

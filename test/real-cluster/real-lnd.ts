@@ -4,7 +4,7 @@ import { TestProcess } from "../harness/child-process.ts";
 import type { EtcdCluster } from "./etcd-cluster.ts";
 import type { EtcdMember } from "./etcd-member.ts";
 import { GuardedProcess, watchdogScript } from "./guarded-process.ts";
-import { LndClient, maxStartMs, writePasswordFile } from "./lnd-client.ts";
+import { LndClient, writePasswordFile } from "./lnd-client.ts";
 import { programs } from "./programs.ts";
 import { clock, waitFor } from "./wait-for.ts";
 
@@ -99,9 +99,7 @@ export class RealLnd extends LndClient implements AsyncDisposable {
   }
 
   async awaitActive(): Promise<void> {
-    await waitFor(`${this.name} to serve`, () => this.isActive(), maxStartMs).catch((error) => {
-      throw new Error(`${error.message} Its log ends with:\n${this.process.output.slice(-3000)}`);
-    });
+    await this.awaitServing(this.process);
   }
 
   /** Kills the script, after which its guard kills lnd. */

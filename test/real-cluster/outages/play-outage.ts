@@ -1,5 +1,4 @@
 import { join } from "node:path";
-import { poll } from "@leaderlab/clock";
 import { ChannelCluster } from "../channel-cluster.ts";
 import type { Environment } from "../environment.ts";
 import { watchdogScript } from "../guarded-process.ts";
@@ -10,6 +9,8 @@ import type { Host, Outage, OutageContext } from "./outages.ts";
 
 /** When clients look at the cluster, counted from the end of `inject`. */
 const observeAfterMs = 10_000;
+/** A leader can serve for a few more seconds before it exits, so health must last this long. */
+const stableSeconds = 8;
 
 /** The lines of lnd's log that tell one outage from another. */
 const symptoms =
@@ -46,32 +47,43 @@ async function isHealthy(cluster: ChannelCluster): Promise<boolean> {
   return !cluster.hasChannel || Object.values(await cluster.tryPayments()).every(Boolean);
 }
 
+/**
+ * Returns the stopwatch's time from which the cluster has stayed healthy for `stableSeconds`, or
+ * undefined if it is still unhealthy after `patienceSeconds`.
+ */
+async function awaitHealth(
+  cluster: ChannelCluster,
+  patienceSeconds: number,
+  readSeconds: () => number,
+): Promise<number | undefined> {
+  for (let since: number | undefined; ; await clock.sleep(500)) {
+    since = (await isHealthy(cluster)) ? (since ?? readSeconds()) : undefined;
+    if (readSeconds() >= (since === undefined ? patienceSeconds : since + stableSeconds))
+      return since;
+  }
+}
+
 async function playRound(outage: Outage, context: OutageContext) {
   const { cluster, leader, standby } = context;
   const readLogs = () =>
     [leader, standby].map(({ node }) => node.processes.map(({ output }) => output).join("\n"));
   const [earlierLogs, earlierCloses] = [readLogs(), cluster.ldk.closeReasons.length];
   const oldProcess = leader.node.process;
-  const awaitHealth = async (seconds: number, readSeconds: () => number) => {
-    const limits = { timeoutMs: 1000 * seconds, intervalMs: 500 };
-    return (await poll(clock, () => isHealthy(cluster), limits)) && readSeconds();
-  };
   const play = async () => {
     await clock.sleep(2500);
     const readSeconds = startStopwatch();
     await outage.inject(context);
     const observed = clock.sleep(observeAfterMs).then(() => observe(context));
-    const { patienceSeconds = 120 } = outage;
-    let healed = await awaitHealth(patienceSeconds, readSeconds);
-    const seen = await observed;
-    // A leader can serve for a few more seconds before it exits.
-    if (healed !== undefined && !(await isHealthy(cluster)))
-      healed = await awaitHealth(patienceSeconds, readSeconds);
-    const facts = { "after 10 s": seen, "seconds until it healed": healed ?? null };
+    const healed = await awaitHealth(cluster, outage.patienceSeconds ?? 120, readSeconds);
+    const facts = {
+      "after 10 s": await observed,
+      "seconds until it healed": healed ?? null,
+      "the old leader had exited by then": oldProcess.hasEnded,
+    };
     if (healed !== undefined || outage.remedy === undefined) return facts;
     const readRemedySeconds = startStopwatch();
     await outage.remedy(context);
-    const remedied = await awaitHealth(120, readRemedySeconds);
+    const remedied = await awaitHealth(cluster, 120, readRemedySeconds);
     return { ...facts, "seconds from the remedy until it healed": remedied ?? null };
   };
   let facts = {};
@@ -84,7 +96,6 @@ async function playRound(outage: Outage, context: OutageContext) {
     closed: !cluster.hasChannel,
     reason: cluster.ldk.closeReasons.slice(earlierCloses),
     ...facts,
-    "the leader's process ended": leader.node.process !== oldProcess,
     log: [...new Set(log.join("\n").match(symptoms))].slice(0, 4),
   };
 }
@@ -100,6 +111,8 @@ export async function playOutage(outage: Outage, environment: Environment, count
   const first: Host = { node: cluster.leader, bitcoind: backends[0], login: "lnd_1" };
   const second: Host = { node: cluster.standby, bitcoind: backends[1], login: "lnd_2" };
   for (const { node } of [first, second]) node.supervise();
+
+  await cluster.database.addLatency();
 
   const rounds = [];
   while (rounds.length < count) {

@@ -8,11 +8,11 @@ import { maxStartMs } from "../lnd-client.ts";
 import type { RealLnd } from "../real-lnd.ts";
 import { clock, startStopwatch } from "../wait-for.ts";
 
-/** The lines after which a kill interrupts the copying of data. */
-const copyingLines = {
-  invoices: /Starting migration of invoices/,
-  payments: /Starting payment migration/,
-};
+/** The lines between which lnd copies the invoices, and the payments. */
+const copyingPhases = [
+  { start: /Starting migration of invoices/, end: /All invoices migrated/ },
+  { start: /Starting payment migration/, end: /Payment Migration Summary/ },
+];
 
 /** Reads the flags with which the guide migrates, and the SQL that it runs afterwards. */
 function readGuide() {
@@ -57,10 +57,16 @@ export async function playMigration(isKilled: boolean, environment: Environment)
   await leader.stop();
 
   const { flags, sql } = readGuide();
-  for (const line of isKilled ? Object.values(copyingLines) : []) {
+  for (const { start, end } of isKilled ? copyingPhases : []) {
     await using killed = await leader.launchByHand(flags);
-    await killed.line(line);
-    await clock.sleep(3000);
+    await killed.line(start);
+    await clock.sleep(2000);
+    await killed.kill("SIGKILL");
+    assert.doesNotMatch(
+      killed.output,
+      end,
+      "The copy ended before the kill. Use a larger snapshot.",
+    );
   }
   const migration = environment.defer(await leader.launchByHand(flags));
   await migration.line(/Elected as leader/);
@@ -78,8 +84,9 @@ export async function playMigration(isKilled: boolean, environment: Environment)
   // A node whose lnd.conf still lacks the setting must not serve the old tables.
   await standby.start();
   await leader.stop();
-  await standby.process.ended;
+  await assert.rejects(standby.awaitActive(), /exited/);
   const refusal = /invoices bucket tombstoned.*SQL/.exec(standby.process.output)?.[0];
+  assert.ok(refusal);
   standby.flags.push("--db.use-native-sql");
   await standby.start();
   await standby.awaitActive();

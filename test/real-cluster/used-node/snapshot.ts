@@ -8,9 +8,8 @@ import { parts } from "../../harness/required-part.ts";
 import { type Chain, initialBlocks, startChain } from "../chain.ts";
 import type { Resources, Tables } from "../environment.ts";
 import { query } from "../fenced-database.ts";
-import { maxStartMs } from "../lnd-client.ts";
 import { programs } from "../programs.ts";
-import { startStopwatch, waitFor } from "../wait-for.ts";
+import { startStopwatch } from "../wait-for.ts";
 import { addHistory, startPair } from "./history.ts";
 
 const postgresTool = (name: string) => join(dirname(parts.postgres.program), name);
@@ -63,7 +62,7 @@ export async function createSnapshot(resources: Resources, size: number, snapsho
   await chain.call("generate", 1); // lnd waits for a chain whose newest block is recent.
   const migrate = await time(async () => {
     await node.launch(["--db.backend=postgres", `--db.postgres.dsn=${dsn}`, "--db.use-native-sql"]);
-    await waitFor("the migration", () => node.isActive(), maxStartMs);
+    await node.awaitActive();
   });
   await node.kill("SIGTERM");
   await dump("native-sql");
