@@ -118,7 +118,7 @@ const flows = {
   "withdrawal of an amount out of range": {
     funded: 0,
     async run({ user, createInvoice, forgeAmount, withSlowNode, mayRefuse }) {
-      // DecodePayReq reports this amount as -2,000,000 sat, and to reserve that would be a credit.
+      // DecodePayReq reports this amount as -2,000,000 sat, so reserving it would credit the user.
       const forged = forgeAmount(await createInvoice(1), 2n ** 64n - 2_000_000_000n);
       const invoice = await createInvoice(3000);
       await withSlowNode(async () => {
@@ -545,7 +545,7 @@ function startHarness() {
       peers: ["alice", "bob"],
       channels: ["lnd:alice=16000000,15000000", "alice:bob=16000000"],
       ...options.lab,
-      lndFlags: ["--bitcoin.basefee=5500", "--bitcoin.feerate=0", ...(options.lab?.lndFlags ?? [])],
+      lndFlags: [...(options.lab?.lndFlags ?? []), "--bitcoin.basefee=5500", "--bitcoin.feerate=0"],
     });
     harness = new Harness(lab, mkdtempSync(join(tmpdir(), "flows-")));
     await addHistory(lab);

@@ -66,7 +66,7 @@ async function withdraw({ user, invoice }) {
   // lnd pays an AMP invoice as often as it is sent, so `pay` could not send it again.
   const isAmp = decoded.features[30] || decoded.features[31];
   if (msat === 0 || isAmp) throw new Error("This kind of invoice is not supported.");
-  // lnd reports an amount of 2^63 msat or more as negative, and to reserve that would be a credit.
+  // lnd reports an amount of 2^63 msat or more as negative, so reserving it would credit the user.
   if (msat < 0) throw new Error("This invoice's amount is out of range.");
   const expiryMs = 1000 * (Number(decoded.timestamp) + Number(decoded.expiry));
   if (expiryMs < Date.now()) throw new Error("This invoice has expired.");
@@ -149,7 +149,7 @@ function track(hash) {
 
 /** One of our own invoices is paid in the books, once nobody else can pay it through lnd. */
 async function cancelOwn(invoice, hash) {
-  // Another node's invoice can have the same hash as ours. An older file lacks our invoice.
+  // Another node's invoice can have the same hash as ours. Earlier versions didn't store ours, so ask lnd.
   const own = db.deposits[hash].invoice ?? (await retry(() => readInvoice(hash))).payment_request;
   if (own !== invoice.toLowerCase()) return { status: "FAILED" };
   const payment_hash = Buffer.from(hash, "hex").toString("base64");
@@ -158,7 +158,8 @@ async function cancelOwn(invoice, hash) {
   return { status: state === "CANCELED" ? "SUCCEEDED" : "FAILED", fee_msat: 0 };
 }
 
-/** Reads one of our invoices. lnd can be set to delete canceled ones, and never deletes any other. */
+// lnd can be set to delete canceled invoices, and never deletes any other. With db.use-native-sql,
+// this needs lnd 0.19 or newer, because 0.18 also answers NOT_FOUND when its query fails.
 function readInvoice(hash) {
   return lnd(`/v1/invoice/${hash}`).catch((error) => {
     if (error.grpcCode !== grpcCodes.notFound) throw error;

@@ -20,7 +20,7 @@ export const usualFixes = {
   spendOnce:
     "A broken call can take effect after a lookup has found nothing, so make a second one harmless. Keep a keysend's preimage, and give every attempt of SendCoins the same outpoints, which needs lnd 0.18.3.",
   resolveHold:
-    "Look the invoice up or reopen SubscribeSingleInvoice after an error, and repeat SettleInvoice or CancelInvoice until lnd answers.",
+    "Look the invoice up or reopen SubscribeSingleInvoice after an error, and repeat SettleInvoice or CancelInvoice until it succeeds, or a lookup shows that the invoice is settled, canceled or deleted.",
   bookOnce:
     "A broken call may have taken effect, and an update may arrive twice. Ask lnd until it answers, and book each hash once.",
 } as const;

@@ -24,7 +24,7 @@ ${site}:${listen.grpcPort} {
 
 ${site}:${listen.restPort} {
 	reverse_proxy https://${leaderProxy.host}:${leaderProxy.restPort} {
-		# leaderlab proxy, too. Caddy passes on each message of a stream at once by itself. Don't set flush_interval
+		# leaderlab proxy, too. Caddy flushes streamed responses by default. Don't set flush_interval
 		# to -1, with which older versions keep a stream open after its client has left.
 		transport http {
 			tls_insecure_skip_verify
