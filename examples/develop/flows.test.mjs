@@ -525,6 +525,15 @@ async function stopHarness() {
   }
 }
 
+// Payments to bob go through alice, who charges 5.5 sat.
+const labOptions = {
+  nodes: 2,
+  peers: ["alice", "bob"],
+  channels: ["lnd:alice=16000000,15000000", "alice:bob=16000000"],
+  ...options.lab,
+  lndFlags: [...(options.lab?.lndFlags ?? []), "--bitcoin.basefee=5500", "--bitcoin.feerate=0"],
+};
+
 /** Gives the node more invoices and payments than lnd lists at once, as any node in use has. */
 async function addHistory({ counterparty }) {
   const create = async (payee) =>
@@ -535,20 +544,17 @@ async function addHistory({ counterparty }) {
   }
 }
 
-/** Replaces the lab and the app with new ones. */
+/** Replaces the app with a new one, and starts a lab unless one is running. */
 function startHarness() {
   return enqueue(async () => {
-    await stopHarness();
-    // Payments to bob go through alice, who charges 5.5 sat.
-    const lab = await startLab({
-      nodes: 2,
-      peers: ["alice", "bob"],
-      channels: ["lnd:alice=16000000,15000000", "alice:bob=16000000"],
-      ...options.lab,
-      lndFlags: [...(options.lab?.lndFlags ?? []), "--bitcoin.basefee=5500", "--bitcoin.feerate=0"],
-    });
+    const previous = harness;
+    if (previous) {
+      await app.kill();
+      rmSync(previous.dir, { recursive: true, force: true });
+    }
+    const lab = previous?.lab ?? (await startLab(labOptions));
     harness = new Harness(lab, mkdtempSync(join(tmpdir(), "flows-")));
-    await addHistory(lab);
+    if (!previous) await addHistory(lab);
     await app.start(lab, harness.dir);
     return harness;
   });
@@ -566,15 +572,12 @@ for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) {
 /** Runs a flow once without faults, and returns the reason not to sweep it, if there is one. */
 async function runOnce(harness, name) {
   await harness.setUp(name);
-  let isCutShort = false;
   const reason = await harness.run().catch((error) => {
     reportError(name, error);
-    isCutShort = true;
     return "a known failure cuts it short";
   });
   await setTimeout(100); // The books can be right for a moment, just before a wrong entry.
   await eventually(() => harness.check());
-  if (isCutShort) await enqueue(stopHarness); // The flow may have left a payment pending.
   return reason;
 }
 
@@ -668,7 +671,7 @@ async function checkRestart(harness) {
 let hasRestarted = false;
 const failedFlows = new Set();
 
-/** Declares a test. After a failure the node's funds may still move, so the next test gets a new lab. */
+/** Declares a test. After a failure, even a known one, the node's funds may still move, so the next test gets a new lab. */
 function declare(name, body) {
   test(name, { skip: skip.includes(name) }, async (t) => {
     accepted.clear();
@@ -679,7 +682,9 @@ function declare(name, body) {
       await enqueue(stopHarness);
       throw error;
     }
-    if (accepted.size > 0) t.todo(`known failure: ${[...accepted].join("; ")}`);
+    if (accepted.size === 0) return;
+    t.todo(`known failure: ${[...accepted].join("; ")}`);
+    await enqueue(stopHarness);
   });
 }
 

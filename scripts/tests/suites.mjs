@@ -111,7 +111,10 @@ function listGate() {
     suite("", select(["packages", "apps"], leftOut).filter(isSlow)),
     suite("", select(["test/conformance", "test/compatibility"], leftOut).filter(isSlow)),
     suite("", named("test/e2e", "playground project-lab")),
-    suite("", named("test", "sweep/first-answer sweep/used-node package.slow tooling/cache-inputs.slow")),
+    suite(
+      "",
+      named("test", "sweep/first-answer sweep/used-node package.slow tooling/cache-inputs.slow"),
+    ),
     suite("", named("test/embedding", "start-lab fence lab-errors")),
     kills(1, labCrashes),
     suite("etcd 3.4", named("test/e2e", "external-etcd"), on34),

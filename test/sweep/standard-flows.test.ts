@@ -157,7 +157,7 @@ describe("the standard flows", { concurrency: 3 }, () => {
       "another node's invoice with a deposit's hash",
       "kill",
       [[/if \(own !== invoice.*/, ""]],
-      /canceled/,
+      /payment refused: FAILURE_REASON_INCORRECT_PAYMENT_DETAILS/,
     ],
     [
       "leaves an invoice payable that it has paid in its books",
