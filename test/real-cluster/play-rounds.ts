@@ -28,8 +28,12 @@ export async function playRounds(
   const cluster = await ChannelCluster.start(environment, { scripts, forwards });
   await incident.prepare?.(etcd);
   await cluster.openChannel();
-  const roundTripMs = await cluster.database.addLatency();
-  const results = new Map<string, { "ms to Postgres and back": number; rounds: object[] }>();
+  const conditions = {
+    // The first start also deletes the results of the payments since the previous start.
+    "seconds of the first start, by its log": readTakeover(cluster.leader.process.output),
+    "ms to Postgres and back": await cluster.database.addLatency(),
+  };
+  const results = new Map<string, { rounds: object[] }>();
   // The old channel in a snapshot can have HTLCs that its peer never removed.
   let before = await countLosses(cluster);
   for (let index = 0; index < count; index++) {
@@ -42,7 +46,7 @@ export async function playRounds(
     before = totals;
     console.error(`round ${index + 1}: ${JSON.stringify(round)}`);
     const rounds = [...(results.get(script)?.rounds ?? []), round];
-    results.set(script, { "ms to Postgres and back": roundTripMs, rounds });
+    results.set(script, { ...conditions, rounds });
     // The old leader leads again in two rounds.
     await cluster.standby.start(chooseScript(index + 2));
   }

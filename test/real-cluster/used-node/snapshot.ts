@@ -8,9 +8,10 @@ import { parts } from "../../harness/required-part.ts";
 import { type Chain, initialBlocks, startChain } from "../chain.ts";
 import type { Resources, Tables } from "../environment.ts";
 import { query } from "../fenced-database.ts";
+import type { LndClient } from "../lnd-client.ts";
 import { programs } from "../programs.ts";
 import { startStopwatch } from "../wait-for.ts";
-import { addHistory, startPair } from "./history.ts";
+import { addHistory, payUntilSettled, startPair } from "./history.ts";
 
 const postgresTool = (name: string) => join(dirname(parts.postgres.program), name);
 
@@ -33,6 +34,17 @@ async function saveChain(chain: Chain, snapshot: string): Promise<void> {
 }
 
 /**
+ * lnd reads a channel's recent updates at each start, and deletes them hourly and after a reconnect.
+ * So a reconnect makes the history older than an hour, which the snapshot's offline peer can't do later.
+ */
+async function dropForwardingPackages(node: LndClient, peer: LndClient): Promise<void> {
+  const pubkey = await peer.read("/v1/getinfo", "identity_pubkey");
+  await node.call(`/v1/peers/${pubkey}`, undefined, undefined, "DELETE");
+  await node.read("/v1/peers", "status", { addr: { pubkey, host: peer.address } });
+  await payUntilSettled(node, peer);
+}
+
+/**
  * Fills a node on bolt with `size` invoices and as many payments, moves it to Postgres as the guide
  * does, and migrates it to native SQL. Writes a snapshot, and returns how long each step took.
  */
@@ -43,6 +55,7 @@ export async function createSnapshot(resources: Resources, size: number, snapsho
   await chain.call("generate", initialBlocks);
   const { node, peer } = await startPair(resources, chain, []);
   const fill = await time(() => addHistory(node, peer, size));
+  await dropForwardingPackages(node, peer);
   await peer.kill("SIGTERM");
   await node.kill("SIGTERM");
   await saveChain(chain, snapshot);
