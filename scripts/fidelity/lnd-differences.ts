@@ -30,6 +30,10 @@ export const lndDifferences: Differences = {
     "Outside the start, the shutdown and GetInfo, a node makes fewer reads than lnd, over three connections instead of six.",
   Postgres:
     "Transactions have fewer statements than lnd's, so a restart of Postgres under traffic shuts a node down with a different probability. With `--db.use-native-sql`, invoices and payments are in one key-value table, `nativesql_kv`, instead of lnd's relational tables, and the graph stays in `channeldb_kv`. The built-in Postgres (PGlite) runs one transaction at a time.",
+  "The migration to native SQL":
+    "It keeps every index of an invoice or a payment. Real lnd [numbers them again](guides/native-sql.md#migrate-to-native-sql), and restarts `settle_index` at 1, so rehearse the migration on real lnd.",
+  "An outage of Postgres":
+    "It closes no channel, and a node misses no block. On real lnd, [both happen](guides/operations.md#what-fails-over).",
   "Postgres DSNs":
     "Kerberos and OAuth are not supported. `channel_binding=require` acts like `prefer`, and `sslsni` and the protocol versions have no effect. A URL may list several IPv6 addresses, which lnd 0.21 refuses.",
   Startup:

@@ -16,7 +16,7 @@ export const scenarioDifferences: Differences = {
   "With `--compare`":
     "The simulated runs vary key derivation from 1.0 to 4.2 s, a process's start from 0.1 to 2 s, the delay after an `await` up to 0.3 s, and one-way latency from 0.1 to 1 ms. A slower machine shows as a difference in every takeover.",
   "Worst cases":
-    '`timing`, `check` and "Your cluster" assume that Postgres is nearby and stays reachable. `check` assumes the takeover of a node without channels, and simulates rollouts with the data in etcd. The search for the worst moment moves only a scenario\'s first fault.',
+    '`timing`, `check` and "Your cluster" assume that Postgres is nearby and stays reachable. `check` assumes the takeover of a new node without channels, and simulates rollouts with the data in etcd. The search for the worst moment moves only a scenario\'s first fault.',
   "Your cluster":
     "In its runs, a node that exits is restarted, and an invoice goes to the next ready node every 2 s. A probe that `check` cannot run is assumed to be right. It accepts at most 500 ms for a round trip to etcd, 900 s for a fault, 3,600 s for a takeover, and 600 s for the TTL and for the leader check's interval, timeout and backoff.",
 };

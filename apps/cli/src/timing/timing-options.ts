@@ -144,7 +144,7 @@ const flags = {
   }),
   takeover: flag({
     placeholder: "DURATION",
-    help: "The longest time from a won election to SERVER_ACTIVE, with a nearby etcd. `leaderlab drill` measures it. The default assumes no channels.",
+    help: "The longest time from a won election to SERVER_ACTIVE, with a nearby etcd. `leaderlab drill` measures it. The default assumes a new node without channels.",
     initial: toDurationFlag(defaultTakeover.maxMs),
     read: duration,
   }),

@@ -46,7 +46,7 @@ test("the report starts with the worst cases for the file's database", () => {
   const [worst = "", probeLag = "", takeover = ""] = report(writeConf("etcd")).split("\n");
   assert.match(worst, / 48\.5 s.*crash.* 77\.2 s.*partition/);
   assert.match(probeLag, / 59\.5 s.* 108\.2 s/);
-  assert.match(takeover, / 3 s.*--takeover.* 637 .* 8,756 /);
+  assert.match(takeover, / 3 s.* new node.*native-sql.md.*--takeover.* 637 .* 8,756 /);
   const postgres = report(writeConf("postgres"));
   assert.match(postgres, /^.* 48\.5 s.*crash.* 25\.1 s.*pause/);
   assert.match(postgres, /0 s to 17\.2 s +two leaders while/);

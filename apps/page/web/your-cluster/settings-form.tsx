@@ -34,8 +34,8 @@ export function SettingsForm({ onSubmit, ...form }: SettingsFormProps) {
         Simulate your cluster <kbd>Enter</kbd>
       </button>
       <p class="quiet">
-        The takeover lasts from winning the election to serving: 3 s without channels, and longer as
-        a node ages. “{program} drill” measures yours.
+        The takeover lasts from winning the election to serving: 3 s for a new node, and up to
+        minutes for one with many payments. “{program} drill” measures it on a staging cluster.
       </p>
     </Form>
   );

@@ -3,7 +3,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, test } from "node:test";
 import { generateDefaults } from "../formats/generate/generate-options.ts";
+import { generateKubernetes } from "../formats/manifests/kubernetes/generate-kubernetes.ts";
 import { generateHaproxy } from "../formats/proxies/haproxy/generate-haproxy.ts";
+import { readYaml } from "../model/files/yaml-document.ts";
+import { itemsAt, toPlainValue } from "../model/files/yaml-node.ts";
 import { overallOutcome } from "../report/conclusion.ts";
 import { formatReports } from "../report/index.ts";
 import { checkFolder, writeFolder } from "../testing/check-folder.ts";
@@ -96,5 +99,40 @@ describe("if the shared certificate names every node", () => {
       proxy.replaceAll("server lnd-", "server host").replace("10.0.0.2:8080", "10.0.0.2:8081"),
     );
     assert.match(text, /No node listens on port 8081/);
+  });
+});
+
+describe("the migration to native SQL", () => {
+  const fence = { sql: "", watchdog: "" };
+  const manifest = generateKubernetes({ ...generateDefaults, fence });
+
+  test("is not started by copying lnd.conf or by applying a new manifest", () => {
+    for (const text of [conf, manifest]) {
+      const mentions = text.split("\n").filter((line) => line.includes("db.use-native-sql"));
+      assert.ok(mentions.length > 0, "a new cluster is not told about the setting");
+      for (const line of mentions) assert.match(line, /^\s*[#;]/);
+    }
+  });
+
+  test("is not undone by a new manifest, whose pods read lnd.conf from a Secret that it lacks", () => {
+    const objects = readYaml({ file: "lnd.yaml", text: manifest }).map(({ root }) => root);
+    const list = (...path: string[]) =>
+      objects.flatMap((root) => itemsAt(root, "spec", "template", "spec", ...path));
+    const findNamed = (name: string, items: ReturnType<typeof list>) =>
+      (items.map(toPlainValue) as Record<string, unknown>[]).find((item) => item["name"] === name);
+    const mounts = itemsAt(list("containers")[0], "volumeMounts");
+    assert.deepEqual(
+      [
+        findNamed("conf", list("volumes"))?.["secret"],
+        findNamed("conf", mounts)?.["mountPath"],
+        findNamed("link-conf", list("initContainers"))?.["command"],
+      ],
+      [
+        { secretName: "lnd-conf", optional: true },
+        "/conf",
+        ["ln", "-sf", "/conf/lnd.conf", "/home/lnd/.lnd/lnd.conf"],
+      ],
+    );
+    assert.doesNotMatch(manifest, /^kind: Secret|^\s*- --(configfile|lnddir)/m);
   });
 });

@@ -48,6 +48,7 @@ const postgresAddress = `        - name: POSTGRES_ADDRESS
 const smallContainer = `        ${containerSecurity}
         resources: { requests: { cpu: 10m, memory: 32Mi } }
 `;
+const busyboxImage = "docker.io/library/busybox:1.37.0-musl";
 const caMount = "{ name: postgres-ca, mountPath: /postgres, readOnly: true }";
 const scriptsMount = "{ name: scripts, mountPath: /scripts, readOnly: true }";
 const sharedVolumes = `      - name: postgres-ca
@@ -63,6 +64,12 @@ export function buildFencedStorage(files: FenceFiles, replicas: number): Storage
 #   kubectl create secret generic lnd-postgres --from-literal=password=… --from-file=ca.crt
 #   kubectl create secret generic lnd-postgres-admin --from-literal=user=… --from-literal=password=…
 # The first has a new password for the pods' logins, and Postgres's CA. The second is a superuser, for the Job lnd-fence.
+# Before lnd first starts, set max_pred_locks_per_transaction to 1024 in Postgres, and restart it.
+# lnd also reads your own lnd.conf from a Secret, which applying this file never changes. The flags below override it.
+#   kubectl create secret generic lnd-conf --from-file=lnd.conf
+# For an empty database, put the line db.use-native-sql=true into it, which keeps failovers short as the node ages.
+# Never add that line for a database that has a wallet: it starts a one-way migration. See docs/guides/native-sql.md.
+# A restart of Postgres during payments can close channels, so scale the StatefulSet to 0 for Postgres's maintenance.
 # Any Postgres replica that can be promoted must be synchronous, which is not the default in CloudNativePG or Patroni.
 # After a lost commit, lnd can publish an old channel state, and the peer can then take all of that channel's funds.
 # Set Postgres's address in the ConfigMap lnd-settings, and list every etcd member in ETCDCTL_ENDPOINTS.
@@ -84,13 +91,18 @@ export function buildFencedStorage(files: FenceFiles, replicas: number): Storage
     initContainers: `      # The watchdog needs etcdctl, which lnd's image lacks. etcd's image has no cp, so it borrows a static one.
       initContainers:
       - name: copy-cp
-        image: docker.io/library/busybox:1.37.0-musl
+        image: ${busyboxImage}
 ${smallContainer}        command: [cp, /bin/cp, /tools/cp]
         volumeMounts: [{ name: tools, mountPath: /tools }]
       - name: copy-etcdctl
         image: quay.io/coreos/etcd:v3.6.5
 ${smallContainer}        command: [/tools/cp, /usr/local/bin/etcdctl, /tools/etcdctl]
         volumeMounts: [{ name: tools, mountPath: /tools }]
+      # Without the Secret lnd-conf, this link leads nowhere, which lnd accepts. It would refuse such a --configfile.
+      - name: link-conf
+        image: ${busyboxImage}
+${smallContainer}        command: [ln, -sf, /conf/lnd.conf, /home/lnd/.lnd/lnd.conf]
+        volumeMounts: [{ name: lnd-dir, mountPath: /home/lnd/.lnd }]
 `,
     command: `        # The watchdog kills lnd when it loses its election key, or is about to.
         command: [bash, /scripts/watchdog.sh, lnd]
@@ -109,9 +121,12 @@ ${smallContainer}        command: [/tools/cp, /usr/local/bin/etcdctl, /tools/etc
 `,
     mounts: `        - ${caMount}
         - ${scriptsMount}
+        - { name: conf, mountPath: /conf, readOnly: true }
         - { name: tools, mountPath: /usr/local/bin/etcdctl, subPath: etcdctl, readOnly: true }
 `,
-    volumes: `${sharedVolumes}      - name: tools
+    volumes: `${sharedVolumes}      - name: conf
+        secret: { secretName: lnd-conf, optional: true }
+      - name: tools
         emptyDir: {}
 `,
     objects: `---\n${buildSettings(replicas)}---\n${buildFenceJob()}---\n${buildScripts(files)}`,
