@@ -84,3 +84,23 @@ for (const [list, flow, bug, verdict] of firstPageBugs) {
     assert.equal(code, 1);
   });
 }
+
+test("a hold invoice gets a new hash after its predecessor has been deleted, and can be settled", async (t) => {
+  const lab = await startLab({ lndFlags: ["--gc-canceled-invoices-on-the-fly"] });
+  t.after(() => lab.stop());
+  const { counterparty } = lab;
+  const create = () => counterparty.createInvoice({ satoshis: 1000, outcome: "hold" });
+  const hashes = new Set<string>();
+  for (let count = 0; count < 3; count++) {
+    const { invoice, paymentHash } = await create();
+    hashes.add(paymentHash);
+    await counterparty.cancelInvoice(invoice);
+  }
+  assert.equal(hashes.size, 3);
+
+  const { invoice } = await create();
+  const payment = counterparty.pay(invoice, { from: "lnd" });
+  await counterparty.settleInvoice(invoice);
+  await payment;
+  assert.equal((await counterparty.lookupInvoice(invoice)).state, "settled");
+});

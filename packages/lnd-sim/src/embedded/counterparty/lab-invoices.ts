@@ -211,11 +211,25 @@ async function addHoldInvoice(
   payeeKey: string,
   terms: { readonly value: number; readonly memo: string; readonly expiry: number },
 ): Promise<string> {
-  const newest = { reversed: true, num_max_invoices: 1 };
-  const { invoices } = await client.unary(lnd.lightning.methods.ListInvoices, newest, settings);
-  const hash = sha256(holdPreimage(payeeKey, Number(invoices[0]?.add_index ?? 0)));
-  const { AddHoldInvoice } = lnd.invoices.methods;
-  return (await client.unary(AddHoldInvoice, { ...terms, hash }, settings)).payment_request;
+  const { AddHoldInvoice, CancelInvoice } = lnd.invoices.methods;
+  const findIndex = async (query: { reversed?: boolean; index_offset?: number }) => {
+    const request = { ...query, num_max_invoices: 1 };
+    const { invoices } = await client.unary(lnd.lightning.methods.ListInvoices, request, settings);
+    return Number(invoices[0]?.add_index ?? 0);
+  };
+  const add = async (previousIndex: number) => {
+    const hash = sha256(holdPreimage(payeeKey, previousIndex));
+    const added = await client.unary(AddHoldInvoice, { ...terms, hash }, settings);
+    return { hash, index: Number(added.add_index), request: added.payment_request };
+  };
+  const previousIndex = await findIndex({ reversed: true });
+  const { hash, index, request } = await add(previousIndex);
+  const followsDeleted =
+    index > previousIndex + 1 && (await findIndex({ index_offset: previousIndex })) === index;
+  if (!followsDeleted) return request;
+  // A deleted invoice may have had this hash. No hash has been derived from the new index yet.
+  await client.unary(CancelInvoice, { payment_hash: hash }, settings);
+  return (await add(index)).request;
 }
 
 /** Returns the preimage of an invoice, if the lab created it with the outcome `hold`. */
