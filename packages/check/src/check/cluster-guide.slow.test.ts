@@ -118,7 +118,7 @@ describe("the migration to native SQL", () => {
     const objects = readYaml({ file: "lnd.yaml", text: manifest }).map(({ root }) => root);
     const list = (...path: string[]) =>
       objects.flatMap((root) => itemsAt(root, "spec", "template", "spec", ...path));
-    const findNamed = (name: string, items: ReturnType<typeof list>) =>
+    const findNamed = (name: string, items: ReturnType<typeof itemsAt>) =>
       (items.map(toPlainValue) as Record<string, unknown>[]).find((item) => item["name"] === name);
     const mounts = itemsAt(list("containers")[0], "volumeMounts");
     assert.deepEqual(

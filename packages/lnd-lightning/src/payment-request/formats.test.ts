@@ -157,15 +157,11 @@ test("a request with a broken field is refused", () => {
 
 // The expected values are those of real lnd 0.21.2.
 test("an amount, expiry or CLTV delta that overflows wraps around, as in lnd", () => {
+  const required = [hashField, descriptionField];
   const describe = (amount: string, ...fields: (readonly number[])[]) =>
-    describePaymentRequest(
-      encode(`lnbc${amount}`, [hashField, descriptionField, ...fields]),
-      mainnet,
-    );
-  assertHas(describe("184467440717095516n"), {
-    num_msat: "-2000000016",
-    num_satoshis: "18446744071709551",
-  });
+    describePaymentRequest(encode(`lnbc${amount}`, [...required, ...fields]), mainnet);
+  const wrapped = { num_msat: "-2000000016", num_satoshis: "18446744071709551" };
+  assertHas(describe("184467440717095516n"), wrapped);
   assertHas(describe("92233721"), { num_msat: "-9223371973709551616" });
   assertHas(describe("92233720"), { num_msat: "9223372000000000000" });
   const largest = Array(13).fill(31);

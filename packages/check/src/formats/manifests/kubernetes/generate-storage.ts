@@ -57,10 +57,7 @@ const sharedVolumes = `      - name: postgres-ca
         configMap: { name: lnd-scripts }
 `;
 
-/** Keeps the data in Postgres behind the fence, and runs lnd under the watchdog. */
-export function buildFencedStorage(files: FenceFiles, replicas: number): StorageYaml {
-  return {
-    header: `# The data is in Postgres 15 or newer, which needs TLS, an empty database \`lnd\`, and two more Secrets:
+const fencedHeader = `# The data is in Postgres 15 or newer, which needs TLS, an empty database \`lnd\`, and two more Secrets:
 #   kubectl create secret generic lnd-postgres --from-literal=password=… --from-file=ca.crt
 #   kubectl create secret generic lnd-postgres-admin --from-literal=user=… --from-literal=password=…
 # The first has a new password for the pods' logins, and Postgres's CA. The second is a superuser, for the Job lnd-fence.
@@ -74,7 +71,12 @@ export function buildFencedStorage(files: FenceFiles, replicas: number): Storage
 # After a lost commit, lnd can publish an old channel state, and the peer can then take all of that channel's funds.
 # Set Postgres's address in the ConfigMap lnd-settings, and list every etcd member in ETCDCTL_ENDPOINTS.
 # Never force the deletion of a pod that may still run: its replacement has the same login, so the fence admits both.
-`,
+`;
+
+/** Keeps the data in Postgres behind the fence, and runs lnd under the watchdog. */
+export function buildFencedStorage(files: FenceFiles, replicas: number): StorageYaml {
+  return {
+    header: fencedHeader,
     flags: `        # The fence tells the pods apart by their logins. The password is in PGPASSWORD.
         - --db.backend=postgres
         - --db.postgres.dsn=postgres://$(POD_NAME)@$(POSTGRES_ADDRESS)/lnd?${postgresTls}
