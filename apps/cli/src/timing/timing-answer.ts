@@ -112,7 +112,7 @@ function describeTakeover({ takeover }: TimingSettings, isVerbose: boolean): str
   const evidence = isVerbose
     ? " lnd made 637 etcd calls when empty, and 8,756 with 10 channels, 300 invoices and 200 payments."
     : "";
-  return `${assumption}, as for a new node without channels. A node with many payments can need minutes: estimate yours as docs/guides/native-sql.md describes, and pass --takeover.${evidence}`;
+  return `${assumption}, as for a new node. With history it can take minutes: see docs/guides/native-sql.md, and pass --takeover.${evidence}`;
 }
 
 /** Says which safeguards the times are for. */
