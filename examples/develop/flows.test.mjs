@@ -671,7 +671,7 @@ async function checkRestart(harness) {
 let hasRestarted = false;
 const failedFlows = new Set();
 
-/** Declares a test. After a failure, even a known one, the node's funds may still move, so the next test gets a new lab. */
+/** Declares a test. Any failure, even a known one, may leave a payment pending, so it stops the lab. */
 function declare(name, body) {
   test(name, { skip: skip.includes(name) }, async (t) => {
     accepted.clear();

@@ -31,7 +31,7 @@ export interface Wallet {
 export class LndClient implements Wallet {
   /** The routes that its invoices suggest. Default: its private channels to public nodes. */
   routeHints: readonly object[] | undefined;
-  /** The index of the last payment that `listPayments` leaves out, such as the end of a restored history. */
+  /** `listPayments` returns only payments after this index. Set it to skip a snapshot's history. */
   paymentOffset = 0;
   readonly #folder: string;
   #grpcPort = 0;
@@ -92,7 +92,7 @@ export class LndClient implements Wallet {
     return (await this.call("/v1/state"))?.state === "SERVER_ACTIVE";
   }
 
-  /** Waits until it serves. Rejects with the end of its log if `process` exits first. */
+  /** Waits for SERVER_ACTIVE. Rejects with the tail of lnd's log if `process` exits first. */
   protected async awaitServing(process: TestProcess): Promise<void> {
     await waitFor(
       `${process.name} to serve`,

@@ -9,7 +9,7 @@ import type { Host, Outage, OutageContext } from "./outages.ts";
 
 /** When clients look at the cluster, counted from the end of `inject`. */
 const observeAfterMs = 10_000;
-/** A leader can serve for a few more seconds before it exits, so health must last this long. */
+/** How long the cluster must stay healthy to count as healed. A failing leader can serve briefly before it exits. */
 const stableSeconds = 8;
 
 /** The lines of lnd's log that tell one outage from another. */
@@ -48,8 +48,8 @@ async function isHealthy(cluster: ChannelCluster): Promise<boolean> {
 }
 
 /**
- * Returns the stopwatch's time from which the cluster has stayed healthy for `stableSeconds`, or
- * undefined if it is still unhealthy after `patienceSeconds`.
+ * Waits until the cluster has been healthy for `stableSeconds`, and returns when that period began.
+ * Returns undefined if it is still unhealthy after `patienceSeconds`.
  */
 async function awaitHealth(
   cluster: ChannelCluster,

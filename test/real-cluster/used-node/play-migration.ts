@@ -8,7 +8,7 @@ import { maxStartMs } from "../lnd-client.ts";
 import type { RealLnd } from "../real-lnd.ts";
 import { clock, startStopwatch } from "../wait-for.ts";
 
-/** The lines between which lnd copies the invoices, and the payments. */
+/** The log lines that mark the start and the end of each copy phase: invoices, then payments. */
 const copyingPhases = [
   { start: /Starting migration of invoices/, end: /All invoices migrated/ },
   { start: /Starting payment migration/, end: /Payment Migration Summary/ },

@@ -34,8 +34,8 @@ async function saveChain(chain: Chain, snapshot: string): Promise<void> {
 }
 
 /**
- * lnd reads a channel's recent updates at each start, and deletes them hourly and after a reconnect.
- * So a reconnect makes the history older than an hour, which the snapshot's offline peer can't do later.
+ * Reconnects the peer, so that lnd garbage-collects the channel's forwarding packages, as it does
+ * hourly. A restored node never sees this peer again, and would load them at every start.
  */
 async function dropForwardingPackages(node: LndClient, peer: LndClient): Promise<void> {
   const pubkey = await peer.read("/v1/getinfo", "identity_pubkey");
