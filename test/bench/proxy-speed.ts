@@ -16,7 +16,7 @@ import { measuredWith } from "./measured-with.ts";
 const baselineCommit = "c8106262";
 const host = "127.0.0.1";
 
-/** Times `check` on HAProxy, in turn with 0.8.0, and returns a section of docs/performance.md. */
+/** Times this version's and 0.8.0's `check` of HAProxy alternately. Returns a section of docs/performance.md. */
 export async function measureProxyCheck(isQuick: boolean, baseline?: string): Promise<string> {
   using folder = temporaryFolder();
   const commands = [leaderlabBin, baseline ?? buildBaseline(join(folder.path, "baseline"))];

@@ -99,7 +99,7 @@ export async function startSession(
     // Start the supervisor first: on a busy machine, the leader may lose its lease while the proxy starts.
     cleanups.push(supervise(lab.cluster, clock, () => restartMs).stop);
     const readyMs = clock.now() + firstChecksMs;
-    const endpoints = await startProxy(proxy, lab, options.idleScale ?? 1, cleanups);
+    const endpoints = await startProxy(proxy, lab, options, cleanups);
     let isNew = true;
     const waitForRouting = (count: number, timeoutMs: number) =>
       waitForLeaderRouting(endpoints, clock, { count, timeoutMs, signal });
@@ -136,7 +136,7 @@ export const placeholderProxy = { host: "127.0.0.1", grpcPort: 1, restPort: 1, a
 async function startProxy(
   proxy: ProxyUnderTest,
   lab: ProxyLab,
-  idleScale: number,
+  { idleScale = 1, signal }: SessionOptions,
   cleanups: (() => Promise<void>)[],
 ): Promise<ProxyEndpoints> {
   if (proxy.kind === "running") return proxy.entrances;
@@ -154,7 +154,7 @@ async function startProxy(
     };
   }
   const engine = proxyEngines[proxy.engine];
-  const running = await startEngine(engine, proxy.source, lab, { leaderProxy, idleScale });
+  const running = await startEngine(engine, proxy.source, lab, { leaderProxy, idleScale, signal });
   cleanups.push(running.stop);
   return running.endpoints;
 }

@@ -114,10 +114,11 @@ const lockedLeaderNotice: Notice = {
     "whether the proxy routes to a leader that is LOCKED or still starting, because the lab's nodes unlock at once; check the proxy's configuration file for that",
 };
 
-const idleNotice: Notice = {
-  message:
-    "whether the proxy cuts a stream that is idle for more than 5 s; --strict holds streams open for a minute",
-};
+/** Says which idle timeouts go unnoticed in a running proxy, whose timeouts cannot be scaled down. */
+export const describeIdleLimit = (isStrict: boolean | undefined, strictOption: string) =>
+  isStrict === true
+    ? "whether the proxy cuts a stream that is idle for more than 65 s; check the proxy's configuration file for that"
+    : `whether the proxy cuts a stream that is idle for more than 5 s; ${strictOption} holds streams open for a minute`;
 
 const stoppedEarlyNotice: Notice = {
   message: "failovers, because the steady state failed; correct that, and check again",
@@ -150,7 +151,11 @@ export async function checkRunningProxy(url: URL, settings: CheckSettings): Prom
     ...run,
     scenarios,
     findings: matches.map(toFinding),
-    notices: [...run.notices, lockedLeaderNotice, ...(isStrict ? [] : [idleNotice])],
+    notices: [
+      ...run.notices,
+      lockedLeaderNotice,
+      { message: describeIdleLimit(isStrict, "--strict") },
+    ],
     evidence: collectEvidence(run, 0, "url"),
   };
 }

@@ -14,13 +14,16 @@ interface Behavior {
   readonly attempts?: number;
   readonly headers?: IncomingHttpHeaders;
   readonly isStrict?: boolean;
+  /** The requests that the proxy answers itself, with an empty object. */
+  readonly answers?: (client: IncomingMessage) => boolean;
 }
 
 /**
  * Runs the steady state on a proxy that forwards REST to the first node, and knows no WebSockets.
  * Resolves with the remarks of the pass.
  */
-async function runSteady(t: TestContext, { attempts = 1, headers, isStrict = false }: Behavior) {
+async function runSteady(t: TestContext, behavior: Behavior) {
+  const { attempts = 1, headers, isStrict = false, answers } = behavior;
   const [host, port] = ["127.0.0.1", await findFreePort({ count: 4 })];
   const places = [0, 2].map((at) => ({ host, restPort: port + at, grpcPort: port + at + 1 }));
   const forward = async (client: IncomingMessage) => {
@@ -37,6 +40,7 @@ async function runSteady(t: TestContext, { attempts = 1, headers, isStrict = fal
     return undefined;
   };
   const proxy = createServer(async (client, reply) => {
+    if (answers?.(client)) return void client.resume().on("end", () => reply.end("{}"));
     const response = await forward(client);
     if (response === undefined) reply.writeHead(502).end();
     else pipeline(response, reply.writeHead(response.statusCode ?? 502), () => {});
@@ -70,5 +74,27 @@ test("a user's own proxy carries an app's traffic", { concurrency: true }, async
         /expected 1 macaroon, got 0.*PROXY009/s,
       ),
     ),
+  ]);
+});
+
+test("only lnd's responses count", { concurrency: true }, async (suite) => {
+  await Promise.all([
+    suite.test("a server that never calls lnd fails", (t) =>
+      assert.rejects(
+        runSteady(t, { answers: ({ url = "" }) => !url.includes("subscribe") }),
+        /the leader responds to every request: .* not from one of the lab's nodes/,
+      ),
+    ),
+    suite.test("calls that the proxy answers itself are not carried", async (t) => {
+      const remarks = await runSteady(t, { answers: ({ method }) => method !== "GET" });
+      assert.doesNotMatch(remarks, /^Carried over REST: .*(write|DELETE|subservers|large req)/m);
+      assert.match(remarks, /^not met: writes get through .* never reached a node$/m);
+    }),
+    suite.test("a pass says that no write with a lost response reached a node", async (t) => {
+      let writes = 0;
+      const answers = ({ method, url }: IncomingMessage) =>
+        method === "POST" && url === "/v1/invoices" && ++writes > 1;
+      assert.match(await runSteady(t, { answers }), /^Not checked over REST: whether a write/m);
+    }),
   ]);
 });

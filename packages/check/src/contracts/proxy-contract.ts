@@ -4,7 +4,7 @@ import { checkOptions, is, type OptionTable } from "@leaderlab/options";
 import { analyzeFile } from "../check/analyze-file.ts";
 import { checkProxy, type ProxyUnderTest } from "../check/check-proxy.ts";
 import { validateSource } from "../check/check-settings.ts";
-import { getRecoveryMs } from "../check/run-proxy.ts";
+import { describeIdleLimit, getRecoveryMs } from "../check/run-proxy.ts";
 import { detectFileKind } from "../formats/file-kinds.ts";
 import { proxyEngines } from "../formats/proxies/proxy-formats.ts";
 import { findLabFailure } from "../harness/proxies/lab-health.ts";
@@ -145,12 +145,10 @@ async function runCase(
   const lines = [...missed.map(describeMiss), ...findings.map(describeFinding)];
   const hasWarning = findings.some(({ severity }) => severity === "warning");
   if (!verdict.holds || (isStrict && hasWarning)) throw new ContractError(lines.join("\n"));
-  const isCutShort = name === "idle" && proxy.kind === "running" && !isStrict;
-  return [...describeTraffic(scenarios), ...lines, ...(isCutShort ? [shortIdleRemark] : [])];
+  const isUnscaled = name === "idle" && proxy.kind === "running";
+  const limits = isUnscaled ? [`not checked: ${describeIdleLimit(isStrict, "isStrict")}`] : [];
+  return [...describeTraffic(scenarios), ...lines, ...limits];
 }
-
-const shortIdleRemark =
-  "not checked: timeouts of more than 6 s, which cannot be scaled down in a running proxy. With isStrict, this case waits for 65 s.";
 
 const describeMiss = ({ name, detail }: Requirement) => `not met: ${name}: ${detail}`;
 const describeFinding = ({ rule, advice }: Finding) => `${rule}: ${advice}`;

@@ -78,7 +78,7 @@ function listConcerns(
   ];
 }
 
-/** Returns whether passing reports have any such concern. They then get no check mark. */
+/** Returns whether reports have a warning, a missed limit or a failed disruption, which rule out a check mark. */
 export const hasConcerns = (reports: readonly CheckReport[]) => listConcerns(reports).length > 0;
 
 /** Adds a symbol and color to a passing verdict, followed by what was not verified. */

@@ -2,7 +2,7 @@ import type { ScenarioVerdict } from "../model/check-report.ts";
 import { formatList } from "../model/format.ts";
 import { isTrafficKind, protocolNames, trafficKinds } from "../model/requirement.ts";
 
-/** Returns a sentence for each protocol, which names the traffic that every proxy in the runs carried. */
+/** Names the traffic that every proxy in the runs carried over each protocol, and what could not be tried. */
 export function describeTraffic(scenarios: readonly ScenarioVerdict[]): readonly string[] {
   const all = scenarios.flatMap(({ demands, tolerated = [] }) => [...demands, ...tolerated]);
   return Object.entries(protocolNames).flatMap(([protocol, protocolName]) => {
@@ -14,6 +14,11 @@ export function describeTraffic(scenarios: readonly ScenarioVerdict[]): readonly
         if (id === "writes-once") return "a write whose response was lost";
         return isTrafficKind(id) ? trafficKinds[id] : [];
       });
-    return names.length === 0 ? [] : `Carried over ${protocolName}: ${formatList(names)}.`;
+    if (names.length === 0) return [];
+    const carried = `Carried over ${protocolName}: ${formatList(names)}.`;
+    const hasSkippedLostWrite =
+      names.includes(trafficKinds.writes) && !own.some(({ id }) => id === "writes-once");
+    const skipped = `Not checked over ${protocolName}: whether a write is repeated, because the write whose response was to be lost never reached a node.`;
+    return hasSkippedLostWrite ? [carried, skipped] : carried;
   });
 }

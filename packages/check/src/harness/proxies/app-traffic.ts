@@ -12,9 +12,9 @@ export interface TrafficResult {
   readonly protocol: Protocol;
   /** What was sent, such as `AddInvoice`. */
   readonly name: string;
-  /** What went wrong. Undefined if it got through. */
+  /** The error that the client saw, or undefined if the call succeeded. */
   readonly problem: string | undefined;
-  /** Whether nothing arrived in time, which a busy machine can cause too. */
+  /** Whether the call timed out. That may be the fault of a busy machine, and not of the proxy. */
   readonly isTimeout: boolean;
 }
 
@@ -128,12 +128,31 @@ async function attempt(
   return withTimeout(clock, requestTimeoutMs, work, { signal: parent });
 }
 
+const foreignResponse = "it got a response, but never reached a node";
+
+/** Makes a call fail unless a node has received it. */
+const requireArrival =
+  (send: Send, { arrivals }: SeenCalls): Send =>
+  async <Response>(call: LndCall) => {
+    const countBefore = arrivals.get(call.method.name);
+    const response = await send<Response>(call);
+    if (arrivals.get(call.method.name) === countBefore) throw new Error(foreignResponse);
+    return response;
+  };
+
 /** Makes each kind of call that an app makes. They run in turn, so that they do not stall the nodes. */
-export async function makeAppCalls(target: TrafficTarget): Promise<readonly TrafficResult[]> {
+export async function makeAppCalls(
+  target: TrafficTarget,
+  seen: SeenCalls,
+): Promise<readonly TrafficResult[]> {
   const { protocol } = target;
   const results: TrafficResult[] = [];
   for (const { kind, name, only = protocol, run } of appCalls) {
-    if (only === protocol) results.push({ kind, name, protocol, ...(await attempt(target, run)) });
+    if (only !== protocol) continue;
+    const result = await attempt(target, (send) => run(requireArrival(send, seen)));
+    results.push({ kind, name, protocol, ...result });
+    // The response may have come from a real node, which must not get the remaining writes.
+    if (result.problem === foreignResponse) break;
   }
   return results;
 }

@@ -10,6 +10,8 @@ export interface SeenCalls {
   hasUnauthenticatedGetInfo: boolean;
   /** Why a node has refused a call for its macaroons. A proxy may hide that error from the client. */
   readonly macaroonRefusals: Map<Protocol, string>;
+  /** How many calls of each of an app's methods have reached a serving node. */
+  readonly arrivals: Map<string, number>;
   /** The IDs of the invoice subscriptions, whose clients may not get a message that shows it. */
   readonly subscriptions: Set<string>;
   /** How often each write from `toLostMemo` was executed, by its memo. */
@@ -47,6 +49,7 @@ export function hookCalls({ nodes }: Cluster): SeenCalls {
   const seen: SeenCalls = {
     hasUnauthenticatedGetInfo: false,
     macaroonRefusals: new Map(),
+    arrivals: new Map(),
     subscriptions: new Set(),
     lostWrites: new Map(),
   };
@@ -60,6 +63,7 @@ function createHook(node: ClusterNode, call: Call, seen: SeenCalls): CallHook | 
   hideMacaroon(call);
   if (name === "GetInfo" && macaroons !== 1) seen.hasUnauthenticatedGetInfo = true;
   if (node.state !== "SERVER_ACTIVE" || !appMethods.has(name)) return undefined;
+  seen.arrivals.set(name, (seen.arrivals.get(name) ?? 0) + 1);
   let request: Partial<lnd.Invoice & lnd.ListInvoiceRequest> = {};
   return {
     request(message) {

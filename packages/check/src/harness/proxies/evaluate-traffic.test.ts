@@ -30,6 +30,7 @@ function evaluate({ calls = [{}], streams = [], executions = 0, ...seen }: Seen)
     {
       hasUnauthenticatedGetInfo,
       macaroonRefusals: new Map(seen.isRefused ? [["rest", ""]] : []),
+      arrivals: new Map(),
       subscriptions: new Set(["quiet"]),
       lostWrites: new Map(),
     },

@@ -26,6 +26,7 @@ export async function findRestPrefix(
   endpoint: ProxyEndpoint,
   { file, text }: SourceText,
   clock: Clock,
+  signal?: AbortSignal,
 ): Promise<string> {
   const { prefix: ownPrefix = "" } = endpoint;
   const candidates = [...new Set([ownPrefix, "", ...listPrefixes(text)])].slice(0, maxCandidates);
@@ -33,13 +34,14 @@ export async function findRestPrefix(
   const tryAll = async () => {
     failures.length = 0;
     for (const prefix of candidates) {
-      const response = await requestGetInfo("rest", { ...endpoint, prefix }, clock);
+      const response = await requestGetInfo("rest", { ...endpoint, prefix }, clock, signal);
+      signal?.throwIfAborted();
       if (hasReachedLnd(response) || response.kind === "hang") return prefix;
       failures.push(response.detail);
     }
     return undefined;
   };
-  const found = await poll(clock, tryAll, { timeoutMs, intervalMs: 250 });
+  const found = await poll(clock, tryAll, { timeoutMs, intervalMs: 250, signal });
   if (found !== undefined) return found;
   if (!failures.every((detail) => /^[34]\d\d\b/.test(detail))) return ownPrefix;
   throw new ProxyError(

@@ -2,7 +2,7 @@ import { type Clock, formatSeconds } from "@leaderlab/clock";
 import type { TimelineEvent } from "@leaderlab/lnd-cluster";
 import type { ScenarioVerdict } from "../../model/check-report.ts";
 import type { LabScenario } from "./lab-scenarios.ts";
-import type { ProxyLab } from "./proxy-lab.ts";
+import { getRestEndpoint, type ProxyLab } from "./proxy-lab.ts";
 import { requestGetInfo } from "./requests.ts";
 
 const sampleMs = 100;
@@ -45,9 +45,10 @@ export function measureStalls(clock: Clock): () => Stalls {
  * that the scenario does not disturb. Nodes can be slow even while timers fire on time.
  */
 export function measureLab(
-  { cluster, clock, places }: ProxyLab,
+  lab: ProxyLab,
   { isSteady }: Pick<LabScenario, "isSteady">,
 ): () => Promise<Stalls> {
+  const { cluster, clock } = lab;
   const stopTimers = measureStalls(clock);
   const stopController = new AbortController();
   const listLeaders = () => cluster.nodes.filter(({ state }) => state === "SERVER_ACTIVE");
@@ -56,10 +57,8 @@ export function measureLab(
     let slowestMs = 0;
     while (!stopController.signal.aborted) {
       const leader = listLeaders().find((node) => !disturbed.includes(node));
-      const address = leader && places[cluster.nodes.indexOf(leader)];
-      if (address !== undefined) {
-        const endpoint = { host: address.host, port: address.restPort, isTls: true };
-        const { fromMs, toMs } = await requestGetInfo("rest", endpoint, clock);
+      if (leader !== undefined) {
+        const { fromMs, toMs } = await requestGetInfo("rest", getRestEndpoint(lab, leader), clock);
         slowestMs = Math.max(slowestMs, toMs - fromMs);
       }
       await clock.sleep(requestIntervalMs, stopController.signal).catch(() => {});

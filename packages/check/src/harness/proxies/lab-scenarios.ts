@@ -8,7 +8,7 @@ import {
 } from "@leaderlab/lnd-cluster";
 import { addInvoices, makeAppCalls } from "./app-traffic.ts";
 import { ProxyError } from "./proxy-error.ts";
-import { labTimings, type ProxyLab } from "./proxy-lab.ts";
+import { getRestEndpoint, labTimings, type ProxyLab } from "./proxy-lab.ts";
 import { proxyLimits } from "./proxy-limits.ts";
 import type { RequestResult } from "./requests.ts";
 import type { TrafficRecorder } from "./traffic-recorder.ts";
@@ -171,14 +171,13 @@ export async function waitForLeader({ cluster, clock }: ProxyLab, signal?: Abort
 }
 
 async function sendAppTraffic({ lab, observation, leader, signal }: ScenarioContext) {
-  const { clock, places, cluster } = lab;
-  const { host = "", restPort: port = 0 } = places[cluster.nodes.indexOf(leader)] ?? {};
-  await addInvoices({ protocol: "rest", endpoint: { host, port, isTls: true }, clock, signal });
+  const { clock } = lab;
+  await addInvoices({ protocol: "rest", endpoint: getRestEndpoint(lab, leader), clock, signal });
   const addedMs = clock.now();
   // Through a proxy that answers nothing, each of the calls would only wait for its timeout.
   if (await observation.until(({ kind }) => kind === "leader", { timeoutMs: steadyMs, signal }))
     for (const target of observation.targets)
-      observation.appCalls.push(...(await makeAppCalls(target)));
+      observation.appCalls.push(...(await makeAppCalls(target, lab.seenCalls)));
   await clock.sleep(Math.max(0, addedMs + steadyMs - clock.now()), signal);
 }
 

@@ -2,9 +2,16 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type Clock, ignoreTimeout, type Random, withTimeout } from "@leaderlab/clock";
-import { awaitEvent, type Cluster, startCluster, type TimelineEvent } from "@leaderlab/lnd-cluster";
+import {
+  awaitEvent,
+  type Cluster,
+  type ClusterNode,
+  startCluster,
+  type TimelineEvent,
+} from "@leaderlab/lnd-cluster";
 import { findFreePort } from "@leaderlab/rpc/ports";
 import { hookCalls, type SeenCalls } from "./call-hooks.ts";
+import type { ProxyEndpoint } from "./proxy-endpoints.ts";
 import { ProxyError } from "./proxy-error.ts";
 
 export interface NodeAddresses {
@@ -104,6 +111,12 @@ export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab>
     await cluster.stop();
     throw error;
   }
+}
+
+/** Returns the endpoint at which a node serves REST, without the proxy. */
+export function getRestEndpoint({ places, cluster }: ProxyLab, node: ClusterNode): ProxyEndpoint {
+  const { host, restPort } = getListenAddress(places, cluster.nodes.indexOf(node));
+  return { host, port: restPort, isTls: true };
 }
 
 function getListenAddress(places: readonly NodeAddresses[], index: number) {

@@ -21,6 +21,9 @@ export const requestTimeoutMs = 20_000;
 
 const standbyMessage = /waiting to start/i;
 
+/** The aliases that `startProxyLab` gives its nodes. */
+const labAlias = /^lnd-\d+$/;
+
 /** Calls GetInfo once, over a new connection. Never rejects. */
 export async function requestGetInfo(
   protocol: Protocol,
@@ -30,8 +33,8 @@ export async function requestGetInfo(
 ): Promise<RequestResult> {
   const fromMs = clock.now();
   const send = (signal: AbortSignal) =>
-    awaitResponse<{ alias: string }>(protocol, endpoint, lndCalls.getInfo, { signal }).then(
-      ({ alias }) => ({ kind: "leader", node: alias, detail: "" }) as const,
+    getAlias(protocol, endpoint, signal).then(
+      (node) => ({ kind: "leader", node, detail: "" }) as const,
       ({ message }: Error) => ({
         kind: signal.aborted ? ("hang" as const) : classifyError(message),
         node: undefined,
@@ -40,6 +43,13 @@ export async function requestGetInfo(
     );
   const result = await withTimeout(clock, requestTimeoutMs, send, { signal: cancelSignal });
   return { protocol, fromMs, toMs: clock.now(), ...result };
+}
+
+async function getAlias(protocol: Protocol, endpoint: ProxyEndpoint, signal: AbortSignal) {
+  const { getInfo } = lndCalls;
+  const { alias } = await awaitResponse<{ alias: string }>(protocol, endpoint, getInfo, { signal });
+  if (typeof alias === "string" && labAlias.test(alias)) return alias;
+  throw new Error("the response to GetInfo is not from one of the lab's nodes");
 }
 
 function classifyError(message: string): "follower" | "error" {

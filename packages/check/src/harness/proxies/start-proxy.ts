@@ -16,6 +16,10 @@ export interface StartedProxy {
   stop(): Promise<void>;
 }
 
+interface StartOptions extends Pick<RewriteTargets, "leaderProxy" | "idleScale"> {
+  readonly signal?: AbortSignal | undefined;
+}
+
 /** How long a proxy may take to open its ports. Generous, to allow for a busy machine. */
 const listenTimeoutMs = 20_000;
 const tlsDetectionTimeoutMs = 10_000;
@@ -26,7 +30,7 @@ export async function startEngine(
   engine: ProxyEngine,
   source: SourceText,
   lab: ProxyLab,
-  { leaderProxy, idleScale }: Pick<RewriteTargets, "leaderProxy" | "idleScale">,
+  { leaderProxy, idleScale, signal }: StartOptions,
 ): Promise<StartedProxy> {
   const folder = join(lab.folder, engine.program.name);
   mkdirSync(folder, { recursive: true, mode: 0o700 });
@@ -47,7 +51,10 @@ export async function startEngine(
   });
   try {
     const { rest, ...endpoints } = await waitForEndpoints(rewritten, runningProgram, lab);
-    const prefixed = rest && { ...rest, prefix: await findRestPrefix(rest, source, lab.clock) };
+    const prefixed = rest && {
+      ...rest,
+      prefix: await findRestPrefix(rest, source, lab.clock, signal),
+    };
     return {
       endpoints: { ...endpoints, ...(prefixed && { rest: prefixed }) },
       stop: () => runningProgram.stop(lab.clock),

@@ -172,9 +172,9 @@ export interface ProxiedPool {
   readonly streamSizeLimit?: ProxySetting | undefined;
   /** A setting that repeats a request after it has been sent. */
   readonly retry?: ProxySetting | undefined;
-  /** A setting that removes the macaroon from requests. Read only for proxies that cannot be run. */
+  /** A setting that removes the macaroon from requests. Set only for proxies that `check` cannot start. */
   readonly macaroonRemoval?: ProxySetting | undefined;
-  /** A route that refuses WebSockets. Read only for proxies that cannot be run. */
+  /** A route that refuses WebSockets. Set only for proxies that `check` cannot start. */
   readonly webSocketRefusal?: ProxySetting | undefined;
   /** Whether something behind the proxy selects the node, such as a Kubernetes Service. */
   readonly choosesElsewhere?: boolean;

@@ -12,7 +12,7 @@ const lateConditions = /^(all-retryable-errors|empty-response|junk-response|resp
 /** A rule with one of these words may keep writes from being retried, so only a run can tell. */
 const restriction = /^(disable-l7-retry|method|!?METH_\w+)$/;
 
-/** Finds the `retry-on` with which a backend in HTTP mode repeats any request, unless a rule limits it. */
+/** Finds a `retry-on` that makes a backend repeat writes. Returns undefined if a rule may exempt them. */
 export function findRetry(
   backend: HaproxySection,
   frontends: readonly HaproxySection[],
