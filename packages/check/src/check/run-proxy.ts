@@ -145,17 +145,14 @@ export async function checkRunningProxy(url: URL, settings: CheckSettings): Prom
   const endsCheck = ({ holds }: ScenarioVerdict) => !holds && ignore.length === 0;
   const run = await runScenarios(proxy, target, settings, { isStrict, endsCheck });
   const { matches, scenarios } = explainProxyScenarios([], run.scenarios);
+  const idleNotice = { message: describeIdleLimit(isStrict, "--strict") };
   return {
     target,
     contract,
     ...run,
     scenarios,
     findings: matches.map(toFinding),
-    notices: [
-      ...run.notices,
-      lockedLeaderNotice,
-      { message: describeIdleLimit(isStrict, "--strict") },
-    ],
+    notices: [...run.notices, lockedLeaderNotice, ...(scenarios.length > 1 ? [idleNotice] : [])],
     evidence: collectEvidence(run, 0, "url"),
   };
 }

@@ -89,6 +89,7 @@ test("only lnd's responses count", { concurrency: true }, async (suite) => {
       const remarks = await runSteady(t, { answers: ({ method }) => method !== "GET" });
       assert.doesNotMatch(remarks, /^Carried over REST: .*(write|DELETE|subservers|large req)/m);
       assert.match(remarks, /^not met: writes get through .* never reached a node$/m);
+      assert.match(remarks, /^not met: large requests get through .* never reached a node$/m);
     }),
     suite.test("a pass says that no write with a lost response reached a node", async (t) => {
       let writes = 0;

@@ -1,24 +1,35 @@
+import { groupBy } from "@leaderlab/options";
 import type { ScenarioVerdict } from "../model/check-report.ts";
 import { formatList } from "../model/format.ts";
 import { isTrafficKind, protocolNames, trafficKinds } from "../model/requirement.ts";
 
+const lostWrite = "a write whose response was lost";
+
 /** Names the traffic that every proxy in the runs carried over each protocol, and what could not be tried. */
 export function describeTraffic(scenarios: readonly ScenarioVerdict[]): readonly string[] {
-  const all = scenarios.flatMap(({ demands, tolerated = [] }) => [...demands, ...tolerated]);
+  const proxies = [...groupBy(scenarios, ({ subject }) => subject).values()];
   return Object.entries(protocolNames).flatMap(([protocol, protocolName]) => {
-    const own = all.filter((item) => item.protocol === protocol);
-    const names = own
-      .filter(({ id }) => own.every((other) => other.id !== id || other.holds))
-      .flatMap(({ id }) => {
-        if (id === "passes-macaroon") return "macaroons";
-        if (id === "writes-once") return "a write whose response was lost";
-        return isTrafficKind(id) ? trafficKinds[id] : [];
-      });
+    const lists = proxies.flatMap((runs) => listCarried(runs, protocol));
+    const names = lists[0]?.filter((name) => lists.every((list) => list.includes(name))) ?? [];
     if (names.length === 0) return [];
     const carried = `Carried over ${protocolName}: ${formatList(names)}.`;
-    const hasSkippedLostWrite =
-      names.includes(trafficKinds.writes) && !own.some(({ id }) => id === "writes-once");
-    const skipped = `Not checked over ${protocolName}: whether a write is repeated, because the write whose response was to be lost never reached a node.`;
+    const hasSkippedLostWrite = names.includes(trafficKinds.writes) && !names.includes(lostWrite);
+    const skipped = `Not checked over ${protocolName}: whether a write is repeated, because the proxy did not forward the test write.`;
     return hasSkippedLostWrite ? [carried, skipped] : carried;
   });
+}
+
+/** Returns the list of what one proxy carried, or no list if it does not serve the protocol. */
+function listCarried(runs: readonly ScenarioVerdict[], protocol: string): readonly string[][] {
+  const own = runs
+    .flatMap(({ demands, tolerated = [] }) => [...demands, ...tolerated])
+    .filter((item) => item.protocol === protocol);
+  const names = own
+    .filter(({ id }) => own.every((other) => other.id !== id || other.holds))
+    .flatMap(({ id }) => {
+      if (id === "passes-macaroon") return "macaroons";
+      if (id === "writes-once") return lostWrite;
+      return isTrafficKind(id) ? trafficKinds[id] : [];
+    });
+  return own.length === 0 ? [] : [names];
 }

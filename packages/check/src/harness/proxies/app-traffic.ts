@@ -128,17 +128,17 @@ async function attempt(
   return withTimeout(clock, requestTimeoutMs, work, { signal: parent });
 }
 
-const foreignResponse = "it got a response, but never reached a node";
-
-/** Makes a call fail unless a node has received it. */
-const requireArrival =
-  (send: Send, { arrivals }: SeenCalls): Send =>
-  async <Response>(call: LndCall) => {
-    const countBefore = arrivals.get(call.method.name);
-    const response = await send<Response>(call);
-    if (arrivals.get(call.method.name) === countBefore) throw new Error(foreignResponse);
-    return response;
-  };
+/** Makes an app's call, which fails unless a node has received it. */
+async function runOnNode({ run }: AppCall, send: Send, { arrivals }: SeenCalls): Promise<void> {
+  const countsBefore = new Map(arrivals);
+  let method = "";
+  await run((call) => {
+    method = call.method.name;
+    return send(call);
+  });
+  if (arrivals.get(method) === countsBefore.get(method))
+    throw new Error("it got a response, but never reached a node");
+}
 
 /** Makes each kind of call that an app makes. They run in turn, so that they do not stall the nodes. */
 export async function makeAppCalls(
@@ -147,12 +147,9 @@ export async function makeAppCalls(
 ): Promise<readonly TrafficResult[]> {
   const { protocol } = target;
   const results: TrafficResult[] = [];
-  for (const { kind, name, only = protocol, run } of appCalls) {
-    if (only !== protocol) continue;
-    const result = await attempt(target, (send) => run(requireArrival(send, seen)));
-    results.push({ kind, name, protocol, ...result });
-    // The response may have come from a real node, which must not get the remaining writes.
-    if (result.problem === foreignResponse) break;
+  for (const call of appCalls.filter(({ only = protocol }) => only === protocol)) {
+    const result = await attempt(target, (send) => runOnNode(call, send, seen));
+    results.push({ kind: call.kind, name: call.name, protocol, ...result });
   }
   return results;
 }

@@ -12,7 +12,7 @@ export interface SeenCalls {
   readonly macaroonRefusals: Map<Protocol, string>;
   /** How many calls of each of an app's methods have reached a serving node. */
   readonly arrivals: Map<string, number>;
-  /** The IDs of the invoice subscriptions, whose clients may not get a message that shows it. */
+  /** The IDs of the invoice subscriptions that reached a node, even if no message reached the client. */
   readonly subscriptions: Set<string>;
   /** How often each write from `toLostMemo` was executed, by its memo. */
   readonly lostWrites: Map<string, number>;

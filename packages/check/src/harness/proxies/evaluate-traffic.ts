@@ -105,7 +105,7 @@ function requireMacaroon(
   return [{ ...requirement("passes-macaroon", name, violations, detail), protocol }];
 }
 
-/** The nodes answer such a call, because a test has no macaroon that it could give to its proxy. */
+/** The nodes answer a GetInfo without a macaroon, because a test has none to give to its proxy. */
 function requireOwnMacaroon(seen: SeenCalls) {
   if (!seen.hasUnauthenticatedGetInfo) return [];
   const violation = "a GetInfo reached lnd without a macaroon, and real lnd refuses that";

@@ -11,7 +11,11 @@ const timeoutMs = 5000;
 /** Lists the paths in a configuration that could come before lnd's own, such as `/lnd` in `^/lnd/(.*)`. */
 export function listPrefixes(text: string): readonly string[] {
   const paths = text.replace(/#.*/g, "").match(/(?<![\w./:])(?:\/\w[\w.-]*)+/g) ?? [];
-  const prefixes = paths.map((path) => path.replace(/\/v[12](\/.*)?$/, ""));
+  // A path may end with one of lnd's own, or have a version of its own, as in `/api/v1/lnd`.
+  const prefixes = paths.flatMap((path) => [
+    path.replace(/\/v[12](\/.*)?$/, ""),
+    ...(/.\/v[12]\/./.test(path) ? [path.replace(/(\/v[12]\/.*)\/v[12](\/.*)?$/, "$1")] : []),
+  ]);
   return [...new Set(prefixes)].filter((path) => path !== "" && !/\.\w+$/.test(path));
 }
 
@@ -20,7 +24,7 @@ const hasReachedLnd = ({ node, kind }: RequestResult) => node !== undefined || k
 /**
  * Finds the prefix under which a proxy serves lnd's REST API, by trying the endpoint's own and then the
  * paths in the configuration. If no node answers, it keeps the endpoint's, and the scenarios show why.
- * Rejects with a ProxyError if the proxy itself turns every request away, which is no verdict on it.
+ * Rejects with a ProxyError if the proxy answers every request with 3xx or 4xx, which is inconclusive.
  */
 export async function findRestPrefix(
   endpoint: ProxyEndpoint,

@@ -17,7 +17,7 @@ import {
 } from "./lab-scenarios.ts";
 import { detectTls, isListening } from "./proxy-endpoints.ts";
 import type { ProxyLab } from "./proxy-lab.ts";
-import { type RequestResult, requestGetInfo } from "./requests.ts";
+import { labColor, type RequestResult, requestGetInfo } from "./requests.ts";
 import { stateStreams } from "./streams.ts";
 import { supervise } from "./supervise.ts";
 import { TrafficRecorder } from "./traffic-recorder.ts";
@@ -89,7 +89,7 @@ async function serve(context: TestContext, respond: RequestListener) {
 test("a request through a proxy shows a leader, a follower, an error or a hang", async (context) => {
   const clock = createVirtualClock();
   const { server, endpoint } = await serve(context, ({ url }, response) => {
-    if (url === "/v1/getinfo") response.end('{"alias":"lnd-2"}');
+    if (url === "/v1/getinfo") response.end(JSON.stringify({ alias: "lnd-2", color: labColor }));
     else if (url === "/standby/v1/getinfo") response.writeHead(500).end("waiting to start\n");
     else if (url === "/down/v1/getinfo") response.writeHead(503).end("x".repeat(300));
     else if (url === "/large/v1/getinfo") response.end("x".repeat(1024 * 1024 + 1));
@@ -150,7 +150,7 @@ test("a call over gRPC recognises a follower, and closes its connection", {
 test("clients send a request every 200 ms, and record how each stream ends", async (context) => {
   const clock = createVirtualClock();
   const { server, endpoint } = await serve(context, ({ url }, response) => {
-    if (url === "/v1/getinfo") response.end('{"alias":"lnd-1"}');
+    if (url === "/v1/getinfo") response.end(JSON.stringify({ alias: "lnd-1", color: labColor }));
     else response.writeHead(url?.includes("?") ? 400 : 200).write('{"result":{}}\n');
   });
   const seen = new TrafficRecorder({ rest: endpoint }, clock);

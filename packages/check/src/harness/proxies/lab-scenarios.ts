@@ -10,7 +10,7 @@ import { addInvoices, makeAppCalls } from "./app-traffic.ts";
 import { ProxyError } from "./proxy-error.ts";
 import { getRestEndpoint, labTimings, type ProxyLab } from "./proxy-lab.ts";
 import { proxyLimits } from "./proxy-limits.ts";
-import type { RequestResult } from "./requests.ts";
+import { type RequestResult, requestTimeoutMs } from "./requests.ts";
 import type { TrafficRecorder } from "./traffic-recorder.ts";
 
 /** The input of a scenario: a cluster, and what the proxy's clients see. */
@@ -174,7 +174,8 @@ async function sendAppTraffic({ lab, observation, leader, signal }: ScenarioCont
   const { clock } = lab;
   await addInvoices({ protocol: "rest", endpoint: getRestEndpoint(lab, leader), clock, signal });
   const addedMs = clock.now();
-  // Through a proxy that answers nothing, each of the calls would only wait for its timeout.
+  await observation.until(() => true, { timeoutMs: requestTimeoutMs, signal });
+  // Any other response fails the scenario. The calls would then only time out, or reach a real node.
   if (await observation.until(({ kind }) => kind === "leader", { timeoutMs: steadyMs, signal }))
     for (const target of observation.targets)
       observation.appCalls.push(...(await makeAppCalls(target, lab.seenCalls)));

@@ -13,6 +13,7 @@ import { findFreePort } from "@leaderlab/rpc/ports";
 import { hookCalls, type SeenCalls } from "./call-hooks.ts";
 import type { ProxyEndpoint } from "./proxy-endpoints.ts";
 import { ProxyError } from "./proxy-error.ts";
+import { labColor } from "./requests.ts";
 
 export interface NodeAddresses {
   readonly host: string;
@@ -75,6 +76,7 @@ export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab>
       "--no-macaroons",
       "--rpcmiddleware.enable",
       `--alias=lnd-${index + 1}`,
+      `--color=${labColor}`,
       `--tlsextraip=${places[index]?.host}`,
       `--healthcheck.leader.interval=${labTimings.leaderCheckMs}ms`,
       `--healthcheck.leader.timeout=${labTimings.leaderCheckTimeoutMs}ms`,

@@ -21,8 +21,8 @@ export const requestTimeoutMs = 20_000;
 
 const standbyMessage = /waiting to start/i;
 
-/** The aliases that `startProxyLab` gives its nodes. */
-const labAlias = /^lnd-\d+$/;
+/** The `--color` of the lab's nodes. It tells them from real nodes, which may have the same aliases. */
+export const labColor = "#1ab1ab";
 
 /** Calls GetInfo once, over a new connection. Never rejects. */
 export async function requestGetInfo(
@@ -46,9 +46,13 @@ export async function requestGetInfo(
 }
 
 async function getAlias(protocol: Protocol, endpoint: ProxyEndpoint, signal: AbortSignal) {
-  const { getInfo } = lndCalls;
-  const { alias } = await awaitResponse<{ alias: string }>(protocol, endpoint, getInfo, { signal });
-  if (typeof alias === "string" && labAlias.test(alias)) return alias;
+  const { alias, color } = await awaitResponse<{ alias: string; color: string }>(
+    protocol,
+    endpoint,
+    lndCalls.getInfo,
+    { signal },
+  );
+  if (alias !== undefined && color === labColor) return alias;
   throw new Error("the response to GetInfo is not from one of the lab's nodes");
 }
 

@@ -28,6 +28,9 @@ const timeouts: { readonly [Kind in NginxPass["kind"]]: readonly Timeout[] } = {
   stream: [{ name: "proxy_timeout", defaultMs: 600_000 }],
 };
 
+/** Matches a size of 0, which turns the limit off, or one of about 1 GiB or more. */
+const noSizeLimit = /^(?:0+[km]?|\d+g|\d{4,}m)$/i;
+
 /** Reads the settings that interrupt a pool's streams, and returns the fixes for them. */
 export function readStreamSettings(passes: readonly NginxPass[], isGrpc: boolean, file: NginxFile) {
   const limits = passes.flatMap((pass) =>
@@ -44,14 +47,17 @@ export function readStreamSettings(passes: readonly NginxPass[], isGrpc: boolean
     }),
   );
   /** Finds the passes of one kind in which a setting does not have the value that streams need. */
-  const findOther = (kind: NginxPass["kind"], name: string, value: string) =>
+  const findOther = (kind: NginxPass["kind"], name: string, value: string, accepted: RegExp) =>
     passes
       .filter((pass) => pass.kind === kind)
       .map((pass) => readSetting(pass, name, file))
-      .filter(({ text }) => text !== value)
+      .filter(({ text = "" }) => !accepted.test(text))
       .map(({ position, set }) => ({ name, position, line: `${name} ${value}`, edit: set(value) }));
-  const buffering = findOther("http", "proxy_buffering", "off");
-  const sizeLimits = findOther("grpc", "client_max_body_size", "0");
+  const buffered = findOther("http", "proxy_buffering", "off", /^off$/i);
+  // If only some locations buffer, they may serve no streams. Only a run can tell.
+  const buffering =
+    buffered.length === passes.filter(({ kind }) => kind === "http").length ? buffered : [];
+  const sizeLimits = findOther("grpc", "client_max_body_size", "0", noSizeLimit);
   const tooShort = limits.filter(({ limit }) => isIdleTimeoutTooShort(limit));
   return {
     idleLimits: limits.map(({ limit }) => limit),
@@ -69,19 +75,38 @@ function toFix(changes: readonly { readonly line: string; readonly edit: Edit }[
   return { advice, edits: changes.map(({ edit }) => edit) };
 }
 
-/** Reads the value that a pass inherits. `text` is undefined if nginx's default applies. */
+/**
+ * Reads the value that a pass inherits. `text` is undefined if nginx's default applies. `set` changes
+ * only the pass's own location, because other sites may inherit the same value.
+ */
 function readSetting({ directive }: NginxPass, name: string, file: NginxFile) {
   const own = findInherited(directive, name);
   const { from, to } = own ?? directive;
-  const [first, last] = [own?.args[0], own?.args.at(-1)];
+  const anchor = findAnchor(directive);
+  const args = own?.parent === anchor.parent ? (own?.args ?? []) : [];
+  const [first, last] = [args[0], args.at(-1)];
   return {
     text: own?.args.map(({ text }) => text).join(" "),
     position: file.at(from, to),
     set: (value: string): Edit =>
       first !== undefined && last !== undefined
         ? { position: file.at(first.from, last.to), text: value }
-        : insertAfter(directive, `${name} ${value};`, file),
+        : insertAfter(anchor, `${name} ${value};`, file),
   };
+}
+
+/**
+ * Returns the directive after which a pass's settings belong. nginx forbids them inside `if` and
+ * `limit_except`, and refuses duplicates, so all such passes of one location get the same anchor.
+ */
+function findAnchor(pass: NginxDirective): NginxDirective {
+  const isPass = ({ name }: NginxDirective) => name.text === pass.name.text;
+  const isNested = ({ name }: NginxDirective) => /^(?:if|limit_except)$/.test(name.text);
+  const location = pass.parent && isNested(pass.parent) ? pass.parent.parent : pass.parent;
+  const anchor = location?.block?.find(
+    (item) => isPass(item) || (isNested(item) && item.block?.some(isPass)),
+  );
+  return anchor ?? pass;
 }
 
 /** Returns the edit that adds a directive after another, on a line of its own if that one has one. */
