@@ -129,7 +129,9 @@ test("fix edits only the file that it is given", async () => {
   assert.equal(elsewhere.diff, "");
   assert.match(elsewhere.unmended[0]?.reason ?? "", /a\.inc/);
   const text = `include a.inc;\n${site("a.inc")}`;
-  assert.equal((await fix(text.replace("24h", "5s"), "gzip off;\n\n")).text, text);
+  const withTimeout = (time: string) =>
+    text.replace("location / {", `$& grpc_read_timeout ${time};`);
+  assert.equal((await fix(withTimeout("5s"), "gzip off;\n\n")).text, withTimeout("24h"));
 });
 
 test("a script in an included file keeps nginx from being started", async () => {
