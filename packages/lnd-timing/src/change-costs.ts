@@ -81,7 +81,7 @@ export function listCosts(before: TimingSettings, after: TimingSettings): readon
     newOutageMs < oldOutageMs
       ? `an etcd outage of ${seconds(newOutageMs)} can ${describeOutageHarm(after)}, instead of one of ${seconds(oldOutageMs)}`
       : undefined;
-  return [explainNeedlessFailovers(before, after), ...longerTimings, shorterOutage].filter(
-    (cost) => cost !== undefined,
-  );
+  // With the handover, the watchdog kills a leader long before its own check can fail.
+  const needless = after.handover ? undefined : explainNeedlessFailovers(before, after);
+  return [needless, ...longerTimings, shorterOutage].filter((cost) => cost !== undefined);
 }

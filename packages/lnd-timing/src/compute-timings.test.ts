@@ -85,10 +85,13 @@ test("a suggestion meets its target, and changes nothing unnecessarily", () => {
 test("a suggestion says how much split brain remains, unless the target limits it", () => {
   const conflicting = { ...lndDefaults, ttlSeconds: 30 };
   const { changes, remarks } = suggestSettings(conflicting, {});
-  assert.deepEqual(changes, ["--cluster.leader-session-ttl=82"]);
-  assert.match(remarks.join(), /still allow split brain for up to 72\.7 s\. Pass --max-overlap/);
+  assert.deepEqual(changes, [
+    "--cluster.leader-session-ttl=180",
+    "--healthcheck.leader.interval=45s",
+  ]);
+  assert.match(remarks.join(), /without the watchdog, .* split brain for up to 45\.1 s/);
   const limited = suggestSettings(conflicting, { maxOverlapMs: 15_000 });
-  assert.doesNotMatch(limited.remarks.join(), /--max-overlap/);
+  assert.doesNotMatch(limited.remarks.join(), /still allow/);
 });
 
 test("an impossible target is refused with the reason, and with what is possible instead", () => {

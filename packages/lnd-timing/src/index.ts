@@ -62,7 +62,16 @@ export {
 } from "./outage-threshold.ts";
 export { type SerialChecks, takenOutMs } from "./proxy-detection.ts";
 export {
+  applyProfile,
+  listProfileOptions,
+  type Profile,
+  profileAdvice,
+  profiles,
+  recommendedProbe,
+} from "./recommendations.ts";
+export {
   type Suggestion,
+  suggestProfile,
   suggestSettings,
   type TimingTarget,
   worstCaseOf,

@@ -1,6 +1,7 @@
 import { listCosts } from "./change-costs.ts";
 import { computeTimings, grantedTtlMs, keepAliveMs, seconds, timingOf } from "./compute-timings.ts";
 import { electionOptions, noticeMs, noticesInTime } from "./election-settings.ts";
+import { applyProfile } from "./recommendations.ts";
 import {
   fixedTimes,
   type LeaderCheck,
@@ -38,10 +39,18 @@ const fastestProbe = { periodMs: 1000, timeoutMs: 1000 } as const;
 const safeTtlSeconds = 6;
 const maxTtlSeconds = 600;
 
+const untestedRemark =
+  "the tested settings for these safeguards miss the target, so these values are calculated, and have not run on real lnd";
+
+/** Suggests the tested profile that suits a node's safeguards, whether or not its settings conflict. */
+export function suggestProfile(current: TimingSettings): Suggestion {
+  return toSuggestion(current, applyProfile(current), {});
+}
+
 /**
- * Finds consistent settings that meet a target with as few changes as possible. It prefers the TTL
- * closest to the current one, and changes health checks and probes only if the TTL alone is not
- * enough.
+ * Finds consistent settings that meet a target. It keeps the current ones if they do, and otherwise
+ * prefers the tested profile, if need be with a faster probe. Only if that misses the target does it
+ * calculate values, with the TTL closest to the current one and as few other changes as possible.
  */
 export function suggestSettings(current: TimingSettings, target: TimingTarget): Suggestion {
   const probe = {
@@ -49,6 +58,11 @@ export function suggestSettings(current: TimingSettings, target: TimingTarget): 
     periodMs: Math.min(current.probe.periodMs, fastestProbe.periodMs),
     timeoutMs: Math.min(current.probe.timeoutMs, fastestProbe.timeoutMs),
   };
+  const profile = applyProfile(current);
+  const known = [current, profile, { ...profile, probe }].find(
+    (candidate) => noticesInTime(candidate) && isMet(candidate, target),
+  );
+  if (known !== undefined) return toSuggestion(current, known, target);
   // The watchdog decides when a leader stops, so a faster health check would gain nothing.
   const checkGroups = current.watchdog
     ? [[current.leaderCheck]]
@@ -60,7 +74,9 @@ export function suggestSettings(current: TimingSettings, target: TimingTarget): 
   );
   for (const base of bases) {
     const found = withEachTtl(base, target).find((candidate) => isMet(candidate, target));
-    if (found !== undefined) return toSuggestion(current, found, target);
+    if (found === undefined) continue;
+    const suggestion = toSuggestion(current, found, target);
+    return { ...suggestion, remarks: [...suggestion.remarks, untestedRemark] };
   }
   const remarks = explainUnmetTarget(current, withEachTtl(bases.at(-1) ?? current), target);
   return { settings: current, isMet: false, changes: [], remarks };
@@ -170,8 +186,8 @@ function explainUnmetTarget(
     `an outage of at most ${seconds(maxOutageMs)} contradicts two leaders for at most ${seconds(maxOverlapMs)}. ` +
       `Allow an outage of ${seconds(outageMs)}, or two leaders for ${seconds(overlapMs)}`,
     `a leader that is cut off keeps serving while lnd's shutdown waits up to ${seconds(partitionedShutdownMs(current))} for etcd. Only a ` +
-      "long TTL keeps its successor from serving meanwhile, but it also lengthens the outage after a crash. To get both, kill " +
-      "the process from outside (a liveness probe, fencing)",
+      "long TTL keeps its successor from serving meanwhile, but it also lengthens the outage after a crash. To get both, " +
+      "run lnd under the watchdog",
   ];
 }
 
@@ -194,7 +210,7 @@ function toSuggestion(
       : [];
   if (changes.length > 0 && maxOverlapMs === undefined && !settings.watchdog) {
     remarks.push(
-      `these settings still allow split brain for up to ${seconds(worstCaseOf(settings).overlapMs)}. Pass --max-overlap to limit it`,
+      `without the watchdog, these settings still allow split brain for up to ${seconds(worstCaseOf(settings).overlapMs)}`,
     );
   }
   return { settings, isMet: true, changes, remarks: [...listCosts(current, settings), ...remarks] };

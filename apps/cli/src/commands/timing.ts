@@ -4,9 +4,7 @@ import {
   computeTimings,
   noticesInTime,
   splitBrainOutageMs,
-  type TimingTarget,
   toleratedOutageMs,
-  worstCaseOf,
 } from "@leaderlab/lnd-timing";
 import { wrapText } from "@leaderlab/options";
 import { defineCommand } from "../command-line/command-line.ts";
@@ -88,16 +86,7 @@ async function findSuggestions(
   if (!hasTarget && noticesInTime(settings)) return {};
   const { simulateSuggestion } = await import("@leaderlab/experiments/worst-case");
   const isConcise = !isJson && !isVerbose;
-  const suggest = (limits: TimingTarget) => simulateSuggestion(settings, limits, { isConcise });
-  const suggestion = await suggest(target);
-  // Only the text report has an alternative, and only if the user set no target.
-  if (hasTarget || isJson) return { target, suggestion };
-  // The smallest change is usually a longer TTL, which can multiply the outage after a crash.
-  const maxOutageMs = worstCaseOf(settings).outageMs;
-  const keepsOutage = worstCaseOf(suggestion.settings).outageMs <= maxOutageMs;
-  if (keepsOutage) return { suggestion };
-  const alternative = await suggest({ maxOutageMs });
-  return alternative.isMet ? { suggestion, alternative } : { suggestion };
+  return { target, suggestion: await simulateSuggestion(settings, target, { isConcise }) };
 }
 
 /** Builds one node's JSON report. JSON.stringify turns unbounded times (Infinity) into null. */
@@ -115,6 +104,7 @@ function toJson(result: NodeResult) {
     simulated: { seeds: simulated.seeds, distributions: simulated.distributions },
     ...(suggestion !== undefined && { suggestion }),
     ...(missing !== undefined && { missing }),
+    ...(node.lacksElection && { lacksElection: true }),
   };
 }
 

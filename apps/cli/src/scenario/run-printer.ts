@@ -1,7 +1,8 @@
-import { type Clock, formatSeconds } from "@leaderlab/clock";
+import { type Clock, formatSeconds, parseDuration } from "@leaderlab/clock";
 import type { Scenario, ScenarioOutcome } from "@leaderlab/experiments";
 import { longestWindowMs } from "@leaderlab/experiments/worst-case";
 import type { TimelineEvent } from "@leaderlab/lnd-cluster";
+import { leaderDefaults } from "@leaderlab/lnd-timing";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { colorize, renderEvent } from "../terminal/event-line.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
@@ -12,9 +13,11 @@ import { wrapColumns } from "../terminal/wrap-columns.ts";
 import { formatEvidence } from "./format-evidence.ts";
 import { RunStory } from "./run-story.ts";
 
+const defaultTtlMs = leaderDefaults.ttlSeconds * 1000;
+
 /** What to print of a run. */
 export interface PrintOptions {
-  readonly scenario: Pick<Scenario, "title">;
+  readonly scenario: Pick<Scenario, "title" | "ttl">;
   readonly isJson: boolean;
   readonly isVerbose: boolean;
 }
@@ -31,6 +34,9 @@ export function createRunPrinter(
     title() {
       if (isJson) return;
       terminal.out(`${style.bold(wrapColumns(escapeStrings(scenario.title), terminal.columns))}\n`);
+      const ttlMs = parseDuration(scenario.ttl) ?? defaultTtlMs;
+      const remark = `The TTL is ${formatSeconds(ttlMs)} here. With lnd's default of ${formatSeconds(defaultTtlMs)}, a lease takes longer to expire.`;
+      if (ttlMs < defaultTtlMs) print(`${style.dim(remark)}\n`);
     },
     event(event: TimelineEvent, clock: Clock) {
       if (isJson) return terminal.out(`${JSON.stringify(event)}\n`);

@@ -12,8 +12,10 @@ import {
   listCosts,
   listGains,
   noticesInTime,
+  profileAdvice,
   type Suggestion,
   seconds,
+  suggestProfile,
   type TimingName,
   type TimingSettings,
   type TimingTarget,
@@ -33,13 +35,11 @@ export interface Suggestions {
   readonly target?: TimingTarget;
   /** Undefined if the settings do not conflict and there is no target. */
   readonly suggestion?: Suggestion | undefined;
-  /** Another way to resolve a conflict, if `suggestion` lengthens the outage after a crash. */
-  readonly alternative?: Suggestion | undefined;
   /** Why the target was not judged. */
   readonly missing?: readonly string[];
 }
 
-/** Renders the top of a node's report: its worst cases, what to change, and what that costs. */
+/** Renders the top of a node's report: what to set and its cost, and then the current worst cases. */
 export function renderAnswer(
   node: TimedNode,
   suggestions: Suggestions,
@@ -47,15 +47,19 @@ export function renderAnswer(
   isVerbose = false,
 ): string {
   const [headline, probeLag] = describeWorstCase(node);
+  const conflict = `These settings conflict: ${explainLateNotice(node.settings)}.`;
   const lines = [
-    ...describeMissingSettings(node),
+    ...describeMissingSettings(node, style),
+    ...renderAdvice(node, suggestions, style, isVerbose),
+    "",
+    "With your current settings:",
+    ...(noticesInTime(node.settings) ? [] : [style.bad(conflict)]),
     style.bold(headline),
     ...(isVerbose ? [probeLag] : []),
+    ...explainLongOutage(node.settings, suggestions.target),
     describeTakeover(node.settings, isVerbose),
     node.settings.watchdog ? describeGuards(node) : describeDatabase(node),
     ...warnOfEtcdOutage(node.settings, isVerbose),
-    "",
-    ...renderAdvice(node, suggestions, style, isVerbose),
   ];
   return `${lines.join("\n")}\n`;
 }
@@ -64,12 +68,15 @@ export function renderAnswer(
 export const hasSettingFlags = ({ defaults }: TimedNode) =>
   leaderSettingFlags.some((option) => !defaults.includes(option));
 
-/** Warns if a file has no timing options, because the user may have passed the wrong file. */
-function describeMissingSettings(node: TimedNode): string[] {
-  if (!node.lacksSettings) return [];
-  return [
-    `Found no settings for timing in ${node.name}, so this uses ${hasSettingFlags(node) ? "your flags and " : ""}lnd's defaults.`,
-  ];
+/** Warns if a file has no timing options, or has them but does not enable the election. */
+function describeMissingSettings(node: TimedNode, style: Style): string[] {
+  const { name, lacksSettings, lacksElection } = node;
+  if (lacksSettings)
+    return [
+      `Found no settings for timing in ${name}, so this uses ${hasSettingFlags(node) ? "your flags and " : ""}lnd's defaults.`,
+    ];
+  const warning = `${name} does not set cluster.enable-leader-election=true. Without it, every node serves at once, and none of the times below apply.`;
+  return lacksElection ? [style.bad(warning)] : [];
 }
 
 /** Names the length of an etcd outage from which the worst cases no longer hold. */
@@ -131,54 +138,45 @@ function describeDatabase({ backend }: TimedNode): string {
   const limit = timingCaveats.etcd;
   if (backend === "etcd") return `lnd's data is in etcd. ${limit}`;
   if (backend === "postgres")
-    return `These times leave out any fence or watchdog (see --watchdog and --handover); without those, both leaders can write to Postgres. ${timingCaveats.postgres}`;
+    return `These times are for lnd without the watchdog and the fence. ${timingCaveats.postgres}`;
   const reason =
     backend === undefined ? "db.backend is not set" : `Nodes cannot share db.backend=${backend}`;
   return `${reason}, so these times assume that lnd's data is in etcd.\n${limit}`;
 }
 
-/** Renders any conflict between the settings, and the changes that resolve it or meet the target. */
+/** Renders the changes that meet the target or, without one, those that lead to the tested profile. */
 function renderAdvice(
   node: TimedNode,
-  { target, suggestion, alternative, missing }: Suggestions,
+  { target, suggestion = suggestProfile(node.settings), missing }: Suggestions,
   style: Style,
   isVerbose: boolean,
 ): string[] {
   if (missing !== undefined) return [...formatMissing(missing)];
-  if (suggestion === undefined)
-    return ["These settings do not conflict. Set limits with --max-outage or --max-overlap."];
-  const conflict = noticesInTime(node.settings)
-    ? []
-    : [`These settings conflict: ${explainLateNotice(node.settings)}.`];
-  const heading =
-    suggestion.changes.length === 0 ? "The target holds with these settings." : "Set this instead:";
+  const { settings } = node;
+  const hint =
+    "If you already do, pass --handover; if not, see docs/guides/one-node-to-cluster.md.";
+  const hasTarget = Object.keys(target ?? {}).length > 0;
+  const heading = chooseHeading(settings, suggestion, hasTarget);
   return [
-    ...conflict.map((line) => style.bad(line)),
-    ...explainLongOutage(node.settings, target),
-    suggestion.isMet ? style.good(heading) : style.bad("No settings meet both limits."),
-    ...renderChanges(node, suggestion, style, isVerbose),
-    ...(alternative === undefined
-      ? []
-      : [
-          style.good("Or, to keep failovers quick, set this:"),
-          ...renderChanges(node, alternative, style, isVerbose),
-        ]),
-    ...(isVerbose ? [] : warnOfRemainingOverlap([suggestion, alternative ?? suggestion], target)),
+    ...(hasHandover(settings) ? [] : [`${profileAdvice.withHandover} ${hint}`]),
+    suggestion.isMet ? style.good(heading) : style.bad(heading),
+    ...renderChanges(node, suggestion, style, { isVerbose, hasCaveats: isVerbose || hasTarget }),
   ];
 }
 
-/** Names the longest split brain that the suggested changes allow, unless the user has limited it. */
-function warnOfRemainingOverlap(
-  suggestions: readonly Suggestion[],
-  { maxOverlapMs }: TimingTarget = {},
-): readonly string[] {
-  const overlapsMs = suggestions
-    .filter(({ changes, settings }) => changes.length > 0 && !settings.watchdog)
-    .map(({ settings }) => worstCaseOf(settings).overlapMs);
-  if (maxOverlapMs !== undefined || overlapsMs.length === 0) return [];
-  return [
-    `Split brain can still last up to ${seconds(Math.max(...overlapsMs))}. Pass --max-overlap to limit it.`,
-  ];
+function chooseHeading(
+  settings: TimingSettings,
+  { isMet, changes }: Suggestion,
+  hasTarget: boolean,
+): string {
+  if (!isMet) return "No settings meet the target.";
+  if (changes.length === 0 && hasTarget) return "The target holds with these settings.";
+  const action =
+    changes.length === 0 ? "keep your settings, which are the tested ones." : "set this:";
+  const sentence = hasTarget ? `to meet the target, ${action}` : action;
+  return hasHandover(settings)
+    ? sentence.replace(/^./, (letter) => letter.toUpperCase())
+    : `Without the handover, ${sentence}`;
 }
 
 /** Names the time that exceeds `--max-outage`, because it is longer than the headline's. */
@@ -193,20 +191,19 @@ function explainLongOutage(
   ];
 }
 
-/** Renders a suggestion's changes, followed by its costs, its gains and its other remarks. */
+/** Renders a suggestion's changes, followed by its costs, its gains and, with `hasCaveats`, its limit and remarks. */
 function renderChanges(
   { settings, isConf }: TimedNode,
   suggestion: Suggestion,
   style: Style,
-  isVerbose: boolean,
+  { isVerbose, hasCaveats }: { readonly isVerbose: boolean; readonly hasCaveats: boolean },
 ): string[] {
   const { changes, remarks } = suggestion;
   const costs = listCosts(settings, suggestion.settings);
-  const notes = remarks.filter((remark) => !costs.includes(remark));
-  // The warning about etcd outages has already given the limit for the current TTL.
-  const showsLimit = isVerbose
-    ? changes.length > 0
-    : suggestion.settings.ttlSeconds !== settings.ttlSeconds;
+  const notes = hasCaveats ? remarks.filter((remark) => !costs.includes(remark)) : [];
+  // The warning about etcd outages gives the limit for the current TTL, and a cost gives a lower one.
+  const showsLimit =
+    hasCaveats && toleratedOutageMs(suggestion.settings) > toleratedOutageMs(settings);
   const label = (name: string, clauses: readonly string[]) =>
     clauses.map((clause) => `${name}: ${clause}.`);
   return [

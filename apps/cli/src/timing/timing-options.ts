@@ -43,6 +43,8 @@ export interface TimedNode {
   readonly isConf: boolean;
   /** Whether its file neither enables leader election nor sets any of its timings. */
   readonly lacksSettings: boolean;
+  /** Whether it comes from a file that does not enable leader election. */
+  readonly lacksElection: boolean;
   /** The value of `db.backend`. Undefined if it is not set. */
   readonly backend: string | undefined;
   /** The lnd options left at their defaults, plus `probe` if no probe was given. */
@@ -177,7 +179,7 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
   name: "timing",
   forms: ["[flags] [lnd.conf|MANIFEST ...]"],
   about:
-    "Calculates how long a failover and a split brain can last. With --verbose, --json or --save-worst, it also searches simulations for both worst cases. Reads settings from flags, lnd.conf files, or the lnd and readiness probe of a manifest, chart, compose file or systemd unit. Suggests better settings if they conflict, or to meet --max-outage and --max-overlap. Each suggestion lists its trade-offs and passes `leaderlab check`. It is also simulated, unless that would take too long. Flags override files; missing settings have lnd's defaults.",
+    "Calculates how long a failover and a split brain can last. With --verbose, --json or --save-worst, it also searches simulations for both worst cases. Reads settings from flags, lnd.conf files, or the lnd and readiness probe of a manifest, chart, compose file or systemd unit. Recommends the settings that were tested on real lnd, and calculates others only if those miss --max-outage or --max-overlap. Each suggestion lists its trade-offs and passes `leaderlab check`. One that resolves a conflict or meets a target is also simulated, unless that would take too long. Flags override files; missing settings have lnd's defaults.",
   flags,
   groups: {
     Everyday: ["ttl", "max-outage", "max-overlap", "verbose"],
@@ -304,11 +306,8 @@ interface Source extends Pick<TimedNode, "name" | "isConf"> {
   readonly hasProbe: boolean;
 }
 
-/** Whether the options enable leader election or set one of its timings. */
-function configuresElection(options: Source["options"]): boolean {
-  const isDisabled = /^(0|f|false)$/i.test(`${options["cluster.enable-leader-election"] ?? false}`);
-  return !isDisabled || leaderSettingFlags.some((option) => option in options);
-}
+const enablesElection = (options: Source["options"]) =>
+  !/^(0|f|false)$/i.test(`${options["cluster.enable-leader-election"] ?? false}`);
 
 /** Adds the database to the settings, and notes which of them are defaults. */
 function completeNode(settings: TimingSettings, source: Source, values: Values): TimedNode {
@@ -321,12 +320,14 @@ function completeNode(settings: TimingSettings, source: Source, values: Values):
     );
   }
   const given = { ...options, ...leaderFlags(values) };
+  const lacksElection = source.isFile && !enablesElection(options);
   const hasDefaultProbe = !hasProbe && isDeepStrictEqual(settings.probe, defaultProbe);
   return {
     name,
     isConf,
     backend,
-    lacksSettings: source.isFile && !configuresElection(options),
+    lacksElection,
+    lacksSettings: lacksElection && !leaderSettingFlags.some((option) => option in options),
     settings: { ...settings, database: backend === "postgres" ? backend : "etcd" },
     defaults: [
       ...leaderSettingFlags.filter((option) => !(option in given)),

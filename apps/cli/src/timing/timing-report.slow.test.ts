@@ -42,17 +42,19 @@ function report(...argv: string[]): string {
   );
 }
 
-test("the report starts with the worst cases for the file's database", () => {
-  const [worst = "", probeLag = "", takeover = ""] = report(writeConf("etcd")).split("\n");
+test("the report has the worst cases for the file's database", () => {
+  const [worst = "", probeLag = "", takeover = ""] = report(writeConf("etcd"))
+    .replace(/^.*?(?=^Worst)/ms, "")
+    .split("\n");
   assert.match(worst, / 48\.5 s.*crash.* 77\.2 s.*partition/);
   assert.match(probeLag, / 59\.5 s.* 108\.2 s/);
   assert.match(takeover, / 3 s.* new node.*native-sql.md.*--takeover.* 637 .* 8,756 /);
   const postgres = report(writeConf("postgres"));
-  assert.match(postgres, /^.* 48\.5 s.*crash.* 25\.1 s.*pause/);
+  assert.match(postgres, /^Worst.* 48\.5 s.*crash.* 25\.1 s.*pause/m);
   assert.match(postgres, /0 s to 17\.2 s +two leaders while/);
   assert.doesNotMatch(postgres, /database read/);
-  assert.match(postgres, /fence.*watchdog/);
-  assert.match(report("--healthcheck.leader.attempts=0"), /^Worst.*split brain forever/);
+  assert.match(postgres, /without the watchdog and the fence/);
+  assert.match(report("--healthcheck.leader.attempts=0"), /^Worst.*split brain forever/m);
 });
 
 test("the database comes from a flag, a file or a manifest, and otherwise is named as assumed", async () => {
@@ -70,11 +72,11 @@ spec:
     const { stdout } = await runAt(["timing", ...argv, "--simulate=0", "--json"]);
     assert.equal(JSON.parse(stdout)[0].settings.database, "postgres");
   }
-  const [unset = ""] = report().split("\n\n");
+  const [, unset = ""] = report().split("\n\n");
   assert.match(unset, /db\.backend is not set, so these times assume .* etcd/);
   assert.match(report(writeConf("sqlite")), /cannot share db\.backend=sqlite/);
   assert.doesNotMatch(report(writeConf("etcd")), /times assume/);
-  const [given = ""] = report("--takeover=10m").split("\n\n");
+  const [, given = ""] = report("--takeover=10m").split("\n\n");
   assert.match(given, /takeover.* 600 s/);
   assert.doesNotMatch(given, /--takeover/);
 });
@@ -104,12 +106,15 @@ test("a setting that was not given is listed as a default", () => {
 test("the suggestion for an lnd.conf states its gain, and can be appended to the file", () => {
   const path = writeConf("postgres");
   const text = report(path);
-  assert.match(text, /Gain:.*partition.* 9\.2 s.* 17\.2 s/);
-  const [, lines = ""] = /Set this instead:\n(.*?)\s+Cost/s.exec(text) ?? [];
-  assert.equal(lines, "  [cluster]\n  cluster.leader-session-ttl=57");
+  assert.match(text, /Gain:.*partition.* 0 s.* 17\.2 s/);
+  const [, lines = ""] = /set this:\n(.*?)\s+Cost/s.exec(text) ?? [];
+  assert.match(
+    lines,
+    /^ {2}\[cluster\]\n.*ttl=180\n {2}\[healthcheck\]\n.*interval=45s\n.*attempts=1/,
+  );
   appendFileSync(path, lines);
-  assert.doesNotMatch(report(path), /conflict/);
-  assert.match(report("--ttl=30"), /\n {2}--cluster\.leader-session-ttl=82\n/);
+  assert.doesNotMatch(report(path), /conflict|set this/);
+  assert.match(report("--ttl=30"), /\n {2}--cluster\.leader-session-ttl=180\n/);
 });
 
 test("percentiles are shown only if the runs differ", () => {
@@ -141,10 +146,10 @@ test("with the handover, a crash of lnd differs from the loss of a machine", asy
   const text = await runTiming("--handover");
   assert.match(
     text,
-    /^Worst case: .* 3\.5 s .* crash of lnd.* 51\.5 s .* machine.* 0\.5 s after a pause/,
+    /^Keep your settings.* Worst case: .* 3\.5 s .* crash of lnd.* 51\.5 s .* machine.* 0\.5 s after a pause/,
   );
   assert.match(text, /with the watchdog, its handover and the fence\./);
-  assert.match(text, /outage of 17 s or more can make the watchdog kill nodes.* do not conflict/);
+  assert.match(text, /outage of 17 s or more can make the watchdog kill nodes/);
   const [json] = JSON.parse(await runTiming("--handover", "--json", "--simulate=0"));
   assert.equal(json.settings.leaderCheck.timeoutMs, 3_600_000);
   assert.deepEqual([json.splitBrainOutageMs, json.toleratedOutageMs], [17_000, 17_000]);
@@ -155,12 +160,12 @@ test("a guarded cluster gets no longer TTL, and none that its watchdog refuses",
   assert.match(await runTiming(slowCheck), /These settings conflict/);
   assert.match(
     await runTiming(slowCheck, "--watchdog"),
-    /^Worst .* 51\.5 s after a crash.* do not conflict/,
+    /current settings: Worst .* 51\.5 s after a crash/,
   );
   assert.match(await runTiming("--handover", "--max-overlap=1s"), /The target holds/);
   assert.match(
     await runTiming("--handover", "--max-outage=50s"),
-    /instead: \[cluster\] cluster\.leader-session-ttl=32 Cost: .* kill nodes.* Gain: .* loss of a machine/,
+    /set this: \[cluster\] cluster\.leader-session-ttl=32 Cost: .* kill nodes.* Gain: .* loss of a machine/,
   );
   assert.match(await runTiming("--handover", "--max-outage=15s"), /watchdog needs a TTL of 10 s/);
   assert.match(await runTiming("--watchdog", "--ttl=9"), /ttl must be at least 10/);
@@ -172,7 +177,7 @@ test("the watchdog and the handover of a manifest need no flag", async () => {
   const { stdout } = await runAt(["timing", manifest]);
   assert.match(
     stdout.replace(/\s+/g, " "),
-    /^Worst case: .* 3\.5 s .* crash of lnd.* do not conflict/,
+    /^Keep your settings.* Worst case: .* 3\.5 s .* crash of lnd/,
   );
 });
 

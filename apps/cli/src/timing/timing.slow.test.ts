@@ -25,29 +25,33 @@ test("lnd's defaults are explained with their formulas", async () => {
   assert.match(out, /= TTL 90 s \+ etcd's expiry tick 0\.5 s \+ takeover 3 s/);
   assert.match(out, /0 s to 67\.2 s +two leaders while/);
   assert.match(out, /^Warning: with your current settings, an etcd outage of 34 s or more/m);
-  assert.match(out, /^These settings do not conflict\. Set limits with --max-outage/m);
+  assert.doesNotMatch(out, /conflict/);
   assert.doesNotMatch(out, /simulated|without a key/);
 });
 
-test("the advice and its cost precede the details, with an alternative that keeps the TTL", async () => {
+test("the report begins with the watchdog, and then the tested settings and their cost", async () => {
   const { out } = await run("--ttl=20", "--simulate=0");
-  const [worstCase = "", advice = ""] = out.split("\n\n");
-  assert.match(worstCase, /^Worst case: no leader for 23\.5 s/);
+  const [advice = "", worstCase = ""] = out.split("\n\n");
   assert.match(
     advice,
-    /ttl=82\n {2}Cost: the outage after a crash can last 85\.5 s instead of 23\.5 s/,
+    /^Run lnd on Postgres with the watchdog.*ttl=45 .*\nWithout the handover, set this:\n/,
   );
-  assert.match(
-    advice,
-    /^Or, .*\n {2}--healthcheck\.leader\.interval=10s\n {2}Cost: short outages/m,
-  );
+  assert.match(advice, /ttl=180\n.*interval=45s\n.*\n.*crash can last 183\.5 s instead of 23\.5 s/);
   assert.doesNotMatch(advice, /Note: (the outage|short outages|simulated)/);
+  assert.match(worstCase, /^These settings conflict.*\nWorst case: no leader for 23\.5 s/m);
+});
+
+test("a file with timings that does not enable the election is named first", async (t) => {
+  const path = join(tempFolder(t), "lnd.conf");
+  writeFileSync(path, "cluster.leader-session-ttl=180\n");
+  assert.match((await run(path)).out, /^\S+ does not set cluster\.enable-leader-election=true/);
+  assert.equal(JSON.parse((await run(path, "--json", "--simulate=0")).out)[0].lacksElection, true);
 });
 
 test("an outage that exceeds --max-outage only with the probe's lag is named", async () => {
   const settings = ["--ttl=41s", "--healthcheck.leader.interval=15s", "--simulate=0"];
   const { out } = await run(...settings, "--max-outage=45s");
-  assert.match(out, /^Worst case: no leader for 44\.5 s/);
+  assert.match(out, /^Worst case: no leader for 44\.5 s/m);
   assert.match(out, /^With the readiness probe's lag, the outage of 55\.5 s exceeds --max-outage/m);
   assert.doesNotMatch((await run(...settings, "--max-outage=56s")).out, /exceeds --max-outage/);
 });
@@ -155,22 +159,18 @@ test("without --simulate, there are five seeds, however slow the machine is", as
   assert.equal(JSON.parse(stdout)[0].simulated.seeds, 5);
 });
 
-test("a suggestion names a conflict and each change, and lists its notes", () => {
+test("a suggestion names each change, and lists its notes", () => {
   const rendered = (flags: string[], changes: string[], remarks: string[], isMet = true) => {
     const options = readCommandLine(timingCommandLine, flags);
     const [node] = options === "help" ? [] : options.nodes;
     assert.ok(node !== undefined);
     const suggestion = { changes, remarks, isMet, settings: node.settings };
-    return renderAnswer(node, { suggestion }, createStyle(false), true).split("\n\n")[1] ?? "";
+    return renderAnswer(node, { suggestion }, createStyle(false), true).split("\n\n")[0] ?? "";
   };
+  assert.match(rendered([], ["--a=1"], []), /\nWithout the handover, set this:\n {2}--a=1$/);
   assert.match(
-    rendered([], ["--a=1"], []),
-    /^Set this instead:\n {2}--a=1\n {2}Limit: .* below 34 s,.*\n$/,
-  );
-  assert.match(rendered(["--ttl=5"], ["--a=1"], []), /^These settings conflict: .*\nSet this/s);
-  assert.equal(
     rendered([], [], ["a", "b"], false),
-    "No settings meet both limits.\n  Note: a.\n  Note: b.\n",
+    /\nNo settings meet the target.\n {2}Note: a.\n {2}Note: b.$/,
   );
 });
 

@@ -1,11 +1,5 @@
 import { openingLesson } from "./opening-lesson.ts";
 
-/** The lease TTL and the interval of the leader check that the manual recommends. */
-export const recommended = {
-  withHandover: { ttlSeconds: 45, checkSeconds: 20 },
-  withoutHandover: { ttlSeconds: 180, checkSeconds: 45 },
-} as const;
-
 /** The topics under which lessons are listed, in order. */
 export const topics = {
   "split-brain": { title: "Split brain", summary: "Two leaders at the same time" },

@@ -40,12 +40,9 @@ test("a failover has the bound that `timing` prints, plus the lag of the user's 
 
 test("the answer on split brain names the worse fault, and the safeguards that apply", async () => {
   for (const [conf, expected] of [
-    [
-      "",
-      /^Yes, for up to 67\.2 s in a partition.*the watchdog, which kills a node that loses its key\.$/,
-    ],
+    ["", /^Yes, for up to 67\.2 s in a partition.*the watchdog.*ttl=45 .*ttl=180 /],
     ["db.backend=postgres", /^Yes, for up to 60\.1 s after a freeze.*watchdog.*fence/],
-    ["cluster.leader-session-ttl=9", /watchdog.*needs a lease of 10 s or more/],
+    ["cluster.leader-session-ttl=9", /watchdog.*ttl=45 /],
     ["healthcheck.leader.attempts=0", /^Yes, forever.*\| Set healthcheck\.leader\.attempts=1\.$/],
   ] as const) {
     assert.match(format(answerSplitBrain(await read({ conf }))), expected);

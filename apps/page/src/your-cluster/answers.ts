@@ -1,9 +1,12 @@
 import {
+  applyProfile,
   hasHandover,
   lndStates,
   minWatchdogTtlSeconds,
   noticeMs,
   noticesInTime,
+  profileAdvice,
+  recommendedProbe,
   seconds,
   type TimingSettings,
   takeoverRange,
@@ -12,7 +15,6 @@ import {
 } from "@leaderlab/lnd-timing";
 import { program } from "@leaderlab/options";
 import type { Harm } from "../view/harm.ts";
-import { recommendedProbe } from "../view/probe-request.ts";
 import type { ProbeVerdict } from "./judge-probe.ts";
 import { findWorstFault, upperBoundMs } from "./worst-run.ts";
 
@@ -32,7 +34,12 @@ export interface Answer {
 export function answerProbe(probe: ProbeVerdict | undefined): Answer {
   if (probe === undefined) {
     const rest = ": without a probe, clients are sent to every running node, standbys included.";
-    return { lead: "No", rest, isProblem: true, fix: `Add a probe that runs ${recommendedProbe}.` };
+    return {
+      lead: "No",
+      rest,
+      isProblem: true,
+      fix: `Add a probe that runs ${recommendedProbe.command}.`,
+    };
   }
   const { outcome, finding, states } = probe;
   const reason = finding && `${finding.message} (${finding.rule}).`;
@@ -137,19 +144,19 @@ export function getCaveat({ database = "etcd" }: TimingSettings): string {
 }
 
 function describeSafeguards(settings: TimingSettings): string {
-  const { ttlSeconds, database } = settings;
-  const guarded = withHandover(settings);
-  const watchdog = "Run lnd under the watchdog, which kills a node that loses its key";
-  const fence =
-    database === "postgres" ? ", with the fence in Postgres to refuse its late writes" : "";
-  const lease =
-    ttlSeconds < minWatchdogTtlSeconds
-      ? ` It needs a lease of ${minWatchdogTtlSeconds} s or more.`
-      : "";
-  const rest = guarded
-    ? ` Split brain then lasts up to ${seconds(findWorstFault(guarded).splitBrainMs)} after a freeze. ${timingCaveats.watchdog}`
-    : "";
-  return `${watchdog}${fence}.${lease}${rest}`;
+  const guarded = applyProfile({
+    ...settings,
+    database: "postgres",
+    watchdog: true,
+    handover: true,
+  });
+  const splitBrain = seconds(findWorstFault(guarded).splitBrainMs);
+  return [
+    profileAdvice.withHandover,
+    `The watchdog kills a node that loses its key, so split brain then lasts up to ${splitBrain} after a freeze.`,
+    timingCaveats.watchdog,
+    profileAdvice.withoutHandover,
+  ].join(" ");
 }
 
 /** Returns what a lease costs and what it buys, with the other settings unchanged. */
@@ -181,6 +188,6 @@ export function describeConflict(settings: TimingSettings, ttlSeconds: number) {
     const text = `${subject} do not conflict: a leader notices within ${notice} that it has lost etcd.`;
     return { text, isProblem: false };
   }
-  const text = `${subject} conflict: the lease expires after ${ttlSeconds} s, but a leader may need ${notice} to notice. Lengthen the lease, or shorten healthcheck.leader.interval.`;
+  const text = `${subject} conflict: the lease expires after ${ttlSeconds} s, but a leader may need ${notice} to notice. ${profileAdvice.withoutHandover}`;
   return { text, isProblem: true };
 }

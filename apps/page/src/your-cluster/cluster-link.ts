@@ -1,4 +1,4 @@
-import { recommendedProbe } from "../view/probe-request.ts";
+import { recommendedProbe } from "@leaderlab/lnd-timing";
 
 /**
  * The fields of "Your cluster" with their initial values, whose timings are lnd's defaults. The keys
@@ -20,7 +20,7 @@ export const exampleForm = {
     "healthcheck.leader.attempts=1",
     "healthcheck.leader.timeout=5s",
   ].join("\n"),
-  probe: recommendedProbe,
+  probe: recommendedProbe.command as string,
   latency: "0",
   takeover: "3",
 };

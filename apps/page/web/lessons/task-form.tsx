@@ -1,7 +1,7 @@
 import type { ExpectationResult } from "@leaderlab/experiments/scenarios";
+import { recommendedProbe } from "@leaderlab/lnd-timing";
 import { useState } from "preact/hooks";
 import { currentChoice, readChoice } from "../../src/lessons/lesson-choices.ts";
-import { recommendedProbe } from "../../src/view/probe-request.ts";
 import { useDigits } from "../screens/use-shortcuts.ts";
 import { Button } from "../ui/button.tsx";
 import { classes } from "../ui/classes.ts";
@@ -111,7 +111,7 @@ export function OwnSettings({ session }: { session: LessonSession }) {
       />
       <CodeField
         label="Your readiness probe"
-        placeholder={recommendedProbe}
+        placeholder={recommendedProbe.command}
         value={custom.probe}
         onChange={(probe) => session.customize({ probe })}
       />

@@ -1,6 +1,5 @@
-import { minWatchdogTtlSeconds, timingCaveats } from "@leaderlab/lnd-timing";
+import { minWatchdogTtlSeconds, profiles, timingCaveats } from "@leaderlab/lnd-timing";
 import { program } from "@leaderlab/options";
-import { recommended } from "../../src/course/curriculum.ts";
 import { allowsWatchdog } from "../../src/run-link.ts";
 import { describeChange, safeguardNames, tradeOffs } from "../../src/setting-change.ts";
 import { describeInterventions } from "../../src/view/safeguards.ts";
@@ -15,7 +14,7 @@ import type { SimulatedRun } from "./simulated-run.ts";
 export function SafeguardSwitches({ run }: { run: SimulatedRun }) {
   const { spec } = run;
   const { ttl } = spec.scenario;
-  const { withHandover, withoutHandover } = recommended;
+  const { withHandover, withoutHandover } = profiles;
   const [short, long] = [`${withHandover.ttlSeconds}s`, `${withoutHandover.ttlSeconds}s`];
   const best = spec.scenario.handover ? short : long;
   const advice = new Map([

@@ -1,11 +1,10 @@
-import { seconds, type TimingSettings } from "@leaderlab/lnd-timing";
+import { profiles, seconds, type TimingSettings } from "@leaderlab/lnd-timing";
 import { useState } from "preact/hooks";
-import { recommended } from "../../src/course/curriculum.ts";
 import { describeConflict, getCaveat, weighLease } from "../../src/your-cluster/answers.ts";
 import { HarmBars } from "../ui/harm-bars.tsx";
 
 const minTtlSeconds = 2;
-const { withHandover, withoutHandover } = recommended;
+const { withHandover, withoutHandover } = profiles;
 
 /** Shows what another lease would cost and what it would buy. */
 export function LeaseSlider({ settings }: { settings: TimingSettings }) {

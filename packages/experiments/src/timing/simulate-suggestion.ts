@@ -10,17 +10,14 @@ import { searchTimings } from "./simulate-timings.ts";
 
 /**
  * Suggests settings that meet a target, but only if they also meet it in the search's worst runs.
- * With `isConcise`, a suggestion that holds has no remarks on the simulation or on a missing limit.
+ * With `isConcise`, a suggestion that holds has no remark on the simulation.
  */
 export async function simulateSuggestion(
   current: TimingSettings,
   target: TimingTarget,
   { isConcise = false } = {},
 ): Promise<Suggestion> {
-  const suggestion = suggestSettings(
-    current,
-    isConcise ? { maxOverlapMs: Infinity, ...target } : target,
-  );
+  const suggestion = suggestSettings(current, target);
   const { settings, changes, remarks } = suggestion;
   if (changes.length === 0) return suggestion;
   const names = ["outageAfterCrash", "detectCut", "overlapCut", "overlapPaused"] as const;

@@ -7,7 +7,9 @@ import type { Edit } from "../../model/finding.ts";
 export function applyEdits(source: SourceText, edits: readonly Edit[]): string {
   const positions = new SourcePositions(source);
   const kept: Replacement[] = [];
-  for (const { position, text } of edits) {
+  const lineEnding = /\r?\n/.exec(source.text)?.[0] ?? "\n";
+  for (const { position, text: written } of edits) {
+    const text = written.replace(/(?<!\r)\n/g, lineEnding);
     const [from, to] = positions.offsetsOf(position);
     if (kept.every((other) => to < other.from || from > other.to)) kept.push({ from, to, text });
   }

@@ -13,7 +13,7 @@ import { createSiblingLister, createSiblingReader } from "./sibling-reader.ts";
 export interface ConfiguredNode extends Guard {
   /** For example `lnd.yaml: StatefulSet lnd, container lnd`. */
   readonly name: string;
-  /** The election's timings and `db.backend` by option name, as lnd gets them. */
+  /** The election's switch and timings, and `db.backend`, by option name, as lnd gets them. */
   readonly options: { readonly [name: string]: string };
   /** The version to simulate, such as `0.18.5`. Undefined if the image tag has no version. */
   readonly version: string | undefined;
@@ -47,7 +47,7 @@ export async function readConfiguredNodes(path: string): Promise<readonly Config
       if (unreadSource !== undefined)
         throw new SourceError(unreadSource.message, unreadSource.position);
       const options = Object.fromEntries(
-        [...leaderSettingFlags, "db.backend"]
+        [...leaderSettingFlags, "db.backend", "cluster.enable-leader-election"]
           .flatMap((name) => findLastEntry(entries, name) ?? [])
           .map(({ name, value }) => [name, value]),
       );

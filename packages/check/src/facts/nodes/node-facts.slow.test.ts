@@ -14,9 +14,9 @@ const readSeconds = (message = "") => Number(/for ([\d.]+) s$/.exec(message)?.[1
 test("lnd's defaults get a note with the worst split brain of `timing`, and advice that removes it at a cost", async () => {
   const { message, advice = "" } = (await findRule("TIME004", [])) ?? assert.fail();
   assert.equal(readSeconds(message), 67.2);
-  assert.match(advice, /The cost: the outage after a crash can last/);
-  const [line = ""] = /cluster\.leader-session-ttl=\d+/.exec(advice) ?? [];
-  assert.equal(await findRule("TIME004", [line]), undefined);
+  assert.match(advice, /The cost .*the outage after a crash can last/);
+  const [, ...lines] = /Without the handover, set (\S+) and (\S+)\./.exec(advice) ?? assert.fail();
+  assert.equal(await findRule("TIME004", lines), undefined);
 });
 
 test("a distant etcd delays the successor, and can fail every check", async () => {
@@ -51,12 +51,12 @@ test("the advice for conflicting timings names its cost", async () => {
     (await findRule("TIME001", ["cluster.leader-session-ttl=30"])) ?? assert.fail();
   assert.match(
     advice ?? "",
-    /^Set cluster\.leader-session-ttl=82\. The cost: the outage after a crash/,
+    /^Run lnd .* watchdog.*ttl=180 .* The cost .*the outage after a crash/,
   );
 });
 
 test("with Postgres, that cost has no takeover through a distant etcd", async () => {
   const lines = ["cluster.leader-session-ttl=30", "db.backend=postgres"];
   const { advice } = (await findRule("TIME001", lines, 50)) ?? assert.fail();
-  assert.match(advice, /the outage after a crash can last 8\d(\.\d+)? s instead of 3\d/);
+  assert.match(advice, /the outage after a crash can last 18\d(\.\d+)? s instead of 3\d/);
 });

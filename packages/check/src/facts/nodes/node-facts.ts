@@ -107,6 +107,6 @@ export function findPartitionOverlap(nodes: readonly SoundTimings[]): PartitionF
 }
 
 /** Returns the longest split brain in a partition, as `leaderlab timing` reports it. */
-export function getOverlapMs(settings: TimingSettings): number {
+function getOverlapMs(settings: TimingSettings): number {
   return timingOf(computeTimings(settings), "overlapCut").maxMs;
 }

@@ -1,3 +1,4 @@
+import { recommendedProbe } from "@leaderlab/lnd-timing";
 import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
 import { parseDurationMs } from "../../harness/scripts/programs/parse-flags.ts";
 import { isLocalHost } from "../../harness/scripts/target-host.ts";
@@ -11,8 +12,6 @@ import { isEnabled } from "../route/members.ts";
 import type { CalledCommand } from "./called-command.ts";
 import type { ProbeResults } from "./probe-results.ts";
 
-/** The timeout of an advised command in seconds, if the probe's own timeout leaves room for it. */
-const defaultSeconds = 4;
 /** Matches mount paths that can replace `timeout`, such as `/bin` or `/usr/local/bin/timeout`. */
 const binFolderOrTimeout = /^(?:\/usr(?:\/local)?)?\/s?bin(?:\/timeout)?\/?$/;
 
@@ -22,7 +21,7 @@ const commandPrefix = /^(?:\w+=(?:"[^"]*"|'[^']*'|[^\s"'])* +|exec +)*/;
 /** Returns a time limit in seconds that expires before `limitMs`, or at it if that is 1 s or less. */
 function chooseLimit(limitMs = Number.POSITIVE_INFINITY): number {
   const limit = limitMs / 1000;
-  return limit <= 1 ? limit : Math.min(defaultSeconds, Math.ceil(limit) - 1);
+  return limit <= 1 ? limit : Math.min(recommendedProbe.limitSeconds, Math.ceil(limit) - 1);
 }
 
 /** Matches a wrapper such as `timeout 4 ` or `/usr/bin/timeout -s KILL 4 `. */
@@ -143,7 +142,7 @@ function withOwnLimit(query: string, seconds: number): string | undefined {
  * reaper, as in a pod with a sidecar. lncli has no time limit of its own, and curl and wget do.
  */
 function replaceLncli(query: string, node?: DeclaredNode, probe?: ProbeResults) {
-  const image = (probe ? probe.parsed.image : node?.launch?.image) ?? "";
+  const image = (probe ? getProbeImage(probe) : node?.launch?.image) ?? "";
   const missing = findMissingReaper(node, probe);
   const isLocalState =
     /^\S*lncli\b.* state$/s.test(query) && (probe?.hosts ?? []).every(isLocalHost);
@@ -155,6 +154,10 @@ function replaceLncli(query: string, node?: DeclaredNode, probe?: ProbeResults) 
   const scheme = node && isEnabled(node, "no-rest-tls") ? "http" : "https";
   return buildRequest(image, `${scheme}://localhost:${port}/v1/state`);
 }
+
+/** A container's probe that is checked without its image is taken to run in lnd's current one. */
+const getProbeImage = ({ parsed }: ProbeResults) =>
+  parsed.image ?? (parsed.isContainer === true ? "lightninglabs/lnd" : undefined);
 
 /** Replaces BusyBox's wget, whose limit does not apply to TLS. */
 function replaceWget(query: string, probe?: ProbeResults) {

@@ -1,3 +1,4 @@
+import { recommendedProbe } from "@leaderlab/lnd-timing";
 import { isLndQuery } from "../../facts/probes/called-command.ts";
 import { findExtraField } from "../../facts/probes/correct-check.ts";
 import { mayPassEarly, startingStates } from "../../facts/probes/early-states.ts";
@@ -40,7 +41,7 @@ export const getinfo: CheckRule = {
   advice: adviseCheck,
   example: {
     wrong: "lncli --network=regtest getinfo >/dev/null",
-    right: "timeout 4 lncli state | grep -q SERVER_ACTIVE",
+    right: recommendedProbe.command,
   },
   explainsState(row, _table, severity) {
     if (severity === "error") return shouldPass(row);

@@ -1,3 +1,4 @@
+import { recommendedProbe } from "@leaderlab/lnd-timing";
 import { adviseResponds, stateUrl } from "../advice.ts";
 import type { CheckRule } from "../rule.ts";
 
@@ -20,7 +21,7 @@ export const missingProgram: CheckRule = {
       : adviseResponds(probe),
   example: {
     wrong: `curl -s -k ${stateUrl} | grep -q SERVER_ACTIVE`,
-    right: "timeout 4 lncli state | grep -q SERVER_ACTIVE",
+    right: recommendedProbe.command,
   },
   // The virtual shell always has curl and jq, so the scenarios do not show this mistake.
   isUnsimulated: true,

@@ -1,3 +1,4 @@
+import { recommendedProbe } from "@leaderlab/lnd-timing";
 import { isLndQuery } from "../../facts/probes/called-command.ts";
 import type { ProbeResults } from "../../facts/probes/probe-results.ts";
 import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
@@ -50,7 +51,7 @@ export const neverPasses: CheckRule = {
   advice: adviseCheck,
   example: {
     wrong: "lncli state | grep -q SERVER_READY",
-    right: "timeout 4 lncli state | grep -q SERVER_ACTIVE",
+    right: recommendedProbe.command,
   },
   explainsState: shouldPass,
   check: {

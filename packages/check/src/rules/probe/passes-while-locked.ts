@@ -1,3 +1,4 @@
+import { recommendedProbe } from "@leaderlab/lnd-timing";
 import { isLndQuery } from "../../facts/probes/called-command.ts";
 import { internalPrograms } from "../../harness/scripts/adapt-script.ts";
 import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
@@ -18,7 +19,7 @@ export const passesWhileLocked: CheckRule = {
     `${adviseReady(probe)} If clients must reach a locked node to unlock it, pass \`--contract leader\`.`,
   example: {
     wrong: "curl -sk https://localhost:8080/v1/getinfo",
-    right: "timeout 4 lncli state | grep -q SERVER_ACTIVE",
+    right: recommendedProbe.command,
   },
   explainsState: passesOnOpenPort,
   isFixedAsNote: true,

@@ -1,3 +1,4 @@
+import { recommendedProbe } from "@leaderlab/lnd-timing";
 import type { CalledCommand } from "../../facts/probes/called-command.ts";
 import type { ProbeResults } from "../../facts/probes/probe-results.ts";
 import { getOfficialMinorVersion } from "../../model/deployment/image-programs.ts";
@@ -16,7 +17,7 @@ export const pipefail: CheckRule = {
     "Leave pipefail out (the last program of a pipeline decides the result), or call /bin/bash.",
   example: {
     wrong: "set -e; set -o pipefail; lncli state | grep -q SERVER_ACTIVE",
-    right: "timeout 4 lncli state | grep -q SERVER_ACTIVE",
+    right: recommendedProbe.command,
   },
   // The virtual shell supports pipefail, so the scenarios do not show this mistake.
   isUnsimulated: true,

@@ -1,20 +1,12 @@
-import {
-  electionOptions,
-  explainTimingProblem,
-  findBadCheck,
-  listCosts,
-  suggestSettings,
-  type TimingSettings,
-  worstCaseOf,
-} from "@leaderlab/lnd-timing";
+import { explainTimingProblem, findBadCheck, type TimingSettings } from "@leaderlab/lnd-timing";
 import type { ElectionFacts } from "../../facts/nodes/node-facts.ts";
 import {
-  type ConfEntry,
   findLastEntry,
   hasWatchdog,
   type LndSettings,
 } from "../../model/deployment/lnd-settings.ts";
 import { atOption, type CheckRule, type RuleMatch } from "../rule.ts";
+import { adviseProfile, editProfile, profileExample, timingAdvice } from "./advise-profile.ts";
 
 /** TIME001: a leader has to notice that it has lost etcd before its lease expires. */
 export const lateLeaderCheck: CheckRule = {
@@ -23,13 +15,9 @@ export const lateLeaderCheck: CheckRule = {
   impact: { consequence: "split-brain" },
   title: "the session TTL can expire before the leader health check fails",
   reason:
-    "A leader regularly checks whether it still leads, and stops when all attempts have failed. If its lease expires before that, the next node becomes leader while the old one is still serving (split brain), and has not even begun to shut down. Settings that pass this rule shorten split brain; TIME004 reports what remains. The watchdog kills a leader before its lease expires, so a node under it passes with any valid settings.",
-  advice:
-    "Set cluster.leader-session-ttl above healthcheck.leader.interval + timeout × attempts + backoff × (attempts − 1); a longer TTL slows down failover after a crash, and more frequent checks cause needless failovers after short outages. `leaderlab timing` suggests compatible values.",
-  example: {
-    wrong: "cluster.leader-session-ttl=30",
-    right: "cluster.leader-session-ttl=90",
-  },
+    "A leader regularly checks whether it still leads, and stops when all attempts have failed. If its lease expires before that, the next node becomes leader while the old one is still serving (split brain), and has not even begun to shut down. The TTL must exceed healthcheck.leader.interval + timeout × attempts + backoff × (attempts − 1). Settings that pass this rule shorten split brain; TIME004 reports what remains. The watchdog kills a leader before its lease expires, so a node under it passes with any valid settings.",
+  advice: timingAdvice,
+  example: { wrong: "cluster.leader-session-ttl=30", right: profileExample },
   check: {
     *node({ node, election }) {
       if (election === undefined) return;
@@ -75,52 +63,9 @@ function* checkTimings(
     const badOption = checks.find(({ name }) => name === badCheck.option) ?? anchor;
     // This message quotes no value, so it can be shown for a Secret too.
     yield { message, position: badOption.position };
-  } else if (!hasWatchdog(node))
-    yield { message, ...atOption(anchor), ...suggestFix(timings, node, anchor) };
-}
-
-/**
- * Returns edits that apply what `leaderlab timing` suggests, and advice that lists their costs. If
- * the TTL cannot be edited, only the health check is changed.
- */
-function suggestFix(
-  election: TimingSettings,
-  { entries, isFile }: LndSettings,
-  anchor: ConfEntry,
-): Pick<RuleMatch, "edits" | "advice"> {
-  const isPostgres = findLastEntry(entries, "db.backend")?.value === "postgres";
-  const current: TimingSettings = { ...election, database: isPostgres ? "postgres" : "etcd" };
-  const before = Object.values(electionOptions(current));
-  for (const target of [{}, { maxOutageMs: worstCaseOf(current).outageMs }]) {
-    const { settings } = suggestSettings(current, target);
-    const after = Object.entries(electionOptions(settings));
-    const changed = after.filter(([, value], index) => value !== before[index]);
-    const edits = changed.flatMap(([name, text]) => {
-      const entry = findLastEntry(entries, name);
-      if (entry !== undefined) {
-        // Only a literal value can be replaced. Its source is as long as the value, plus two quotes
-        // at most.
-        const { column, endColumn } = entry.valuePosition;
-        return endColumn - column - entry.value.length <= 2
-          ? [{ position: entry.valuePosition, text }]
-          : [];
-      }
-      return isFile === true ? [insertLineAfter(anchor, `${name}=${text}`)] : [];
-    });
-    if (edits.length !== changed.length) continue;
-    const costs = listCosts(current, settings);
-    if (costs.length === 0) return { edits };
-    const lines = changed.map(([name, text]) => `${name}=${text}`).join(" and ");
-    return {
-      edits,
-      advice: `Set ${lines}. The cost: ${costs.join("; ")}. \`leaderlab timing\` suggests other values, and says how much split brain remains.`,
-    };
+  } else if (!hasWatchdog(node)) {
+    const isPostgres = findLastEntry(node.entries, "db.backend")?.value === "postgres";
+    const advice = adviseProfile({ ...timings, database: isPostgres ? "postgres" : "etcd" });
+    yield { message, advice, edits: editProfile(timings, node), ...atOption(anchor) };
   }
-  return {};
-}
-
-function insertLineAfter({ position }: ConfEntry, line: string) {
-  const { file, endLine, endColumn } = position;
-  const at = { file, line: endLine, column: endColumn, endLine, endColumn };
-  return { position: at, text: `\n${line}` };
 }

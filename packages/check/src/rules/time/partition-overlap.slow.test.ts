@@ -4,6 +4,9 @@ import { testAdvice } from "../../testing/advice/test-advice.ts";
 testAdvice("TIME004", [
   {
     ...conf("cluster.leader-session-ttl=180"),
-    follow: { says: ["cluster.leader-session-ttl=192"], edit: [["=180", "=192"]] },
+    follow: {
+      says: ["healthcheck.leader.interval=45s"],
+      edit: [["=180", "=180\nhealthcheck.leader.interval=45s"]],
+    },
   },
 ]);

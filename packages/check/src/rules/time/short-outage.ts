@@ -1,5 +1,6 @@
 import { explainSplitBrainOutage, splitBrainOutageMs } from "@leaderlab/lnd-timing";
 import { atOption, type CheckRule } from "../rule.ts";
+import { profileExample, timingAdvice } from "./advise-profile.ts";
 
 /** A restart or upgrade of etcd can cause an outage of up to this length. */
 const shortOutageMs = 60_000;
@@ -12,12 +13,8 @@ export const shortOutage: CheckRule = {
   title: "an etcd outage of less than a minute can cause split brain",
   reason:
     "After an etcd outage, gRPC's reconnect backoff can outlast a standby's session. lnd doesn't watch its session, so it can become leader although its election key has expired. `leaderlab scenario run three-leaders` shows how. A longer TTL tolerates longer outages, but slows down failover after a crash.",
-  advice:
-    "To tolerate an outage of a minute, set cluster.leader-session-ttl=180; failover after a crash then takes up to about 3 minutes.",
-  example: {
-    wrong: "cluster.leader-session-ttl=90",
-    right: "cluster.leader-session-ttl=180",
-  },
+  advice: timingAdvice,
+  example: { wrong: "cluster.leader-session-ttl=90", right: profileExample },
   isReportedOnce: true,
   isSummarized: true,
   check: {

@@ -1,4 +1,4 @@
-import { statesWithTraffic } from "@leaderlab/lnd-timing";
+import { recommendedProbe, statesWithTraffic } from "@leaderlab/lnd-timing";
 import type { GenerateOptions } from "../../generate/generate-options.ts";
 import { getPeerPort } from "../../generate/peer-port.ts";
 import { containerSecurity, podSecurity } from "./generate-security.ts";
@@ -179,6 +179,7 @@ function buildProbes(
   contract: GenerateOptions["contract"],
   hasWatchdog: boolean,
 ): string {
+  const { limitSeconds, timings } = recommendedProbe;
   const pattern =
     contract === "serving" ? "SERVER_ACTIVE" : `(${statesWithTraffic(contract).join("|")})`;
   const checkResponds = `          exec:
@@ -186,7 +187,7 @@ function buildProbes(
             - /bin/sh
             - -c
             - |
-              timeout 4 lncli --rpcserver=localhost:${grpcPort} state | grep -q '"state"'
+              timeout ${limitSeconds} lncli --rpcserver=localhost:${grpcPort} state | grep -q '"state"'
 `;
   const reaper = hasWatchdog
     ? ", as the watchdog does. If lnd is PID 1, set shareProcessNamespace: true."
@@ -207,10 +208,10 @@ ${checkResponds}          periodSeconds: 5
             - /bin/sh
             - -c
             - |
-              timeout 4 lncli --rpcserver=localhost:${grpcPort} state | grep -qE '"state": *"${pattern}"'
-          periodSeconds: 5
-          timeoutSeconds: 5
-          failureThreshold: 2
+              timeout ${limitSeconds} lncli --rpcserver=localhost:${grpcPort} state | grep -qE '"state": *"${pattern}"'
+          periodSeconds: ${timings.periodMs / 1000}
+          timeoutSeconds: ${timings.timeoutMs / 1000}
+          failureThreshold: ${timings.failureThreshold}
 ${hasWatchdog ? startupProbe : ""}        # Checks only whether lnd responds. A standby does, and may wait for weeks; a restart would not make it lead.
         livenessProbe:
 ${checkResponds}          initialDelaySeconds: 30

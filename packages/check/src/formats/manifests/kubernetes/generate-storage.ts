@@ -1,3 +1,4 @@
+import { listProfileOptions, type Profile, profiles } from "@leaderlab/lnd-timing";
 import type { FenceFiles } from "../../generate/generate-options.ts";
 import { containerSecurity, podSecurity } from "./generate-security.ts";
 
@@ -18,6 +19,11 @@ export interface StorageYaml {
 /** The election's key prefix, on which lnd and its watchdog must agree. */
 export const electionPrefix = "/lnd/leader/";
 
+const toFlagLines = (profile: Profile) =>
+  listProfileOptions(profile)
+    .map((option) => `        - --${option}\n`)
+    .join("");
+
 /** Keeps the data in etcd, without safeguards. */
 export const etcdStorage: StorageYaml = {
   header: `# This cluster keeps its data in etcd, so it is unfenced: an old leader that comes back can corrupt a channel. For a
@@ -36,9 +42,7 @@ export const etcdStorage: StorageYaml = {
         # values it is shutting down by then, but with channels that can hang: kill it before you repair the network.
         # The cost: failover after a crash takes up to 3 minutes instead of 1.5, and a short etcd outage is a third more
         # likely to restart the leader. \`leaderlab timing\` compares other values.
-        - --cluster.leader-session-ttl=180
-        - --healthcheck.leader.interval=45s
-`,
+${toFlagLines(profiles.withoutHandover)}`,
 };
 
 const postgresTls = "sslmode=verify-full&sslrootcert=/postgres/ca.crt";
@@ -87,9 +91,7 @@ export function buildFencedStorage(files: FenceFiles, replicas: number): Storage
 `,
     timing: `        # The TTL is the longest wait for a successor after a machine is lost. With a shorter one, a briefer outage of
         # etcd gets lnd killed. \`leaderlab timing\` compares other values.
-        - --cluster.leader-session-ttl=45
-        - --healthcheck.leader.interval=20s
-`,
+${toFlagLines(profiles.withHandover)}`,
     initContainers: `      # The watchdog needs etcdctl, which lnd's image lacks. etcd's image has no cp, so it borrows a static one.
       initContainers:
       - name: copy-cp
