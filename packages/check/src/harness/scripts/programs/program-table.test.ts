@@ -307,35 +307,17 @@ test("grep has GNU's basic patterns and Perl's lookarounds", async () => {
   assert.deepEqual(kinds, ["basic", "extended", "fixed"]);
 });
 
-test("a Python one-liner that reads JSON is run as a filter of jq", async () => {
-  const load = "json.load(sys.stdin)";
-  const filterOf = async (script: string) => {
-    const { started } = await call(`python3 -c import~json;${script}`);
-    return started[0]?.slice("jq -r ".length).replaceAll(" ", "");
-  };
-  await assertRows(filterOf, [
-    [`print(${load}['state'])`, '.["state"]'],
-    [`d=${load};assert~d.get('a')==True`, '(.)["a"]==true'],
-    [`exit(0~if~${load}['s']~not~in~('A',)~else~1)`, 'if.["s"]|IN("A")|notthen0else1end'],
-    [`print(${load}['s']~in~['A',None])`, '.["s"]|IN("A",null)'],
-    ["exit(0~if~other~else~1)", undefined],
-    [`connect();print(${load})`, undefined],
-    ["main()", undefined],
+test("a few exact Python one-liners are simulated, and no others", async () => {
+  const state = "json.load(sys.stdin)['state']";
+  const run = (script: string) => endAt({ stdin: '{"state":"A","n":1}' })(`python3 -c ${script}`);
+  await assertRows(run, [
+    [`import~sys,~json;~print(${state})`, "0|A\n|"],
+    [`import~json,sys;assert~${state}=='B'`, "1||"],
+    [`import~json;sys.exit(${state}!='A')`, "unknown"],
+    [`import~json,sys;assert~${state}=='A','no'`, "unknown"],
+    [`import~json,sys;sys.exit(not~${state}=='A')`, "unknown"],
+    [`import~json,sys;print(${state.replace("state", "n")})`, "unknown"],
   ]);
-  const endOf = ([verb, printed]: readonly [string, string]) =>
-    endAt({ printed })(`python -c ${verb.replace("X", load)}`);
-  await assertRows(endOf, [
-    [["print(X)", "A\n"], "0|A\n|"],
-    [["print(X)", "true\n"], "0|True\n|"],
-    [["print(X)", "{}\n"], "unknown"],
-    [["print(X)", ""], "1||json.decoder.JSONDecodeError\n"],
-    [["assert~X", "true\n"], "0||"],
-    [["assert~X", "false\n"], "1||"],
-    [["sys.exit(X)", "true\n"], "1||"],
-    [["sys.exit(X)", "false\n"], "0||"],
-    [["sys.exit(X)", "3\n"], "3||"],
-  ]);
-  assert.equal(await endAt({})("python print(1)"), "unknown");
 });
 
 test("flags are split as getopt and Go's flag package split them", async () => {
