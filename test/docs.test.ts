@@ -92,7 +92,9 @@ test("every row of a table has as many cells as its header", () => {
 
 test("every file in examples/ is included by a page", () => {
   const included = pages.flatMap(({ text }) => listExamples(text));
-  const files = projectFiles().filter(({ path }) => path.startsWith("examples/"));
+  // The guide runs `check` on this folder, whose files repeat those of examples/cluster.
+  const isExample = (path: string) => /^examples\/(?!two-hosts\/)/.test(path);
+  const files = projectFiles().filter(({ path }) => isExample(path));
   assert.deepEqual(
     files.map(({ path }) => path).filter((path) => !included.includes(path)),
     [],
@@ -108,7 +110,7 @@ test("every flag in a documented command line exists, in its preferred spelling"
     // test/data records the command lines with which earlier releases wrote their files.
     for (const { path, text } of pages.filter((page) => !page.path.startsWith("test/data/"))) {
       for (const [call] of text.matchAll(new RegExp(`leaderlab ${name} [^\`'"#|&\n]*`, "g"))) {
-        const flags = call.replace(/ -- .*/, "").match(/(?<= --)[\w-]+/g) ?? [];
+        const flags = call.replace(/ -- .*/, "").match(/(?<= --)[\w.-]+/g) ?? [];
         if (flags.some((flag) => flag !== "help" && !visible.includes(flag)) || "replacedBy" in row)
           unknown.push(`${path}: ${call}`);
       }

@@ -115,6 +115,7 @@ function listGate() {
       "",
       named("test", "sweep/first-answer sweep/used-node package.slow tooling/cache-inputs.slow"),
     ),
+    suite("", named("test/advice", "agreement.slow cluster-guides.slow")),
     suite("", named("test/embedding", "start-lab fence lab-errors")),
     kills(1, labCrashes),
     suite("etcd 3.4", named("test/e2e", "external-etcd"), on34),
@@ -245,7 +246,7 @@ function listClusterArea() {
 function listCheckArea() {
   const interop = named(
     "test/interop",
-    `check-chart-values check-project-files check-projects check-tool-isolation documented-chart
+    `check-chart-values check-project-files check-projects check-tool-isolation documented-chart python-probes
      fixed-probes fixtures guide-probe judged-scripts kubernetes-apply probe-live sarif`,
   );
   // On a busy machine a leader can miss a proxy's health checks, and is then marked down.

@@ -159,7 +159,7 @@ test("in a folder, unrelated files are only counted, start nothing and do not af
     [
       0,
       "",
-      "✓ No known mistake found: 1 file checked (1 probe), 1 script not judged, 3 other files skipped. Not verified: the real images, secrets, servers and network. To test a running cluster, use leaderlab drill.",
+      "✓ No known mistake found: 1 file checked (1 probe), 1 script not checked, 3 other files with nothing to check. Not checked: the real images, secrets, servers and network. To test a running cluster, use leaderlab drill.",
     ],
   );
 });

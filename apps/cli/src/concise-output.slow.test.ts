@@ -22,7 +22,7 @@ test("a probe passes in ten lines that mention split brain, and --verbose has it
   assert.ok(text.split("\n").length <= 10, text);
   assert.match(
     text.replace(/\s+/g, " "),
-    /readiness.*serving.*SIGSTOP.*watchdog.*split brain.*59\.9 s \(etcd outage\).*Not verified/s,
+    /readiness.*serving.*SIGSTOP.*watchdog.*split brain.*59\.9 s \(etcd outage\).*Not checked/s,
   );
   assert.match(await run(...argv, "--verbose"), /^✓ {2}LOCKED.*^✓ graceful stop/ms);
 });
@@ -46,10 +46,13 @@ test("--verbose shows the tables of a folder too", async () => {
   assert.match(terminal.stdout, /✓ {2}LOCKED/);
 });
 
-test("timing answers in ten lines, with its assumptions and limits", async () => {
+test("timing fits on one screen: what to set, and then its assumptions and limits", async () => {
   const text = await run("timing");
-  assert.ok(text.split("\n").length <= 10, text);
-  assert.match(text, /^Worst case.*up to 3 s.*history.*minutes longer.*etcd outage of 34 s/s);
+  assert.ok(text.split("\n").length <= 23, text);
+  assert.match(
+    text,
+    /^Run lnd.*ttl=180.*Worst case.*up to 3 s.*history.*minutes longer.*etcd outage of 34 s/s,
+  );
   assert.doesNotMatch(text, /safe|Found no/);
 });
 
@@ -69,7 +72,7 @@ test("timing says when a file has none of its settings", async () => {
     return terminal.stdout;
   };
   for (const text of ["", "; cluster.leader-session-ttl=9\n", "[Application Options]\nalias=a\n"])
-    assert.match(await report(text), /^Found no settings .* uses lnd's defaults\.\nWorst case/);
+    assert.match(await report(text), /^Found no settings .* uses lnd's defaults\.\nRun lnd/);
   assert.match(await report("", "--ttl=100"), /uses your flags and lnd's defaults/);
   assert.doesNotMatch(await report("[cluster]\ncluster.leader-session-ttl=90\n"), /Found no/);
 });
@@ -80,14 +83,8 @@ test("explain and fix fit the terminal", async () => {
   assert.match(await run("fix", "."), /is a folder/);
 });
 
-test("timing gives each caveat of its two suggestions once", async () => {
+test("timing gives each caveat once", async () => {
   const text = await run("timing", "--ttl=30");
-  assert.deepEqual(text.match(/(outage of|outages below) \d+ s/g), [
-    "outage of 12 s",
-    "outages below 34 s",
-  ]);
-  assert.deepEqual(text.match(/.*--max-overlap.*/g), [
-    "Split brain can still last up to 72.7 s. Pass --max-overlap to limit it.",
-  ]);
-  assert.doesNotMatch(await run("timing", "--max-overlap=15s"), /--max-overlap/);
+  assert.deepEqual(text.match(/(outage of|outages below) \d+ s/g), ["outage of 12 s"]);
+  assert.equal(text.match(/takeover of/g)?.length, 1);
 });

@@ -111,7 +111,7 @@ test("a report never replaces a file that is checked, whatever it is called", as
 test("a file that cannot be read, or has no known kind, gives exit code 2 and what to do", async () => {
   const missing = await lint(["no-such.yaml"]);
   assert.deepEqual(missing.ending, { code: 2 });
-  assert.match(missing.stdout, /Could not run: .*no-such\.yaml: no such file or directory/);
+  assert.match(missing.stdout, /Not judged: .*no-such\.yaml: no such file or directory/);
   const unknown = await lint(["-"], { typed: ["lnd: 1"] });
   assert.deepEqual(unknown.ending, { code: 2 });
   assert.match(unknown.stdout, /name one with --kind: kubernetes/);
@@ -138,7 +138,10 @@ test("a folder's files are checked; those that have nothing to do with lnd are c
     write("node_modules/lnd/lnd.yaml", manifest(script));
     const others = await lint([folder]);
     assert.deepEqual(others.ending, { code: 2 }, others.seen);
-    assert.match(others.stdout, /Not judged: .*\n\n✗ Inconclusive: 4 files skipped\.\n$/);
+    assert.match(
+      others.stdout,
+      /Not judged: .*\n\n✗ Inconclusive: 4 files with nothing to check\.\n$/,
+    );
     write("lnd.yaml", manifest("lncli state | grep -q SERVER_ACTIVE"));
     const good = await lint([folder]);
     assert.deepEqual(good.ending, { code: 0 }, good.seen);

@@ -232,15 +232,16 @@ function mayDeployLnd(source: SourceText, settings: CheckSettings): boolean {
         mentionsLnd(`${source.file} ${withIncludedText(source, settings).text}`) &&
         !source.text.includes("{{")
       );
-    return deploysLnd(source.text);
+    return deploysLnd(source.text) || (name === "compose" && isProjectForLnd(source));
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;
     const isUnreadableYaml = /\.ya?ml$/.test(source.file) && yamlRoots(source).length === 0;
-    return isUnreadableYaml && (deploysLnd(source.text) || isObjectForLnd(source));
+    return isUnreadableYaml && (deploysLnd(source.text) || isProjectForLnd(source));
   }
 }
 
-/** Returns whether a file is a Kubernetes object that mentions lnd and has no `{{`, `{%` or `${` placeholder. */
-function isObjectForLnd({ text }: SourceText): boolean {
-  return /^apiVersion:/m.test(text) && mentionsLnd(text) && !/\{[{%]|\$\{/.test(text);
+/** Returns whether a file is a Kubernetes object or a Compose file that mentions lnd, and is not a template. */
+function isProjectForLnd({ text }: SourceText): boolean {
+  const isObject = /^apiVersion:/m.test(text) && !text.includes("${");
+  return (isObject || /^services:/m.test(text)) && mentionsLnd(text) && !/\{[{%]/.test(text);
 }

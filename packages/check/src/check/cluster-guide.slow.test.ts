@@ -65,7 +65,7 @@ test("the hosts' files pass --strict together with the fence's SQL, and get no f
 test("without watchdog.env, which lists etcd's members, --strict needs a comment", async () => {
   const without = await checkFolder(createFiles(conf), { isStrict: true });
   assert.equal(without.outcome, "could-not-run");
-  assert.match(without.text, /lnd-1\/lnd.conf:1:1: the election link is not verified/);
+  assert.match(without.text, /lnd-1\/lnd.conf:1:1: whether all nodes are in one election/);
   const { outcome, text } = await checkFolder(createFiles(conf, comment), { isStrict: true });
   assert.equal(outcome, "holds", text);
 });
@@ -84,7 +84,7 @@ describe("if the shared certificate names every node", () => {
 
   test("a server at an address that the certificate lacks is not verified", async () => {
     const { text } = await checkProxy((proxy) => proxy.replaceAll("10.0.0.2:", "10.0.0.9:"));
-    assert.match(text, /the entry link is not verified/);
+    assert.match(text, /:\d+: how clients reach the leader/);
   });
 
   test("a wrong port is named, also on servers that have other names", async () => {

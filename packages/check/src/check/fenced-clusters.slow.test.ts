@@ -18,7 +18,7 @@ cluster.enable-leader-election=true
 `;
 const fence = "SELECT lnd_fence.add_node('lnd_1');\nSELECT lnd_fence.add_node('lnd_2');\n";
 const variables = (number: number) => `WATCHDOG_ID=lnd-${number}
-ETCDCTL_ENDPOINTS=etcd.example.com:2379
+ETCDCTL_ENDPOINTS=etcd.example.com:2379,etcd-2.example.com:2379
 DSN=postgres://lnd_${number}@pg.example.com/lnd
 `;
 const readDsn = "DSN=$(cat /s/dsn-$HOSTNAME)";
@@ -43,7 +43,7 @@ spec:
       - name: lnd
         image: example/lnd:v0.21.0-beta
         command: [sh, /cfg/start.sh]
-        env: [{name: ETCDCTL_ENDPOINTS, value: "etcd.example.com:2379"}]
+        env: [{name: ETCDCTL_ENDPOINTS, value: "etcd.example.com:2379,etcd-2.example.com:2379"}]
         readinessProbe:
           exec: {command: [sh, -c, "timeout 4 lncli --tlscertpath=/s/tls.cert state | grep -q SERVER_ACTIVE"]}
           timeoutSeconds: 5
@@ -142,7 +142,7 @@ testEdits(kubernetes, [
   ],
   [
     "a start script does not hide a missing curl",
-    "PROBE004",
+    "PROBE004,ROUTE009",
     officialImage,
     ["/usr/local/bin/watchdog.sh ", ""],
     ["timeout 4 lncli --tlscertpath=/s/tls.cert state", "curl -sk https://localhost:8080/v1/state"],

@@ -1,4 +1,4 @@
-import { type CheckReport, failsCheck, type Survival } from "../model/check-report.ts";
+import { type CheckReport, failsCheck, outcomeOf, type Survival } from "../model/check-report.ts";
 import type { SubjectTree } from "../model/subject.ts";
 import { standbyTraffic } from "../rules/advice.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
@@ -21,6 +21,20 @@ export function limitSurvivals(report: CheckReport, subjects: SubjectTree): Chec
     return { ...survival, answers };
   };
   return { ...report, survivals: report.survivals.map(limit) };
+}
+
+/** Marks the failed answers as tolerated if no report fails, so that none is shown as a failure. */
+export function tolerateSurvivals(reports: readonly CheckReport[]): readonly CheckReport[] {
+  if (reports.some((report) => outcomeOf(report) === "broken")) return reports;
+  const tolerate = ({ subject, answers }: Survival): Survival => ({
+    subject,
+    answers: answers.map((answer) =>
+      answer.holds || answer.isUnknown ? answer : { ...answer, isTolerated: true },
+    ),
+  });
+  return reports.map((report) =>
+    report.survivals ? { ...report, survivals: report.survivals.map(tolerate) } : report,
+  );
 }
 
 function findConsequence(

@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { overallOutcome } from "../report/conclusion.ts";
 import { formatReports } from "../report/index.ts";
 import { checkFolder, writeFolder } from "../testing/check-folder.ts";
+import { guardedManifest } from "../testing/guarded-clusters.ts";
 import { soundManifest } from "../testing/sound-clusters.ts";
 import { checkPaths } from "./project/check-paths.ts";
 
@@ -65,7 +66,7 @@ test("--strict does not pass nodes that may form a cluster", async () => {
 
 test("--strict does not pass a fence without a registered node", async () => {
   const fence = "CREATE FUNCTION lnd_fence.add_node(login regrole) RETURNS void;";
-  const files = { "lnd.yaml": soundManifest, "fence.sql": fence };
+  const files = { "lnd.yaml": guardedManifest, "fence.sql": fence };
   await assertUnverified(files, /no checked file calls lnd_fence\.add_node/);
   const nodes = "SELECT lnd_fence.add_node (login::regrole) FROM pods;";
   const { outcome } = await checkFolder({ ...files, "nodes.sql": nodes }, { isStrict: true });

@@ -70,7 +70,7 @@ test("an unknown link says what to supply, and no survival is claimed", async ()
     [outcomeOf(report), failover?.holds, failover?.isUnknown],
     ["holds", false, true],
   );
-  assert.match(conclusionOf(report), /Not verified: the unlock link;/);
+  assert.match(conclusionOf(report), /Not checked: whether every leader's wallet gets unlocked;/);
 });
 
 test("a pass with a broken link says that it depends on a repair outside the files", async () => {
@@ -79,7 +79,7 @@ test("a pass with a broken link says that it depends on a repair outside the fil
     "- --wallet-unlock-password-file=/vault/secrets/password",
   ]);
   assert.equal(outcomeOf(report), "holds");
-  assert.match(conclusionOf(report), /Not verified: that something else repairs the unlock link;/);
+  assert.match(conclusionOf(report), /Not checked: whether every leader's wallet gets unlocked;/);
 });
 
 test("a readiness probe that picks the leader a little early is only a note", async () => {

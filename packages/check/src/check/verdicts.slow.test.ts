@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { linkQuestions } from "../model/route/route.ts";
 import { casesOf } from "../report/report-case.ts";
 import { assertRows } from "../testing/assert-rows.ts";
 import { checkFolder } from "../testing/check-folder.ts";
@@ -25,7 +26,7 @@ const labeled = (value: string, script = relabel): readonly TextEdit[] => [
 test("the last line claims no more than that no known mistake was found", async () => {
   const { text, outcome } = await checkFolder(edit(), strict);
   assert.equal(outcome, "holds");
-  assert.match(text, /\n✓ No known mistake found: .* Not verified: .* leaderlab drill\.\n$/);
+  assert.match(text, /\n✓ No known mistake found: .* Not checked: .* leaderlab drill\.\n$/);
   assert.deepEqual(text.match(/.*TIME003.*/g), [
     "Note: an etcd outage of less than a minute can cause split brain (leaderlab explain TIME003).",
   ]);
@@ -49,7 +50,7 @@ for (const [link, edits] of [
     assert.equal(lenient, "holds");
     const { outcome } = await checkFolder(files, strict);
     assert.equal(outcome, link === "entry" ? "could-not-run" : "holds");
-    assert.match(text, new RegExp(`\\? +a failover[^]*Not verified: the ${link} link`));
+    assert.match(text, new RegExp(`\\? +a failover[^]*Not checked: ${linkQuestions[link]}`));
   });
 }
 

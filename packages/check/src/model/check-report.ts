@@ -135,6 +135,11 @@ export interface SurvivalAnswer {
   readonly holds: boolean;
   /** Whether `holds` is false only because a link of the cluster's route is unknown. */
   readonly isUnknown?: boolean;
+  /**
+   * Whether `holds` is false although the check passes: because of a warning whose condition may not
+   * apply, a silenced finding, or a cluster of one node.
+   */
+  readonly isTolerated?: boolean;
   /** What happened, as one sentence. */
   readonly detail: string;
 }

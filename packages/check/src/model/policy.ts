@@ -11,6 +11,7 @@ const consequences = {
   },
   "no-recovery": { kind: "lasting", text: "a node, a rollout or a service never recovers" },
   "late-write": { kind: "lasting", text: "an old leader's write closes a channel" },
+  "closed-channel": { kind: "lasting", text: "a peer force closes a channel" },
   "broken-calls": { kind: "lasting", text: "a proxy makes calls fail, or run twice" },
   breach: { kind: "breach", text: "A wrong result from a probe or proxy" },
   delay: { kind: "bounded", text: "a delay or an outage that ends by itself" },

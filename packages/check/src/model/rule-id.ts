@@ -58,6 +58,7 @@ const ids = [
   "START008",
   "START009",
   "START010",
+  "START011",
   "ROUTE001",
   "ROUTE002",
   "ROUTE003",
@@ -66,6 +67,7 @@ const ids = [
   "ROUTE006",
   "ROUTE007",
   "ROUTE008",
+  "ROUTE009",
 ] as const;
 
 /** The stable ID of a rule. IDs are never reused. */

@@ -32,8 +32,8 @@ const finding: Finding = {
 test("a pass stands apart on a terminal, and stays the last line in a pipe", () => {
   const parts = { scenarios: [overlap("kill", 0, 0)] };
   for (const isBrief of [false, true]) {
-    assert.match(render(parts, { isBrief, width: 80 }), /verbose\.\n\n✓ [^.]*\.\nNot verified/);
-    assert.match(render(parts, { isBrief }), /\n\n✓ .* Not verified: .*\n$/);
+    assert.match(render(parts, { isBrief, width: 80 }), /verbose\.\n\n✓ [^.]*\.\nNot checked/);
+    assert.match(render(parts, { isBrief }), /\n\n✓ .* Not checked: .*\n$/);
   }
 });
 

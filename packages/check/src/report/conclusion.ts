@@ -1,4 +1,4 @@
-import { inflect, pluralize, program, quoteForShell } from "@leaderlab/options";
+import { pluralize, program, quoteForShell } from "@leaderlab/options";
 import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import {
   type CheckOutcome,
@@ -11,7 +11,7 @@ import {
 import type { Finding } from "../model/finding.ts";
 import { formatList } from "../model/format.ts";
 import { isTimed } from "../model/requirement.ts";
-import type { LinkStatus } from "../model/route/route.ts";
+import { type LinkStatus, linkQuestions } from "../model/route/route.ts";
 import { listSilenced } from "./silenced.ts";
 import type { Style } from "./style.ts";
 import { describeTraffic } from "./traffic.ts";
@@ -45,10 +45,8 @@ export function conclusionOf(report: CheckReport): string {
   if (isSkipped(report)) return "Nothing to judge.";
   const silenced = listSilenced([report]).length;
   const silencedNote = silenced === 0 ? "" : ` (${pluralize(silenced, "finding")} silenced)`;
-  if (outcome === "could-not-run") {
-    const prefix = report.isUnjudged === true ? "Not judged" : "Could not run";
-    return `${prefix}${silencedNote}: ${shortText(problems[0] ?? "nothing was checked", maxProblemLength)}`;
-  }
+  if (outcome === "could-not-run")
+    return `Not judged${silencedNote}: ${shortText(problems[0] ?? "nothing was checked", maxProblemLength)}`;
   if (outcome === "broken")
     return `Broken: ${listFailures(report).join(", ")}${silencedNote}. ${suggestNextStep(report)}`;
   return [summarizePass(report), ...describeScope([report])].join(" ");
@@ -74,14 +72,14 @@ function listConcerns(
   return [
     ...(warnings === 0 ? [] : [pluralize(warnings, "warning")]),
     ...(missed === 0 ? [] : [`a missed limit in ${pluralize(missed, "scenario")}`]),
-    ...(failed === undefined ? [] : [`a failed ${failed.question}`]),
+    ...(failed === undefined ? [] : [`a ${failed.question} that can fail`]),
   ];
 }
 
 /** Returns whether reports have a warning, a missed limit or a failed disruption, which rule out a check mark. */
 export const hasConcerns = (reports: readonly CheckReport[]) => listConcerns(reports).length > 0;
 
-/** Adds a symbol and color to a passing verdict, followed by what was not verified. */
+/** Adds a symbol and color to a passing verdict, followed by what was not checked. */
 export function markPass(line: string, reports: readonly CheckReport[], style: Style): string {
   const verdict = hasConcerns(reports) ? style.warn(`! ${line}`) : style.good(`✓ ${line}`);
   // Scripts read the verdict from the last line, so only wrapped output splits it.
@@ -89,10 +87,10 @@ export function markPass(line: string, reports: readonly CheckReport[], style: S
   return [verdict, ...describeScope(reports)].join(separator);
 }
 
-/** Says which traffic a passing check has carried, and what it has not verified. */
+/** Says which traffic a passing check has carried, and what it has not checked. */
 const describeScope = (reports: readonly CheckReport[]) => [
   ...describeTraffic(reports.flatMap(({ scenarios }) => scenarios)),
-  describeUnverified(reports),
+  describeUnchecked(reports),
 ];
 
 /** Describes a pass, such as "No errors, but 2 warnings". Counts warnings in `findings` if it is given. */
@@ -111,28 +109,24 @@ export function describePass(
     : `No errors${scope}, but ${formatList(concerns)}`;
 }
 
-/** Says what a passing check has not verified, and how to test that. */
-function describeUnverified(reports: readonly CheckReport[]): string {
+/** Says what a passing check has not checked, and how to test that. */
+function describeUnchecked(reports: readonly CheckReport[]): string {
   const checked = reports.filter((report) => !isSkipped(report));
   const links = checked.flatMap(({ routes = [] }) => routes).flatMap((route) => route.links);
-  const describeLinks = (status: LinkStatus) => {
-    const kinds = [
-      ...new Set(links.filter((link) => link.status === status).map(({ kind }) => kind)),
-    ];
-    return kinds.length === 0 ? [] : [`the ${formatList(kinds)} ${inflect(kinds.length, "link")}`];
-  };
+  const listKinds = (status: LinkStatus) => [
+    ...new Set(links.filter((link) => link.status === status).map(({ kind }) => kind)),
+  ];
   const partlyChecked = checked
     .filter(({ notices }) => notices.length > 0)
     .map(({ target }) => shortText(target, 200));
   const files =
     partlyChecked.length > 3 ? pluralize(partlyChecked.length, "file") : formatList(partlyChecked);
   const parts = [
-    ...describeLinks("broken").map((names) => `that something else repairs ${names}`),
-    ...describeLinks("unknown"),
+    ...[...listKinds("broken"), ...listKinds("unknown")].map((kind) => linkQuestions[kind]),
     ...(files === "" ? [] : [`parts of ${files}`]),
     "the real images, secrets, servers and network",
   ];
-  return `Not verified: ${parts.join("; ")}. To test a running cluster, use leaderlab drill.`;
+  return `Not checked: ${[...new Set(parts)].join("; ")}. To test a running cluster, use leaderlab drill.`;
 }
 
 function listFailures(report: CheckReport): readonly string[] {

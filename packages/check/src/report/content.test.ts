@@ -23,7 +23,7 @@ const reportWith = (parts: Partial<CheckReport>): CheckReport => ({
 
 test("the conclusion sums up a report, and names the most useful next step", () => {
   const conclusions: readonly (readonly [Partial<CheckReport>, RegExp])[] = [
-    [{}, /No known mistake found with --contract leader: no rule is broken\. Not verified/],
+    [{}, /No known mistake found with --contract leader: no rule is broken\. Not checked/],
     [{ probes, findings: warning }, /No errors with --contract leader, but 1 warning: 1 probe\./],
     [{ findings: fixable }, /^Broken: PROBE001\. Next: npx --no leaderlab fix deploy\/lnd\.yaml$/],
     [{ findings: fixable, target: "a command" }, /Next: npx --no leaderlab explain PROBE001$/],
@@ -37,7 +37,7 @@ test("the conclusion sums up a report, and names the most useful next step", () 
     ],
     [{ tables }, /^Broken: 1 of 13 states wrong\. Next: .* in SERVER_ACTIVE/],
     [{ scenarios }, /^Broken: 1 of 1 scenario broken\. Next: .* failover by kill/],
-    [{ problems: ["first", "second"] }, /^Could not run: first$/],
+    [{ problems: ["first", "second"] }, /^Not judged: first$/],
     [{ problems: ["first"], isUnjudged: true }, /^Not judged: first$/],
     [{ isEmpty: true }, /^Nothing to judge/],
     [{ isUnrelated: true }, /^Unrelated/],
@@ -48,10 +48,10 @@ test("the conclusion sums up a report, and names the most useful next step", () 
 test("the formats for people show each part of a report, and no heading without content", () => {
   const shown: readonly (readonly [Partial<CheckReport>, ...RegExp[]])[] = [
     [{ findings: unfixable }, /dash has no pipefail/, /pipefail out/, /lnd\.yaml:4:31/],
-    [{ notices }, /not checked/i, /readynessProbe/],
+    [{ notices }, /not checked: |Not checked(?::\n|<)/, /readynessProbe/],
     [{ tables }, /exit code/, /garbage/],
     [{ scenarios }, /2 min 3 s/, /never turned ready/],
-    [{ problems: ["no dash", "no jq"] }, /Could not run/, /no dash/, /no jq/],
+    [{ problems: ["no dash", "no jq"] }, /Not judged/, /no dash/, /no jq/],
   ];
   for (const format of ["table", "markdown", "html"] as const) {
     for (const [parts, ...texts] of shown) {
@@ -69,18 +69,18 @@ test("the table's last line counts several targets, and is always a verdict", ()
   const answers = [{ question: "failover", holds: false, detail: "no node served" }] as const;
   const unsurvived = { ...goodReport, survivals: [{ subject: "lnd", answers }] };
   for (const line of [lastLine(unsurvived), lastLine(goodReport, unsurvived)])
-    assert.match(line ?? "", /^! No errors .*, but a failed failover:/);
+    assert.match(line ?? "", /^! No errors .*, but a failover that can fail:/);
   assert.equal(lastLine(goodReport), `✓ ${conclusionOf(goodReport)}`);
   assert.equal(
     lastLine(goodReport, goodReport),
-    "✓ No known mistake found with --contract leader: 2 targets checked. Not verified: the real images, secrets, servers and network. To test a running cluster, use leaderlab drill.",
+    "✓ No known mistake found with --contract leader: 2 targets checked. Not checked: the real images, secrets, servers and network. To test a running cluster, use leaderlab drill.",
   );
   assert.equal(lastLine(goodReport, goodReport, brokenReport), "✗ 1 of 3 targets failed.");
   const unchecked = { ...goodReport, problems: ["the lab itself failed"] };
-  assert.equal(lastLine(goodReport, unchecked), "✗ 1 of 2 targets could not be checked.");
+  assert.equal(lastLine(goodReport, unchecked), "✗ 1 of 2 targets not judged.");
   assert.equal(
     lastLine(brokenReport, unchecked),
-    "✗ 1 of 2 targets failed, and 1 of 2 targets could not be checked.",
+    "✗ 1 of 2 targets failed, and 1 of 2 targets not judged.",
   );
   assert.equal(lastLine(goodReport, reportWith({ isUnrelated: true })), lastLine(goodReport));
 });

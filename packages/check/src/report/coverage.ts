@@ -1,6 +1,5 @@
-import { type CheckReport, severalReadyMeasure, splitBrainMeasure } from "../model/check-report.ts";
-import { formatDuration, formatList } from "../model/format.ts";
-import { isWithinLimit } from "./report-case.ts";
+import type { CheckReport } from "../model/check-report.ts";
+import { formatList } from "../model/format.ts";
 import { visibleText } from "./visible-text.ts";
 
 /** Summarizes the roles and scenarios that ran, for reports that omit the passing rows. */
@@ -19,27 +18,4 @@ export function describeCoverage(reports: readonly CheckReport[]): readonly stri
     ...(names.length > 0 ? [`Scenarios: ${names.join("; ")}.`] : []),
   ];
   return sentences.length === 0 ? [] : [sentences.join(" ")];
-}
-
-/**
- * Reports the longest split brain or, without one, the longest time with several ready nodes that
- * was within its limit. Neither fails a check, so no failing row would show it.
- */
-export function describeOverlap(reports: readonly CheckReport[]): readonly string[] {
-  const longestFirst = reports
-    .flatMap(({ scenarios }) => scenarios)
-    .flatMap(({ scenario, hasWatchdog, measures }) =>
-      measures.map((measure) => ({ scenario, hasWatchdog, ...measure })),
-    )
-    .filter((measure) => measure.value > 0 && isWithinLimit(measure))
-    .toSorted((a, b) => b.value - a.value);
-  const splitBrain = longestFirst.find(({ name }) => name === splitBrainMeasure);
-  const longest = splitBrain ?? longestFirst.find(({ name }) => name === severalReadyMeasure);
-  if (longest === undefined) return [];
-  const duration = `${formatDuration(longest.value)} (${visibleText(longest.scenario)})`;
-  return [
-    splitBrain === undefined
-      ? `Several nodes were ready for ${duration}, within the probe's normal lag.`
-      : `In a run with ${longest.hasWatchdog ? "the" : "no"} watchdog, split brain lasted ${duration}. The probe is not at fault: see leaderlab timing.`,
-  ];
 }

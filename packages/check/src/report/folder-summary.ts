@@ -48,9 +48,11 @@ export function summarizeFolder(
     ]),
     ...(judgedCount > 0 ? [`${targets} checked${evidenceNote}`] : []),
     ...(showsInconclusive ? [`${inconclusiveCount} not judged`] : []),
-    ...(skippedScripts > 0 ? [`${pluralize(skippedScripts, "script")} not judged`] : []),
+    ...(skippedScripts > 0 ? [`${pluralize(skippedScripts, "script")} not checked`] : []),
     ...(skippedFiles > 0
-      ? [`${pluralize(skippedFiles, judgedCount > 0 ? "other file" : "file")} skipped`]
+      ? [
+          `${pluralize(skippedFiles, judgedCount > 0 ? "other file" : "file")} with nothing to check`,
+        ]
       : []),
   ].join(", ");
   const verdict = {

@@ -11,6 +11,7 @@ import type { Requirement } from "../model/requirement.ts";
 import { conclusionOf, hasConcerns } from "./conclusion.ts";
 import { html, lines, type Markup } from "./markup.ts";
 import { pageStyle } from "./page-style.ts";
+import { listRemarks } from "./remarks.ts";
 import { formatMeasure, isWithinLimit } from "./report-case.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
 import { formatRoute, listMissingParts } from "./route-text.ts";
@@ -55,13 +56,13 @@ function renderReport(report: CheckReport, context: ReportContext): Markup {
   return html`<article>
 <h1>${target}</h1>
 <p class="${`verdict ${tone}`}">${conclusionOf(report)}</p>
-${routes}${findings.length > 0 ? html`<h2>Rules</h2>` : html``}
+${listRemarks([report]).map((remark) => html`<p>${remark}</p>`)}${routes}${findings.length > 0 ? html`<h2>Rules</h2>` : html``}
 ${findings.map((finding) => renderFinding(finding, context))}
 ${renderList("Silenced", describeSilencing([report]))}${tables.map((table) => renderTable(table, report))}
 ${scenarios.length > 0 ? html`<h2>Over time</h2>` : html``}
 ${scenarios.map(renderScenario)}
 ${renderList("Not checked", noticeMessages)}
-${renderList("Could not run", problems)}
+${renderList("Not judged", problems)}
 ${probes.length > 0 ? html`<details><summary>What was run</summary><dl>${probes.map((probe) => html`<dt>${probe.name}</dt><dd><code>${formatAction(probe.action)}</code></dd>`)}</dl></details>` : html``}
 </article>`;
 }

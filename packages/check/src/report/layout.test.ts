@@ -103,7 +103,7 @@ test("the table aligns states and scenarios in columns, and lists what went wron
       "  ✗ kill: why (required: D)",
       "a.yaml:2:1: not checked: N",
       "not checked: N",
-      "Could not run: X",
+      "Not judged: X",
     ],
     "✗ Broken: 1 of 2 states wrong, 1 of 2 scenarios broken, 1 part not judged. Next: see what it does in LOCKED, in the table of P",
   ]);
@@ -356,10 +356,10 @@ test("texts for people are cut, quoted and escaped where they need to be", async
     (parts: Partial<CheckReport>) => conclusionOf(reportOf(parts)),
     [
       [{ isEmpty: true }, "Nothing to judge."],
-      [{ isEmpty: true, problems: ["x".repeat(10_001)] }, `Could not run: ${"x".repeat(9999)}…`],
+      [{ isEmpty: true, problems: ["x".repeat(10_001)] }, `Not judged: ${"x".repeat(9999)}…`],
       [
         { findings: [warning, warning] },
-        "No errors, but 2 warnings: no other rule is broken. Not verified: the real images, secrets, servers and network. To test a running cluster, use leaderlab drill.",
+        "No errors, but 2 warnings: no other rule is broken. Not checked: the real images, secrets, servers and network. To test a running cluster, use leaderlab drill.",
       ],
       [
         { target: "-", findings: [{ ...finding, edits, position: onLine(1, 1, 1, "-") }] },

@@ -7,6 +7,7 @@ import {
 } from "../model/check-report.ts";
 import { formatPosition } from "../model/format.ts";
 import { conclusionOf, hasConcerns } from "./conclusion.ts";
+import { listRemarks } from "./remarks.ts";
 import { formatMeasure, isWithinLimit } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
 import { formatRoute, listMissingParts } from "./route-text.ts";
@@ -26,7 +27,7 @@ function renderReport(report: CheckReport): readonly string[] {
   const silencing = describeSilencing([report]);
   return [
     `## ${mark} ${codeSpan(target)}`,
-    escapeMarkdown(conclusionOf(report)),
+    ...[conclusionOf(report), ...listRemarks([report])].map(escapeMarkdown),
     ...(report.routes ?? []).flatMap((route) =>
       [formatRoute(route), ...listMissingParts(route)].map(escapeMarkdown),
     ),
@@ -38,7 +39,7 @@ function renderReport(report: CheckReport): readonly string[] {
     ]),
     ...(scenarios.length > 0 ? ["### Over time", renderScenarios(report)] : []),
     ...(unchecked.length > 0 ? [`Not checked:\n\n${renderList(unchecked)}`] : []),
-    ...(problems.length > 0 ? [`Could not run:\n\n${renderList(problems)}`] : []),
+    ...(problems.length > 0 ? [`Not judged:\n\n${renderList(problems)}`] : []),
   ];
 }
 

@@ -12,7 +12,7 @@ const formatLink = ({ status, text }: RouteLink) => marks[status] + shortText(te
 export function formatRoute({ subject, links, isPartial }: Route): string {
   const resolved = links.filter(({ status }) => status !== "unknown").map(formatLink);
   if (isPartial === true)
-    return `The nodes of ${shortText(subject, 120)}: ${resolved.join(", ") || "nothing verified"}`;
+    return `The nodes of ${shortText(subject, 120)}: ${resolved.join(", ") || "nothing judged"}`;
   return [firstHop, ...links.map(formatLink)].join(" → ");
 }
 

@@ -47,11 +47,14 @@ export function clusterSection(
 }
 
 function survivalLines({ subject, answers }: Survival, style: Style): readonly string[] {
-  const rows = answers.map(({ question, holds, isUnknown, detail }, index) => [
-    holds ? style.good("✓") : isUnknown ? style.warn("?") : style.bad("✗"),
-    `a ${question}`,
-    !holds && detail === answers[index - 1]?.detail ? "the same" : visibleText(detail),
-  ]);
+  const rows = answers.map(({ question, holds, isUnknown, isTolerated, detail }, index) => {
+    const failure = isTolerated ? style.warn("!") : style.bad("✗");
+    return [
+      holds ? style.good("✓") : isUnknown ? style.warn("?") : failure,
+      `a ${question}`,
+      !holds && detail === answers[index - 1]?.detail ? "the same" : visibleText(detail),
+    ];
+  });
   return [
     style.wrap(`Does ${visibleText(subject)} survive …`),
     ...formatTable([], rows).map((row) => style.wrap(`  ${row}`, "✓  a failover  ".length)),
@@ -72,14 +75,8 @@ export function silencingSection(reports: readonly CheckReport[], style: Style):
 }
 
 /** Renders something that could not be done. `location` comes before the problem's text. */
-export function problemLine(
-  problem: string,
-  { isUnjudged }: CheckReport,
-  style: Style,
-  location = "",
-): string {
-  const label = isUnjudged === true ? "Not judged" : "Could not run";
-  return style.wrap(style.bad(`${label}: ${location}${visibleText(problem)}`));
+export function problemLine(problem: string, style: Style, location = ""): string {
+  return style.wrap(style.bad(`Not judged: ${location}${visibleText(problem)}`));
 }
 
 /** Returns the problems that a report's conclusion does not show. */
@@ -142,7 +139,7 @@ export function renderSummary(reports: readonly CheckReport[], style: Style): st
     const line = `${describePass(reports)}: ${pluralize(reports.length, "target")} checked.`;
     return markPass(line, reports, style);
   }
-  const verdicts = { broken: "failed", "could-not-run": "could not be checked" };
+  const verdicts = { broken: "failed", "could-not-run": "not judged" };
   const clauses = Object.entries(verdicts).flatMap(([outcome, verdict]) => {
     const { length } = reports.filter((report) => outcomeOf(report) === outcome);
     return length > 0 ? [`${length} of ${pluralize(reports.length, "target")} ${verdict}`] : [];

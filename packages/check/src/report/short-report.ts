@@ -8,9 +8,10 @@ import {
 } from "../model/check-report.ts";
 import type { Finding, Notice } from "../model/finding.ts";
 import { conclusionOf, hasConcerns, overallOutcome, summarizePass } from "./conclusion.ts";
-import { describeCoverage, describeOverlap } from "./coverage.ts";
+import { describeCoverage } from "./coverage.ts";
 import { isSummarized, summaryLines } from "./finding-text.ts";
 import { isSkippedScript, summarizeFolder } from "./folder-summary.ts";
+import { listRemarks } from "./remarks.ts";
 import type { ReportContext } from "./report-format.ts";
 import { scenarioTables } from "./scenario-tables.ts";
 import {
@@ -56,7 +57,7 @@ export function renderShortReport(
     ...(isConcise && !isFocused ? describeCoverage(checked) : []),
     ...summaryLines(shownNotes, style),
     ...toParagraph([
-      ...(overallOutcome(reports) === "broken" ? [] : describeOverlap(checked)),
+      ...listRemarks(checked),
       ...suggestVerbose(reports, isConcise ? notes : [], isFocused).map(style.dim),
     ]),
   ];
@@ -174,7 +175,7 @@ function renderProblems(
   const lines = problems.slice(0, maxProblems).map((problem) => {
     const hasLocation = problem.startsWith(report.target) || /^\S+:\d+:\d+: /.test(problem);
     const needsTarget = !hasLocation && (isFolder || hasOtherTargets);
-    return problemLine(problem, report, style, needsTarget ? `${formatTarget(report)}: ` : "");
+    return problemLine(problem, style, needsTarget ? `${formatTarget(report)}: ` : "");
   });
   return toSection([...lines, ...(omitted > 0 ? [`… and ${omitted} more`] : [])]);
 }

@@ -1,5 +1,6 @@
 import { type CheckReport, isSkipped } from "../model/check-report.ts";
 import { compareSeverity, isSummarized, renderFinding, summaryLines } from "./finding-text.ts";
+import { listRemarks } from "./remarks.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
 import { scenarioTables } from "./scenario-tables.ts";
 import {
@@ -60,7 +61,11 @@ function renderTarget(
       .map((table) => truthTableLines(table, report, style).join("\n")),
     ...scenarioTables(scenarios, style),
     ...toSection(noticeLines(notices, style)),
-    ...listOtherProblems(report).map((problem) => problemLine(problem, report, style)),
-    renderEnding(summaryLines(findings, style), conclusionLine(report, style), style),
+    ...listOtherProblems(report).map((problem) => problemLine(problem, style)),
+    renderEnding(
+      [...summaryLines(findings, style), ...listRemarks([report])],
+      conclusionLine(report, style),
+      style,
+    ),
   ];
 }

@@ -29,7 +29,9 @@ export async function findConsequence({
   const link = broken.find(findError) ?? broken[0];
   if (link === undefined) return undefined;
   const error = findError(link);
-  const { message = link.text } = error ?? link.violations[0] ?? {};
+  const { message = link.text, impact } = error ?? link.violations[0] ?? {};
+  const { uncertainty = {} } = impact ?? {};
+  const condition = "condition" in uncertainty ? `, if ${uncertainty.condition}` : "";
   const nodes = listMembers(group.nodes, undefined).map(({ name, node }, index) => {
     return { name, timings: node.effective?.flags ?? [], ...link.misconfigurations?.[index] };
   });
@@ -41,10 +43,10 @@ export async function findConsequence({
     (a, b) => Number(isMisconfigured(a)) - Number(isMisconfigured(b)),
   );
   const standby = others.find(isMisconfigured);
-  if (leader === undefined || standby === undefined) return { detail: message };
+  if (leader === undefined || standby === undefined) return { detail: message + condition };
   const { problem, lanes } = await simulateMisconfiguration([leader, standby]);
-  if (problem === undefined) return { detail: message };
-  if (error === undefined) return { detail: problem };
+  if (problem === undefined) return { detail: message + condition };
+  if (error === undefined) return { detail: problem + condition };
   const requirement: Requirement = {
     id: "one-node-serves",
     name: "one node serves, before and after",

@@ -1,15 +1,21 @@
 import type { Facts } from "../facts/establish-facts.ts";
-import { findHandover } from "../facts/route/handover-fence.ts";
-import { getValue, listMembers } from "../facts/route/members.ts";
+import { findHandover, listUnguarded, showsItsStart } from "../facts/route/handover-fence.ts";
+import { getValue, listMembers, type Member } from "../facts/route/members.ts";
 import type { Notice } from "../model/finding.ts";
+import { formatList } from "../model/format.ts";
 import type { NodeGroup } from "../model/route/resolved-route.ts";
+import type { RuleId } from "../model/rule-id.ts";
 
-/** Returns a notice for each cluster whose fence the files neither show in full nor rule out. */
+/** Returns notices for what the files neither show nor rule out about each cluster's fence. */
 export function listUnverifiedFences(facts: Facts): readonly Notice[] {
   const { fence } = facts.settings;
-  if (fence !== undefined && fence.logins?.length !== 0) return [];
-  const describe = fence === undefined ? describeMissingFence : describeEmptyFence;
-  return facts.routes.flatMap(({ group }) => describe(group, facts) ?? []);
+  const describers =
+    fence === undefined
+      ? [describeMissingFence]
+      : [describeEmptyFence, describeUnusedFence, describeUnknownStart];
+  return facts.routes.flatMap(({ group }) =>
+    describers.flatMap((describe) => describe(group, facts) ?? []),
+  );
 }
 
 function describeMissingFence({ nodes }: NodeGroup, { deployment }: Facts): Notice | undefined {
@@ -21,12 +27,31 @@ function describeMissingFence({ nodes }: NodeGroup, { deployment }: Facts): Noti
   return { message, rule: "ROUTE008", ...(position && { position }) };
 }
 
-function describeEmptyFence({ nodes }: NodeGroup, { deployment }: Facts): Notice | undefined {
-  const members = listMembers(nodes, deployment.infrastructure);
-  const member = members.find((item) => getValue(item, "db.backend") === "postgres");
-  if (member === undefined) return undefined;
-  const position = member.node.launch?.position;
+function describeEmptyFence({ nodes }: NodeGroup, { settings }: Facts): Notice | undefined {
+  if (settings.fence?.logins?.length !== 0) return undefined;
   const message =
     "whether the fence knows any node, because no checked file calls lnd_fence.add_node: call it for each node's login, and check that SQL together with these files";
-  return { message, rule: "ROUTE007", ...(position && { position }) };
+  return toNotice(findPostgresMember(nodes), message, "ROUTE007");
+}
+
+function describeUnusedFence({ nodes }: NodeGroup, { settings }: Facts): Notice | undefined {
+  const { unusedFiles = [] } = settings.fence ?? {};
+  if (unusedFiles.length === 0) return undefined;
+  const message = `whether the fence and its logins are installed, because nothing in these files runs ${formatList(unusedFiles)}: check the Job that does together with them`;
+  return toNotice(findPostgresMember(nodes), message, "ROUTE008");
+}
+
+function describeUnknownStart({ nodes }: NodeGroup): Notice | undefined {
+  const unguarded = listUnguarded(nodes);
+  const message =
+    "whether lnd runs under the watchdog, which the fence needs: check the unit or script that starts lnd together with these files";
+  return unguarded.some(showsItsStart) ? undefined : toNotice(unguarded[0], message, "ROUTE009");
+}
+
+const findPostgresMember = (nodes: NodeGroup["nodes"]) =>
+  listMembers(nodes, undefined).find((member) => getValue(member, "db.backend") === "postgres");
+
+function toNotice(member: Member | undefined, message: string, rule: RuleId): Notice | undefined {
+  const position = member?.node.launch?.position;
+  return member && { message, rule, ...(position && { position }) };
 }

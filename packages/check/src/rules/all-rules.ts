@@ -50,8 +50,10 @@ import { separateDatabases } from "./route/separate-databases.ts";
 import { separateElections } from "./route/separate-elections.ts";
 import { sharedLogin } from "./route/shared-login.ts";
 import { unfencedHandover } from "./route/unfenced-handover.ts";
+import { unguardedFence } from "./route/unguarded-fence.ts";
 import { unreachedNodes } from "./route/unreached-nodes.ts";
 import type { CheckRule } from "./rule.ts";
+import { bypassedWatchdog } from "./start/bypassed-watchdog.ts";
 import { ignoredHandover } from "./start/ignored-handover.ts";
 import { killedBySystemd } from "./start/killed-by-systemd.ts";
 import { missingHealthcheck } from "./start/missing-healthcheck.ts";
@@ -123,6 +125,7 @@ export const allRules: readonly CheckRule[] = [
   notRestarted,
   swallowedSigterm,
   ignoredHandover,
+  bypassedWatchdog,
   refusedOption,
   startDeadlock,
   notExecutable,
@@ -136,6 +139,7 @@ export const allRules: readonly CheckRule[] = [
   changingCertificate,
   sharedLogin,
   unfencedHandover,
+  unguardedFence,
   // This one is last, because it reports only what no other rule explains.
   neverPasses,
 ];

@@ -4,7 +4,7 @@ import { type Finding, isSameFinding } from "../../model/finding.ts";
 import { formatNotice, formatPosition } from "../../model/format.ts";
 import type { RuleId } from "../../model/rule-id.ts";
 import { SubjectTree } from "../../model/subject.ts";
-import { limitSurvivals } from "../limit-survivals.ts";
+import { limitSurvivals, tolerateSurvivals } from "../limit-survivals.ts";
 import {
   type CommentNotice,
   type IgnoreComment,
@@ -86,7 +86,7 @@ export class Silencer {
       [...(this.#files.get(normalizePath(file))?.targets ?? [])].find((target) =>
         reported.has(target),
       );
-    return results.map((report) => {
+    return tolerateSurvivals(results).map((report) => {
       const belongsToReport = ({ position }: CommentNotice) =>
         findReportTarget(position.file) === report.target;
       const problems = errors.filter(belongsToReport).map(formatNotice);

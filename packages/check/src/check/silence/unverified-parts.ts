@@ -1,7 +1,7 @@
 import { type CheckReport, outcomeOf } from "../../model/check-report.ts";
 import type { Finding, Notice } from "../../model/finding.ts";
 import { formatNotice } from "../../model/format.ts";
-import { linkRules } from "../../model/route/route.ts";
+import { linkQuestions, linkRules } from "../../model/route/route.ts";
 import type { RuleId } from "../../model/rule-id.ts";
 
 /** Something that could not be verified. It has the form of a note, so that an ignore comment can match it. */
@@ -36,7 +36,7 @@ export function listUnverified({
       .filter(({ status }) => status === "unknown")
       .map(({ kind, position, advice = "", isAssumed }) => {
         const notice = {
-          message: `the ${kind} link is not verified`,
+          message: `${linkQuestions[kind]}${advice && `. ${advice}`}`,
           ...(position && { position }),
         };
         return { note: { ...toNote(linkRules[kind], subject, notice), advice }, isAssumed };

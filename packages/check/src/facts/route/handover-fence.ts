@@ -60,3 +60,16 @@ export function isSuperuser(
     findDatabase(member, infrastructure)?.dialed?.server?.env.get("POSTGRES_USER") ?? "postgres";
   return login !== undefined && [admin, ...(fence?.superusers ?? [])].includes(login);
 }
+
+/** Lists the members that keep their data in Postgres, and are not known to run under the watchdog. */
+export function listUnguarded(nodes: readonly DeclaredNode[]): readonly Member[] {
+  return listMembers(nodes, undefined).filter(
+    (member) => member.watchdog === undefined && getValue(member, "db.backend") === "postgres",
+  );
+}
+
+/** Returns whether the files have a member's whole command, so that no image or unit can add a watchdog. */
+export function showsItsStart({ node: { isUnit, launch }, unreadOptions }: Member): boolean {
+  if (isUnit === true) return launch?.image === undefined && unreadOptions !== "possible";
+  return launch?.isPartial === false && unreadOptions !== "possible";
+}

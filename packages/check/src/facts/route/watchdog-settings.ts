@@ -1,4 +1,4 @@
-import { minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
+import { minWatchdogTtlSeconds, profileAdvice } from "@leaderlab/lnd-timing";
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
 import { isOfficialImage } from "../../model/deployment/lnd-image.ts";
 import { getElectionPrefix } from "../../model/deployment/lnd-settings.ts";
@@ -14,8 +14,10 @@ import { parseEtcdHost } from "./addresses.ts";
 import type { Defect } from "./create-link.ts";
 import { dialServer } from "./dial-server.ts";
 import { getValue, locateFile, type Member } from "./members.ts";
+import { getEtcdOption } from "./servers.ts";
 
 const defaultStartTimeout = "30";
+const defaultEndpoint = "localhost:2379";
 
 /** Finds a misconfiguration in a member's watchdog. `members` is its whole cluster. */
 export function checkWatchdog(
@@ -40,7 +42,7 @@ export function checkWatchdog(
     return createDefect(
       member,
       `kills an lnd whose session TTL is below ${minWatchdogTtlSeconds} s`,
-      "Raise cluster.leader-session-ttl.",
+      `${profileAdvice.withHandover} ${profileAdvice.withoutHandover}`,
     );
   if (watchdog.isLndDetached)
     return createDefect(
@@ -66,7 +68,7 @@ export function checkWatchdog(
     );
   const endpoints = env.get("ETCDCTL_ENDPOINTS");
   if (endpoints === undefined && hasUnknownEnv) return checkLeaseFile(member, members);
-  const problems = (endpoints ?? "localhost:2379")
+  const problems = (endpoints ?? defaultEndpoint)
     .split(",")
     .map((url) => dialServer(member, "etcd", parseEtcdHost(url), infrastructure).problem);
   const [problem] = problems.every(Boolean) ? problems : [];
@@ -77,6 +79,27 @@ export function checkWatchdog(
     "Set ETCDCTL_ENDPOINTS to the members of lnd's etcd.",
     problem.uncertainty ?? getUnsetUncertainty(watchdog, "ETCDCTL_ENDPOINTS"),
   );
+}
+
+/** Returns whether a member's watchdog has only one address of an etcd that may have several members. */
+export function watchesOneMember(
+  member: Member,
+  infrastructure: Infrastructure | undefined,
+): boolean {
+  const { watchdog } = member;
+  if (watchdog === undefined || getUnsetUncertainty(watchdog, "ETCDCTL_ENDPOINTS")) return false;
+  const endpoints = watchdog.env.get("ETCDCTL_ENDPOINTS") ?? defaultEndpoint;
+  const [url = "", ...others] = new Set(
+    endpoints
+      .split(",")
+      .map((item) => item.trim())
+      .filter(Boolean),
+  );
+  if (others.length > 0 || hasPlaceholder(url)) return false;
+  const { server, problem } = dialServer(member, "etcd", parseEtcdHost(url), infrastructure);
+  const isAlone =
+    server?.replicas === 1 && !getEtcdOption(server, "initial-cluster")?.includes(",");
+  return problem === undefined && !isAlone;
 }
 
 /** lnd holds a lock on its lease file, and a watchdog that cannot get that lock exits. */

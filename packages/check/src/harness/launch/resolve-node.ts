@@ -71,9 +71,10 @@ export async function resolveNode(
       ? [createEntry("cluster.enable-leader-election", "true", launch.position)]
       : []),
   ];
+  const guard = summarizeGuard(replicas.map(({ watchdog }) => watchdog));
   const { shutdown, unverified } =
     election === "yes"
-      ? await resolveShutdown(launch, replica.entrypoint, replica.origins)
+      ? await resolveShutdown(launch, replica, guard.hasHandover)
       : { shutdown: { delayMs: 0 }, unverified: [] };
   const keyParts = isForcedCluster ? [node.subject] : listElectionKeyParts(entries);
   const unreadOptionSources = [
@@ -86,7 +87,7 @@ export async function resolveNode(
     version,
     release,
     flags: [...versionFlags, ...toTimingFlags(entries, versionFlags)],
-    guard: summarizeGuard(replicas.map(({ watchdog }) => watchdog)),
+    guard,
     configErrors,
     loopbackPorts: findLoopbackPorts(replica),
     shutdown,

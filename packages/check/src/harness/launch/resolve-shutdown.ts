@@ -1,14 +1,14 @@
-import type { LndLaunch, MountedFile } from "../../model/deployment/launch.ts";
+import type { LndLaunch, StopHook } from "../../model/deployment/launch.ts";
 import type { Shutdown } from "../../model/deployment/lnd-settings.ts";
 import { findShellCall } from "../../model/deployment/parsed-probe.ts";
-import type { Notice } from "../../model/finding.ts";
+import type { Notice, Position } from "../../model/finding.ts";
 import { getSharedNodePool } from "../lab/node-pool.ts";
 import { parseLncli } from "../scripts/programs/lncli.ts";
 import { programs } from "../scripts/programs/program-table.ts";
 import { ScriptEvaluation } from "../scripts/script-evaluation.ts";
 import { withScriptFile } from "../scripts/script-file.ts";
 import { findUnsignalledLnd } from "./lnd-process.ts";
-import type { EntrypointResult } from "./run-entrypoint.ts";
+import type { Replica } from "./start-replica.ts";
 
 /**
  * Determines when lnd is told to stop: during its preStop hook, by the SIGTERM after that hook, or
@@ -16,11 +16,31 @@ import type { EntrypointResult } from "./run-entrypoint.ts";
  */
 export async function resolveShutdown(
   launch: LndLaunch,
-  entrypoint: EntrypointResult,
-  origins: readonly MountedFile[],
+  { entrypoint, origins }: Pick<Replica, "entrypoint" | "origins">,
+  hasHandover: boolean,
 ): Promise<{ readonly shutdown: Shutdown; readonly unverified: readonly Notice[] }> {
-  const { durationMs = 0, stopsAtMs, unverified = [] } = await runPreStop(launch);
-  if (stopsAtMs !== undefined) return { shutdown: { delayMs: stopsAtMs }, unverified };
+  const { preStop, execStop = [] } = launch;
+  const hook = preStop && (await runHook(preStop, launch));
+  const { durationMs = 0, stopsAtMs, stoppedAt, problem } = hook ?? {};
+  const unverified: Notice[] =
+    problem === undefined
+      ? []
+      : [
+          {
+            message: `the preStop hook ${problem}, so the time that a pod takes to stop is unknown: check a copy whose hook only sleeps for as long`,
+            ...(preStop && { position: preStop.position }),
+          },
+        ];
+  if (stopsAtMs !== undefined) return { shutdown: { delayMs: stopsAtMs, stoppedAt }, unverified };
+  // ExecStop changes no simulated time. It matters only if it can bypass the handover.
+  for (const command of hasHandover ? execStop : []) {
+    const result = await runHook(command, launch);
+    if (result.stoppedAt)
+      return { shutdown: { delayMs: 0, stoppedAt: result.stoppedAt }, unverified };
+    if (result.problem === undefined) continue;
+    const message = `ExecStop ${result.problem}, so it may stop lnd instead of leaving that to the watchdog: remove it, or if it is a script, check that together with this unit`;
+    unverified.push({ message, position: command.position, rule: "START011" });
+  }
   for (const [index, text] of entrypoint.scripts.entries()) {
     const range = await findUnsignalledLnd(text, index === 0 && entrypoint.isInline);
     if (range === undefined) continue;
@@ -35,13 +55,15 @@ export async function resolveShutdown(
 interface HookResult {
   readonly durationMs?: number;
   readonly stopsAtMs?: number | undefined;
-  readonly unverified?: readonly Notice[];
+  /** The hook's position, if it stops lnd itself rather than its container's first process. */
+  readonly stoppedAt?: Position | undefined;
+  /** Why its effect is unknown. It completes "The hook …". */
+  readonly problem?: string;
 }
 
-async function runPreStop({ preStop, processes }: LndLaunch): Promise<HookResult> {
-  if (preStop === undefined) return {};
+async function runHook(hook: StopHook, { processes }: LndLaunch): Promise<HookResult> {
   const { env, readFile } = processes(0).main;
-  const { argv } = withScriptFile({ argv: preStop.argv }, (path) => readFile(path)?.text);
+  const { argv } = withScriptFile({ argv: hook.argv }, (path) => readFile(path)?.text);
   const text = argv[findShellCall(argv)?.index ?? -1];
   const script = await ScriptEvaluation.read(argv, {
     nodes: getSharedNodePool(),
@@ -59,16 +81,13 @@ async function runPreStop({ preStop, processes }: LndLaunch): Promise<HookResult
   const unknown = run?.programs.find(
     ({ name, atMs }) => !programs.has(name) && atMs <= (stopCall?.atMs ?? atMs),
   );
-  if (run !== undefined && unknown === undefined)
-    return { durationMs: run.durationMs, stopsAtMs: stopCall?.atMs };
-  const reason =
-    unknown === undefined ? "is not understood" : `runs ${unknown.name}, which is not known here`;
-  return {
-    unverified: [
-      {
-        message: `the preStop hook ${reason}, so the time that a pod takes to stop is unknown: check a copy whose hook only sleeps for as long`,
-        position: preStop.position,
-      },
-    ],
-  };
+  if (run === undefined) return { problem: "is not understood" };
+  if (unknown !== undefined) return { problem: `runs ${unknown.name}, which is not known here` };
+  const namesLnd = run.programs.some(
+    ({ name, args }) => /^(?:pkill|killall|pidof|pgrep)$/.test(name) && args.includes("lnd"),
+  );
+  const isKill = stopCall?.args.some((arg) => /^(?:-9|-?(?:SIG)?KILL)$/.test(arg ?? ""));
+  const isGraceful = stopCall?.name === "lncli" || (stopCall !== undefined && namesLnd && !isKill);
+  const stoppedAt = isGraceful ? hook.position : undefined;
+  return { durationMs: run.durationMs, stopsAtMs: stopCall?.atMs, stoppedAt };
 }

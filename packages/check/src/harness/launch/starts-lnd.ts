@@ -57,6 +57,23 @@ export function startsLnd(
   return argv.some((word, at) => baseName(word) === "lnd" && isLaunched(argv, at));
 }
 
+/**
+ * Returns whether a command that `startsLnd` does not recognize may still start lnd: it has the path of
+ * lnd's binary, or `lnd` followed by one of lnd's flags. A bare `lnd` is often a database or a unit.
+ */
+export function mayStartLnd(command: readonly string[]): boolean {
+  const words = command.flatMap((word) => word.replace(/^-S/, "").split(/[\s"';]+/));
+  const program = baseName(unwrap(command)[0] ?? "");
+  if (program === "lnd" || nonLauncher.test(program) || containerTool.test(program)) return false;
+  const at = words.findIndex((word, index) => {
+    const next = words[index + 1] ?? "";
+    if (word.endsWith("bin/lnd")) return /^(?:--|$)/.test(next);
+    const isFlagValue = /^--[^=]+$/.test(words[index - 1] ?? "");
+    return word === "lnd" && !isFlagValue && (lndOnlyFlag.test(next) || sharedFlag.test(next));
+  });
+  return at >= 0 && startsDaemon(words.slice(at + 1));
+}
+
 /** Returns whether any command of a shell script starts lnd. */
 export function scriptStartsLnd(script: string, readScript?: ReadScript, depth = 0): boolean {
   const variables = new Map<string, string>();

@@ -3,9 +3,11 @@ import { stripSqlComments } from "./sql-comments.ts";
 
 /** What the checked files say about the fence of `examples/cluster/fence.sql`. */
 export interface Fence {
-  /** The logins that are passed to `add_node`. Undefined unless all of them are literals. */
+  /** The logins that are passed to `add_node`. Undefined if any of them is computed in an unknown way. */
   readonly logins: readonly string[] | undefined;
   readonly superusers: readonly string[];
+  /** The keys of ConfigMaps that hold some of its SQL, and that no checked file refers to. */
+  readonly unusedFiles: readonly string[];
 }
 
 /** Matches a statement that makes a login a superuser. With `psql -c`, it may end without a semicolon. */
@@ -16,6 +18,15 @@ const superuserStatement =
 const addNodeCall =
   /(?<!(?:FUNCTION |Run: SELECT )lnd_fence\.)\badd_node"?\s*\(\s*(?:'"?([\w-]+)"?'\s*\))?/gi;
 
+/** Matches the call of `add_node` in a generated manifest, and captures the prefix of its logins. */
+const generatedCall =
+  /quote_ident\('([\w-]*)' \|\| n\) AS login FROM generate_series\(0, :replicas - 1\) AS n;[^;]{0,400}add_node\(login::regrole\)/g;
+/** Matches the number of those logins. A ConfigMap's value is a string, unlike a workload's `replicas`. */
+const generatedCount = /^ +replicas: ["'](\d{1,3})["']/gm;
+
+/** Each SQL file is searched for in all checked text, so only this many are. */
+const maxFiles = 100;
+
 /** Searches files of any kind for the fence's SQL, outside comments. Returns undefined if none has it. */
 export function readFence(sources: readonly SourceText[]): Fence | undefined {
   const text = sources
@@ -23,12 +34,53 @@ export function readFence(sources: readonly SourceText[]): Fence | undefined {
     .join("\n");
   if (!/\blnd_fence\./.test(text)) return undefined;
   const calls = [...text.matchAll(addNodeCall)];
-  const logins = calls.flatMap(([, login]) => login ?? []);
+  const literals = calls.flatMap(([, login]) => login ?? []);
+  const generated = listGeneratedLogins(text, sources);
+  const isKnown = literals.length + generated.length === calls.length;
   const superusers = [...text.matchAll(superuserStatement)];
   return {
-    logins: logins.length === calls.length ? logins : undefined,
+    logins: isKnown ? [...literals, ...generated.flat()] : undefined,
     superusers: superusers.flatMap(([, login]) => login ?? []),
+    unusedFiles: listUnusedFiles(sources),
   };
+}
+
+/** Lists the logins of each generated manifest. If their counts differ, it takes the highest. */
+function listGeneratedLogins(sql: string, sources: readonly SourceText[]): readonly string[][] {
+  const counts = sources.flatMap(({ text }) => [...text.matchAll(generatedCount)]);
+  if (counts.length === 0) return [];
+  const length = counts.reduce((most, [, count]) => Math.max(most, Number(count)), 0);
+  return [...sql.matchAll(generatedCall)].map(([, prefix]) =>
+    Array.from({ length }, (_, ordinal) => `${prefix}${ordinal}`),
+  );
+}
+
+function listUnusedFiles(sources: readonly SourceText[]): readonly string[] {
+  const split = sources.map(({ text }) => splitEmbeddedSql(text));
+  const names = new Set(split.flatMap(({ fenceFiles }) => fenceFiles));
+  const rest = split.map((item) => item.rest).join("\n");
+  // Postgres's image runs every file in /docker-entrypoint-initdb.d.
+  if (names.size === 0 || /initdb\.d|\*\.sql/.test(rest)) return [];
+  return [...names].slice(0, maxFiles).filter((name) => !rest.includes(name));
+}
+
+/** Returns the names of a manifest's SQL files that concern the fence, and its other lines without comments. */
+function splitEmbeddedSql(text: string) {
+  const fenceFiles: string[] = [];
+  const rest: string[] = [];
+  let file: { readonly name: string; readonly indent: number } | undefined;
+  for (const line of text.split("\n")) {
+    const indent = line.search(/\S/);
+    if (indent < 0) continue;
+    if (file !== undefined && indent > file.indent) {
+      if (line.includes("lnd_fence.")) fenceFiles.push(file.name);
+      continue;
+    }
+    const name = /^ +([\w.-]+\.sql): *[|>]/.exec(line)?.[1];
+    file = name === undefined ? undefined : { name, indent };
+    if (name === undefined && line[indent] !== "#") rest.push(line);
+  }
+  return { fenceFiles, rest: rest.join("\n") };
 }
 
 /** Returns whether a text may install the fence, or create a login that defeats it. */

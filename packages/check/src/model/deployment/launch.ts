@@ -53,6 +53,12 @@ export interface ContainerInit {
   readonly edits: readonly Edit[] | undefined;
 }
 
+/** A command that a platform runs before it sends SIGTERM. */
+export interface StopHook {
+  readonly argv: readonly string[];
+  readonly position: Position;
+}
+
 /** How a platform starts lnd. `resolveNode` derives the effective configuration from it. */
 export interface LndLaunch {
   readonly position: Position;
@@ -70,7 +76,9 @@ export interface LndLaunch {
   readonly scope?: string | undefined;
   /** The arguments as they are written in the file, since they may be scripts that write lnd.conf. */
   readonly scripts?: readonly ScriptText[];
-  readonly preStop?: { readonly argv: readonly string[]; readonly position: Position } | undefined;
+  readonly preStop?: StopHook | undefined;
+  /** The `ExecStop` commands of its systemd unit. */
+  readonly execStop?: readonly StopHook[];
   readonly init?: ContainerInit | undefined;
   /** Settings that are not simulated and that affect how nodes start, stop or get traffic. */
   readonly unmodelled?: readonly Notice[];

@@ -57,6 +57,8 @@ export interface Shutdown {
   readonly delayMs: number;
   /** The command that starts lnd, if its shell does not pass SIGTERM on. */
   readonly sigtermIgnoredAt?: Position;
+  /** The preStop hook or `ExecStop` that asks lnd itself to shut down. */
+  readonly stoppedAt?: Position | undefined;
 }
 
 /** The configuration that a node ends up with after its entrypoint has run. */

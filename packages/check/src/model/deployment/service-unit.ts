@@ -23,6 +23,8 @@ export interface ServiceUnit {
   readonly supervision: Supervision;
   /** The flags that give a simulated node its version and election timings. Default: none. */
   readonly lndFlags?: readonly string[] | undefined;
+  /** Which of its processes systemd signals when it stops, such as `mixed`. */
+  readonly killMode?: string;
   readonly afterStart: readonly string[];
   readonly positions: ReadonlyMap<string, Position>;
 }

@@ -42,3 +42,13 @@ export const linkRules: { readonly [Kind in LinkKind]: RuleId } = {
   unlock: "ROUTE005",
   certificate: "ROUTE006",
 };
+
+/** What each kind of link decides, as a report names it if the files do not show that. */
+export const linkQuestions: { readonly [Kind in LinkKind]: string } = {
+  entry: "how clients reach the leader",
+  listen: "whether lnd listens where traffic arrives",
+  election: "whether all nodes are in one election",
+  database: "whether all nodes share one database",
+  unlock: "whether every leader's wallet gets unlocked",
+  certificate: "whether clients trust every node's certificate",
+};

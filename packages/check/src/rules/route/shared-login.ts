@@ -1,10 +1,19 @@
 import { findSharedLogin, identifyLogin } from "../../facts/route/database-login.ts";
 import { isSuperuser } from "../../facts/route/handover-fence.ts";
-import { getEntry, listMembers, type Member } from "../../facts/route/members.ts";
+import {
+  findInMembers,
+  getEntry,
+  getReplicaName,
+  listMembers,
+  type Member,
+} from "../../facts/route/members.ts";
 import type { Fence } from "../../model/deployment/fence.ts";
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
+import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
 import type { Infrastructure } from "../../model/route/infrastructure.ts";
 import type { CheckRule } from "../rule.ts";
+
+const maxReplicas = 1000;
 
 const defeatsFence = {
   consequence: "split-brain",
@@ -30,9 +39,13 @@ export const sharedLogin: CheckRule = {
     *deployment({ routes, deployment, settings: { fence } }) {
       for (const { group } of routes) {
         const members = listMembers(group.nodes, deployment.infrastructure);
-        for (const member of members) {
-          const match = fence && checkFencedLogin(member, fence, deployment.infrastructure);
-          const position = getEntry(member, "db.postgres.dsn")?.position;
+        // The replicas of a workload share one line, so one finding is enough for them.
+        for (const node of group.nodes) {
+          const match = findInMembers(
+            members.filter((member) => member.node === node),
+            (member) => fence && checkFencedLogin(member, fence, deployment.infrastructure),
+          );
+          const position = findLastEntry(node.entries, "db.postgres.dsn")?.position;
           if (match) yield { ...match, about: { name: group.subject }, position };
         }
         const [one, other] = findSharedLogin(members);
@@ -63,13 +76,27 @@ function checkFencedLogin(
       impact: defeatsFence,
     };
   // Without any call of add_node, the files only lack that step, which `listUnverifiedFences` reports.
-  if (!fence.logins?.length || fence.logins.includes(login)) return undefined;
+  const { logins = [] } = fence;
+  const { name } = listLogins(member, login).find((item) => !logins.includes(item.login)) ?? {};
+  if (logins.length === 0 || name === undefined) return undefined;
+  const hint =
+    login === member.name && member.node.workload?.kind === "StatefulSet"
+      ? " In a generated manifest, logins.sql has the pods' name, and the ConfigMap lnd-settings their number. Correct them, and run the Job again."
+      : "";
   return {
-    message: `the Postgres login of ${member.name} is not registered with the fence, so that node cannot take over`,
-    advice: "Call lnd_fence.add_node for it.",
+    message: `the Postgres login of ${name} is not registered with the fence, so that node cannot take over`,
+    advice: `Call lnd_fence.add_node for it.${hint}`,
     impact: {
       consequence: "no-recovery",
       uncertainty: { condition: "nothing else registers it" },
     } as const,
   };
+}
+
+/** Only a workload's first replicas are members. If one logs in under its own name, so do all the others. */
+function listLogins({ name, node }: Member, login: string) {
+  if (login !== name || node.workload?.kind !== "StatefulSet") return [{ name, login }];
+  const length = Math.min(node.nodes ?? 1, maxReplicas);
+  const names = Array.from({ length }, (_, ordinal) => getReplicaName(node, ordinal));
+  return names.map((replica) => ({ name: replica, login: replica }));
 }

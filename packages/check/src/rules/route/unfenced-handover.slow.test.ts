@@ -47,8 +47,8 @@ test("a lease file whose name was not read gives no verdict", async () => {
 
 const toHost = (number: number) => ({
   [`lnd-${number}/lnd.service`]:
-    "[Service]\nRestart=always\nEnvironmentFile=/etc/lnd/watchdog.env\nExecStart=/opt/watchdog.sh lnd --configfile=/etc/lnd/lnd.conf\n",
-  [`lnd-${number}/watchdog.env`]: `WATCHDOG_ID=lnd-${number}\nWATCHDOG_LEASE_FILE=/run/lnd/lease\n`,
+    "[Service]\nRestart=always\nKillMode=mixed\nEnvironmentFile=/etc/lnd/watchdog.env\nExecStart=/opt/watchdog.sh lnd --configfile=/etc/lnd/lnd.conf\n",
+  [`lnd-${number}/watchdog.env`]: `WATCHDOG_ID=lnd-${number}\nWATCHDOG_LEASE_FILE=/run/lnd/lease\nETCDCTL_ENDPOINTS=10.0.0.6:2379,10.0.0.7:2379\n`,
   [`lnd-${number}/lnd.conf`]: `db.backend=postgres
 db.postgres.dsn=postgres://lnd_${number}@10.0.0.5/lnd
 db.etcd.host=10.0.0.6:2379

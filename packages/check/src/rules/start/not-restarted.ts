@@ -19,8 +19,11 @@ export const notRestarted: CheckRule = {
         message: `Docker does not restart it after it loses leadership (restart: ${unrestartedNode.restart})`,
       };
     },
-    *unit({ unit: { election, supervision, positions }, run }) {
-      if (election !== "yes" || run.abandonedNodes === 0) return;
+    *unit({ unit: { election, supervision, positions }, run }, { earlier }) {
+      // A node that systemd keeps killing can be down at the end of the run under any restart policy.
+      const isKilled =
+        supervision.restart === "always" && earlier.some(({ rule }) => rule.id === "START004");
+      if (election !== "yes" || run.abandonedNodes === 0 || isKilled) return;
       yield {
         message: `systemd does not restart a node that has lost leadership (Restart=${supervision.restart})`,
         position: positions.get("Restart") ?? positions.get("ExecStart"),

@@ -7,6 +7,9 @@ import {
 } from "@leaderlab/lnd-sim";
 import { handoverOptions } from "@leaderlab/lnd-timing";
 import { nearest } from "@leaderlab/options";
+import type { Facts } from "../../facts/establish-facts.ts";
+import { findClash } from "../../facts/route/entry/clashing-listeners.ts";
+import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { ConfigError, EffectiveConfig } from "../../model/deployment/lnd-settings.ts";
 import { isSamePosition } from "../../model/finding.ts";
 import { atOption, type CheckRule, type RuleMatch } from "../rule.ts";
@@ -28,13 +31,15 @@ export const refusedOption: CheckRule = {
   impact: { consequence: "no-recovery" },
   title: "an option that lnd refuses",
   reason:
-    "lnd refuses to start when its command line or lnd.conf has an option or a section that its version does not know, an option in the wrong section, or a value that it cannot use.",
+    "lnd refuses to start when its command line or lnd.conf has an option or a section that its version does not know, an option in the wrong section, or a value that it cannot use. It also exits if two listen addresses overlap, such as localhost and 0.0.0.0 on one port.",
   advice: "Compare the option with `lnd --help` and sample-lnd.conf of your version.",
   example: { wrong: "db.etcd.certfile=/etcd.pem", right: "db.etcd.cert_file=/etcd.pem" },
   survivalDetail: "lnd does not start",
   check: {
-    *node({ node: { entries, effective }, election }) {
+    *node({ node, election }, { facts }) {
+      const { entries, effective } = node;
       if (effective === undefined) return;
+      yield* checkListeners(node, facts);
       const timings = entries.filter(({ name }) =>
         /leader-session-ttl|^healthcheck\.leader/.test(name),
       );
@@ -53,6 +58,23 @@ export const refusedOption: CheckRule = {
     },
   },
 };
+
+function* checkListeners(node: DeclaredNode, { joint, outer }: Facts): Iterable<RuleMatch> {
+  // A flag replaces the lines of lnd.conf, so only the whole node shows which addresses it opens.
+  if (outer?.nodes?.length) return;
+  const [first, second] = findClash(joint.hostNode ?? node) ?? [];
+  if (first === undefined || second === undefined) return;
+  const isElsewhere =
+    joint.hostNode !== undefined && second.position.file !== node.launch?.position.file;
+  if (isElsewhere) return;
+  const when = second.name === "listen" ? "once it has been elected and unlocked" : "at startup";
+  yield {
+    message: `${second.name}=${second.value} needs the same port as ${first.name}=${first.value}, so lnd exits with "address already in use" ${when}`,
+    advice: "Remove one of the two, or give it another port.",
+    position: second.position,
+    isSecret: first.isSecret || second.isSecret,
+  };
+}
 
 const rejectedIf = (condition: string) =>
   ({ impact: { consequence: "no-recovery", uncertainty: { condition } } }) as const;

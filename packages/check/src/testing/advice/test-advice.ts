@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { proposeFixes } from "../../check/fix/fix-file.ts";
 import { judgeFile } from "../../check/judge-file.ts";
+import { readFence } from "../../model/deployment/fence.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { RuleId } from "../../model/rule-id.ts";
 import type { AdviceCase } from "./advice-case.ts";
@@ -11,16 +12,18 @@ export function testAdvice(id: RuleId, rows: readonly AdviceCase[]): void {
   for (const row of rows) {
     test(`following the advice of ${id} removes it and causes no other finding: ${row.variant}`, async () => {
       const { file, contract = "serving" } = row;
-      const before = await judgeFile({ file, text: row.text }, { contract });
+      const judge = (text: string) =>
+        judgeFile({ file, text }, { contract, fence: readFence([{ file, text }]) });
+      const before = await judge(row.text);
       const finding = before.findings.find(({ rule }) => rule === id);
       assert.ok(finding, `the case has only ${before.findings.map(({ rule }) => rule)}`);
       const text = await followAdvice(row, finding, before.findings);
-      const after = await judgeFile({ file, text }, { contract });
+      const after = await judge(text);
       const others = before.findings.filter(({ rule }) => rule !== id);
-      // Fixing TIME001 reveals TIME003 and TIME004, which are notes about lnd's default timings.
       const isNew = ({ rule, severity }: Finding) =>
         !others.some((other) => other.rule === rule && other.severity === severity) &&
-        !(id === "TIME001" && (rule === "TIME003" || rule === "TIME004")) &&
+        // Neither an upgrade nor `fix` adds flags, so the notes on lnd's default timings may remain.
+        !(id === "TIME001" && /TIME00[34]/.test(rule) && file !== "lnd.conf") &&
         // A partition is simulated only on a database that nodes can share.
         !(id === "ROUTE004" && rule === "TIME004");
       const describe = ({ rule, message }: Finding) => `${rule}: ${message}`;

@@ -75,7 +75,7 @@ export function resolveHostEntry(
 }
 
 /**
- * Explains why the entry link is not verified.
+ * Explains why the entry link is unknown.
  * @param unserved A proxy server whose port no node listens on, if there is one.
  */
 function explainUnverifiedEntry(

@@ -33,6 +33,7 @@ export function buildUnit(
         withinMs: parseTimeMs(lastValue("StartLimitIntervalSec", "StartLimitInterval"), 10_000),
       },
     },
+    killMode: lastValue("KillMode") ?? "control-group",
     afterStart: afterStart.map((item) => describeSetting(settings, item)),
     positions: new Map(settings.map(({ name, position }) => [name, position])),
   };

@@ -3,7 +3,7 @@ import type { FindScript } from "../../../harness/scripts/script-file.ts";
 import type { DeclaredNode } from "../../../model/deployment/declared-node.ts";
 import { flagEntries } from "../../../model/deployment/flag-entries.ts";
 import type { LndLaunch } from "../../../model/deployment/launch.ts";
-import type { UnitEnvironment } from "./unit-commands.ts";
+import { readUnitCommand, type UnitEnvironment } from "./unit-commands.ts";
 import { findUnmodelledSettings, type UnitSetting } from "./unit-settings.ts";
 
 export interface CommandContext {
@@ -57,6 +57,10 @@ export function readNode(
     image: words[imageIndex ?? -1],
     // The values of specifiers and the host's other files are unknown, and may add options.
     isPartial: true,
+    execStop: settings.flatMap((setting) => {
+      const command = setting.name === "ExecStop" && readUnitCommand(setting, environment);
+      return command ? [{ argv: command.argv, position: setting.position }] : [];
+    }),
     unmodelled: findUnmodelledSettings(settings),
     processes: () => ({ main }),
   };

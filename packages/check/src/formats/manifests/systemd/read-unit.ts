@@ -1,4 +1,4 @@
-import { startsLnd } from "../../../harness/launch/starts-lnd.ts";
+import { mayStartLnd, startsLnd } from "../../../harness/launch/starts-lnd.ts";
 import {
   createSiblingLookup,
   type FindScript,
@@ -21,6 +21,9 @@ import { type CommandContext, readNode } from "./read-node.ts";
 import { readUnitCommand, readUnitEnvironment } from "./unit-commands.ts";
 import { locateInstalledFile, withDropIns } from "./unit-files.ts";
 import { describeSetting, readUnitSettings, type UnitSetting } from "./unit-settings.ts";
+
+const unknownStart =
+  "whether this unit starts lnd: check the script that it runs together with it, or check a copy whose ExecStart runs lnd directly";
 
 export const systemdKind: FileKind = {
   name: "systemd",
@@ -52,6 +55,9 @@ export function readUnit(
   });
   const words = (execStart && readUnitCommand(execStart, environment)?.argv) ?? [];
   const isLnd = startsLnd(words, (path) => (path.startsWith("/") ? find(path)?.text : undefined));
+  const hasLndName = /^lnd(?:@.*|-?\d+)?\.service$/.test(baseName(source.file));
+  if (execStart !== undefined && !isLnd && (hasLndName || mayStartLnd(words)))
+    unjudged.push({ message: unknownStart, position: execStart.position, rule: "START005" });
   const waitCommands = settings.filter((setting) => waitsForLnd(setting, isLnd));
   const containers = waitCommands.flatMap((item) =>
     readWaitCommand(item, describeSetting(settings, item), { environment, unjudged, find }),

@@ -1,0 +1,49 @@
+import { type CheckReport, severalReadyMeasure, splitBrainMeasure } from "../model/check-report.ts";
+import { formatDuration } from "../model/format.ts";
+import { overallOutcome } from "./conclusion.ts";
+import { isWithinLimit } from "./report-case.ts";
+import { visibleText } from "./visible-text.ts";
+
+/** What the cluster guides require and no rule covers. docs/reference/check-inputs.md lists the same. */
+const uncheckedRequirements =
+  "Not checked in a cluster: Postgres's synchronous replicas and lock limit, that the fence is in lnd's database and its logins have no other grants, that etcd is private and has three members, that the nodes have one lnd release and separate chain backends, that peers reach the leader, that wallet-unlock-allow-create is gone once there is a wallet, that the lease file survives a restart, native SQL, and channel backups.";
+
+const newNodeRemark = "The failover times are for a new node; history lengthens them.";
+
+/**
+ * Lists what every format for people says besides the findings and the verdict. After a failure it
+ * lists nothing, so as not to distract from the cause.
+ */
+export function listRemarks(reports: readonly CheckReport[]): readonly string[] {
+  if (overallOutcome(reports) === "broken") return [];
+  const hasCluster = reports.some(({ routes = [] }) => routes.length > 0);
+  const hasTimes = reports.some(({ survivals = [] }) => survivals.length > 0);
+  return [
+    ...describeOverlap(reports),
+    ...(hasTimes ? [newNodeRemark] : []),
+    ...(hasCluster ? [uncheckedRequirements] : []),
+  ];
+}
+
+/**
+ * Reports the longest split brain or, without one, the longest time with several ready nodes that
+ * was within its limit. Neither fails a check, so no failing row would show it.
+ */
+function describeOverlap(reports: readonly CheckReport[]): readonly string[] {
+  const longestFirst = reports
+    .flatMap(({ scenarios }) => scenarios)
+    .flatMap(({ scenario, hasWatchdog, measures }) =>
+      measures.map((measure) => ({ scenario, hasWatchdog, ...measure })),
+    )
+    .filter((measure) => measure.value > 0 && isWithinLimit(measure))
+    .toSorted((a, b) => b.value - a.value);
+  const splitBrain = longestFirst.find(({ name }) => name === splitBrainMeasure);
+  const longest = splitBrain ?? longestFirst.find(({ name }) => name === severalReadyMeasure);
+  if (longest === undefined) return [];
+  const duration = `${formatDuration(longest.value)} (${visibleText(longest.scenario)})`;
+  return [
+    splitBrain === undefined
+      ? `Several nodes were ready for ${duration}, within the probe's normal lag.`
+      : `In a run with ${longest.hasWatchdog ? "the" : "no"} watchdog, split brain lasted ${duration}. The probe is not at fault: see leaderlab timing.`,
+  ];
+}
