@@ -7,11 +7,17 @@ import type { YamlScalar } from "./yaml-node.ts";
  */
 export function scalarOffsets(source: string, scalar: YamlScalar): readonly number[] | undefined {
   const { style, text, range } = scalar;
-  if (style === "literal" || style === "folded") return blockOffsets(source, scalar);
+  if (style === "literal" || style === "folded") {
+    if (!blockCache.has(scalar)) blockCache.set(scalar, blockOffsets(source, scalar));
+    return blockCache.get(scalar);
+  }
   const [start, end] = style === "plain" ? range : [range[0] + 1, range[1] - 1];
   const offsets = flowOffsets(source.slice(start, end), style).map((offset) => start + offset);
   return offsets.length === text.length ? [...offsets, end] : undefined;
 }
+
+/** A ConfigMap's script is long, and is mapped again for each container that mounts it. */
+const blockCache = new WeakMap<YamlScalar, readonly number[] | undefined>();
 
 /** Tokenizers for each style: spaces, line breaks with their indentation, escapes, and other text. */
 const tokenizers = {
