@@ -55,11 +55,26 @@ for (const [name, files, expected] of [
     addToUnit("ExecStop=/usr/local/bin/lncli --network=signet stop"),
     /^warning START011/,
   ],
+  [
+    "a stop over REST",
+    addToUnit("ExecStop=/usr/bin/curl -sk -X POST -d {} https://localhost:8080/v1/stop"),
+    /^warning START011/,
+  ],
+  [
+    "a stop over gRPC",
+    addPreStop("grpcurl -insecure localhost:10009 lnrpc.Lightning/StopDaemon"),
+    /^warning START011/,
+  ],
   ["an unread ExecStop", addToUnit("ExecStop=/opt/stop-lnd"), /^not judged: .*ExecStop runs/],
   ["a signal to lnd", addPreStop("pkill lnd"), /^warning START011/],
   ["the default KillMode", edit(twoHosts, "KillMode=mixed", ""), /START011.*control-group/],
   ["nolisten", edit(twoHosts, /^listen=.*/m, "nolisten=true"), /START011: with nolisten/],
   ["one etcd member", edit(twoHosts, /,http:.*:2379/, ""), /ROUTE003.*only one address/],
+  [
+    "one etcd member in two spellings",
+    edit(twoHosts, /=http:\/\/([\d.]+:2379),.*/, "=http://$1,$1/"),
+    /ROUTE003.*only one address/,
+  ],
   [
     "renamed pods",
     edit(manifest, /(StatefulSet\nmetadata:\n {2}name: )/, "$1prod-"),
@@ -108,6 +123,7 @@ for (const [name, files] of [
     "a unit that backs up lnd's database",
     { ...twoHosts, "backup.service": "[Service]\nExecStart=/usr/bin/pg_dump -f /a.sql lnd\n" },
   ],
+  ["a hook that only reads the state", addPreStop("curl -sk https://localhost:8080/v1/state")],
   ["a hook that only waits", addPreStop("sleep 1")],
   ["gRPC on IPv6 too", addToConf("rpclisten=[::]:10009")],
   ["a repeated address", addToConf("listen=0.0.0.0:9735")],
@@ -147,7 +163,7 @@ test("every format for people names what no rule covers", async () => {
   ] as const)
     assert.match(
       formatReports(reports, format, context),
-      /for a new node.*synchronous replicas/s,
+      /for a new node.*synchronous replicas.*fence's SQL has been run/s,
       format,
     );
 });

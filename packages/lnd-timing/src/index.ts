@@ -68,6 +68,7 @@ export {
   profileAdvice,
   profiles,
   recommendedProbe,
+  timingAdvice,
 } from "./recommendations.ts";
 export {
   type Suggestion,

@@ -51,8 +51,11 @@ export const listProfileOptions = ({ ttlSeconds, checkSeconds }: Profile) =>
 
 const formatProfile = (profile: Profile) => listProfileOptions(profile).join(" and ");
 
-/** The advice on timings, as a sentence for each profile. Show them in this order. */
+/** The sentence that recommends each profile. */
 export const profileAdvice = {
   withHandover: `Run lnd on Postgres with the watchdog, its handover and the fence, and set ${formatProfile(profiles.withHandover)}.`,
   withoutHandover: `Without the handover, set ${formatProfile(profiles.withoutHandover)}.`,
 } as const;
+
+/** The whole advice on the TTL and the leader check. */
+export const timingAdvice = `${profileAdvice.withHandover} ${profileAdvice.withoutHandover}`;

@@ -83,6 +83,10 @@ async function findSuggestions(
     const advice = "Pass the file that has them, or pass them as flags, such as --ttl 90s.";
     return { missing: [`${name} has no settings to judge against the target. ${advice}`] };
   }
+  if (hasTarget && node.lacksElection && !node.lacksSettings) {
+    const advice = "Enable it in that file, or pass the unit or manifest that enables it.";
+    return { missing: [`The target cannot be judged without the election. ${advice}`] };
+  }
   if (!hasTarget && noticesInTime(settings)) return {};
   const { simulateSuggestion } = await import("@leaderlab/experiments/worst-case");
   const isConcise = !isJson && !isVerbose;

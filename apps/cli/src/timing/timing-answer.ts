@@ -191,7 +191,10 @@ function explainLongOutage(
   ];
 }
 
-/** Renders a suggestion's changes, followed by its costs, its gains and, with `hasCaveats`, its limit and remarks. */
+/**
+ * Renders a suggestion's changes, its costs and its gains. With `hasCaveats`, it adds the longest
+ * etcd outage that the new settings tolerate, and the suggestion's other remarks.
+ */
 function renderChanges(
   { settings, isConf }: TimedNode,
   suggestion: Suggestion,

@@ -46,6 +46,10 @@ test("a file with timings that does not enable the election is named first", asy
   writeFileSync(path, "cluster.leader-session-ttl=180\n");
   assert.match((await run(path)).out, /^\S+ does not set cluster\.enable-leader-election=true/);
   assert.equal(JSON.parse((await run(path, "--json", "--simulate=0")).out)[0].lacksElection, true);
+  const { ending, out } = await run(path, "--max-outage=10m", "--simulate=0");
+  assert.deepEqual(ending, { code: 2 });
+  assert.match(out, /Inconclusive:\n.*cannot be judged without the election/);
+  assert.doesNotMatch(out, /target holds/);
 });
 
 test("an outage that exceeds --max-outage only with the probe's lag is named", async () => {
@@ -82,7 +86,7 @@ test("an lnd.conf is read, flags override it, and a target gets a suggestion", a
     const path = join(folder, "lnd.conf");
     writeFileSync(
       path,
-      "[cluster]\ncluster.leader-session-ttl=30\n[healthcheck]\nhealthcheck.leader.interval=20s\n",
+      "[cluster]\ncluster.enable-leader-election=1\ncluster.leader-session-ttl=30\n[healthcheck]\nhealthcheck.leader.interval=20s\n",
     );
     const read = await run(path, "--healthcheck.leader.attempts=2", "--json", "--simulate=0");
     const [{ settings }] = JSON.parse(read.out);

@@ -6,13 +6,13 @@ import { visibleText } from "./visible-text.ts";
 
 /** What the cluster guides require and no rule covers. docs/reference/check-inputs.md lists the same. */
 const uncheckedRequirements =
-  "Not checked in a cluster: Postgres's synchronous replicas and lock limit, that the fence is in lnd's database and its logins have no other grants, that etcd is private and has three members, that the nodes have one lnd release and separate chain backends, that peers reach the leader, that wallet-unlock-allow-create is gone once there is a wallet, that the lease file survives a restart, native SQL, and channel backups.";
+  "Not checked in a cluster: Postgres's synchronous replicas and lock limit, that the fence's SQL has been run in lnd's database, that its logins have no other grants, that etcd is private and has three members, that the nodes have one lnd release and separate chain backends, that peers reach the leader, that wallet-unlock-allow-create is gone once there is a wallet, that the lease file survives a restart, native SQL, and channel backups.";
 
 const newNodeRemark = "The failover times are for a new node; history lengthens them.";
 
 /**
- * Lists what every format for people says besides the findings and the verdict. After a failure it
- * lists nothing, so as not to distract from the cause.
+ * Lists the remarks that the text, Markdown and HTML reports print after their findings. A failed
+ * check gets none, so that they do not distract from its cause.
  */
 export function listRemarks(reports: readonly CheckReport[]): readonly string[] {
   if (overallOutcome(reports) === "broken") return [];

@@ -1,6 +1,11 @@
 import type { Facts } from "../facts/establish-facts.ts";
-import { findHandover, listUnguarded, showsItsStart } from "../facts/route/handover-fence.ts";
-import { getValue, listMembers, type Member } from "../facts/route/members.ts";
+import {
+  findHandover,
+  listPostgresMembers,
+  listUnguarded,
+  showsItsStart,
+} from "../facts/route/handover-fence.ts";
+import type { Member } from "../facts/route/members.ts";
 import type { Notice } from "../model/finding.ts";
 import { formatList } from "../model/format.ts";
 import type { NodeGroup } from "../model/route/resolved-route.ts";
@@ -31,14 +36,14 @@ function describeEmptyFence({ nodes }: NodeGroup, { settings }: Facts): Notice |
   if (settings.fence?.logins?.length !== 0) return undefined;
   const message =
     "whether the fence knows any node, because no checked file calls lnd_fence.add_node: call it for each node's login, and check that SQL together with these files";
-  return toNotice(findPostgresMember(nodes), message, "ROUTE007");
+  return toNotice(listPostgresMembers(nodes)[0], message, "ROUTE007");
 }
 
 function describeUnusedFence({ nodes }: NodeGroup, { settings }: Facts): Notice | undefined {
   const { unusedFiles = [] } = settings.fence ?? {};
   if (unusedFiles.length === 0) return undefined;
   const message = `whether the fence and its logins are installed, because nothing in these files runs ${formatList(unusedFiles)}: check the Job that does together with them`;
-  return toNotice(findPostgresMember(nodes), message, "ROUTE008");
+  return toNotice(listPostgresMembers(nodes)[0], message, "ROUTE008");
 }
 
 function describeUnknownStart({ nodes }: NodeGroup): Notice | undefined {
@@ -47,9 +52,6 @@ function describeUnknownStart({ nodes }: NodeGroup): Notice | undefined {
     "whether lnd runs under the watchdog, which the fence needs: check the unit or script that starts lnd together with these files";
   return unguarded.some(showsItsStart) ? undefined : toNotice(unguarded[0], message, "ROUTE009");
 }
-
-const findPostgresMember = (nodes: NodeGroup["nodes"]) =>
-  listMembers(nodes, undefined).find((member) => getValue(member, "db.backend") === "postgres");
 
 function toNotice(member: Member | undefined, message: string, rule: RuleId): Notice | undefined {
   const position = member?.node.launch?.position;

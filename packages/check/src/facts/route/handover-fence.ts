@@ -61,14 +61,18 @@ export function isSuperuser(
   return login !== undefined && [admin, ...(fence?.superusers ?? [])].includes(login);
 }
 
-/** Lists the members that keep their data in Postgres, and are not known to run under the watchdog. */
-export function listUnguarded(nodes: readonly DeclaredNode[]): readonly Member[] {
-  return listMembers(nodes, undefined).filter(
-    (member) => member.watchdog === undefined && getValue(member, "db.backend") === "postgres",
-  );
-}
+/** Lists the members that keep their data in Postgres. */
+export const listPostgresMembers = (nodes: readonly DeclaredNode[]): readonly Member[] =>
+  listMembers(nodes, undefined).filter((member) => getValue(member, "db.backend") === "postgres");
 
-/** Returns whether the files have a member's whole command, so that no image or unit can add a watchdog. */
+/** Lists the members that keep their data in Postgres, and are not known to run under the watchdog. */
+export const listUnguarded = (nodes: readonly DeclaredNode[]): readonly Member[] =>
+  listPostgresMembers(nodes).filter(({ watchdog }) => watchdog === undefined);
+
+/**
+ * Returns whether the checked files contain the whole command that starts a member. If they don't,
+ * an image's entrypoint or an unread unit may start it under the watchdog.
+ */
 export function showsItsStart({ node: { isUnit, launch }, unreadOptions }: Member): boolean {
   if (isUnit === true) return launch?.image === undefined && unreadOptions !== "possible";
   return launch?.isPartial === false && unreadOptions !== "possible";

@@ -1,4 +1,4 @@
-import { minWatchdogTtlSeconds, profileAdvice } from "@leaderlab/lnd-timing";
+import { minWatchdogTtlSeconds, timingAdvice } from "@leaderlab/lnd-timing";
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
 import { isOfficialImage } from "../../model/deployment/lnd-image.ts";
 import { getElectionPrefix } from "../../model/deployment/lnd-settings.ts";
@@ -42,7 +42,7 @@ export function checkWatchdog(
     return createDefect(
       member,
       `kills an lnd whose session TTL is below ${minWatchdogTtlSeconds} s`,
-      `${profileAdvice.withHandover} ${profileAdvice.withoutHandover}`,
+      timingAdvice,
     );
   if (watchdog.isLndDetached)
     return createDefect(
@@ -89,14 +89,13 @@ export function watchesOneMember(
   const { watchdog } = member;
   if (watchdog === undefined || getUnsetUncertainty(watchdog, "ETCDCTL_ENDPOINTS")) return false;
   const endpoints = watchdog.env.get("ETCDCTL_ENDPOINTS") ?? defaultEndpoint;
-  const [url = "", ...others] = new Set(
-    endpoints
-      .split(",")
-      .map((item) => item.trim())
-      .filter(Boolean),
-  );
-  if (others.length > 0 || hasPlaceholder(url)) return false;
-  const { server, problem } = dialServer(member, "etcd", parseEtcdHost(url), infrastructure);
+  const [address = parseEtcdHost(""), ...others] = endpoints
+    .split(/[\s,]+/)
+    .filter(Boolean)
+    .map(parseEtcdHost);
+  const hasOther = others.some(({ host, port }) => host !== address.host || port !== address.port);
+  if (hasOther || hasPlaceholder(endpoints)) return false;
+  const { server, problem } = dialServer(member, "etcd", address, infrastructure);
   const isAlone =
     server?.replicas === 1 && !getEtcdOption(server, "initial-cluster")?.includes(",");
   return problem === undefined && !isAlone;

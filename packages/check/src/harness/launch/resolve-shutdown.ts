@@ -3,7 +3,9 @@ import type { Shutdown } from "../../model/deployment/lnd-settings.ts";
 import { findShellCall } from "../../model/deployment/parsed-probe.ts";
 import type { Notice, Position } from "../../model/finding.ts";
 import { getSharedNodePool } from "../lab/node-pool.ts";
+import type { ProgramRun } from "../scripts/machine.ts";
 import { parseLncli } from "../scripts/programs/lncli.ts";
+import { lndClients } from "../scripts/programs/lnd-clients.ts";
 import { programs } from "../scripts/programs/program-table.ts";
 import { ScriptEvaluation } from "../scripts/script-evaluation.ts";
 import { withScriptFile } from "../scripts/script-file.ts";
@@ -73,11 +75,7 @@ async function runHook(hook: StopHook, { processes }: LndLaunch): Promise<HookRe
   });
   await script.runInStates(["SERVER_ACTIVE"]);
   const run = script.getRun("SERVER_ACTIVE");
-  const stopCall = run?.programs.find(({ name, args }) =>
-    name === "lncli"
-      ? parseLncli(args).verb === "stop"
-      : /^(?:kill|pkill|killall)$/.test(name) && !args.includes("-0"),
-  );
+  const stopCall = run?.programs.find((call) => callsStopDaemon(call) || sendsSignal(call));
   const unknown = run?.programs.find(
     ({ name, atMs }) => !programs.has(name) && atMs <= (stopCall?.atMs ?? atMs),
   );
@@ -87,7 +85,16 @@ async function runHook(hook: StopHook, { processes }: LndLaunch): Promise<HookRe
     ({ name, args }) => /^(?:pkill|killall|pidof|pgrep)$/.test(name) && args.includes("lnd"),
   );
   const isKill = stopCall?.args.some((arg) => /^(?:-9|-?(?:SIG)?KILL)$/.test(arg ?? ""));
-  const isGraceful = stopCall?.name === "lncli" || (stopCall !== undefined && namesLnd && !isKill);
+  const isGraceful = stopCall !== undefined && (callsStopDaemon(stopCall) || (namesLnd && !isKill));
   const stoppedAt = isGraceful ? hook.position : undefined;
   return { durationMs: run.durationMs, stopsAtMs: stopCall?.atMs, stoppedAt };
 }
+
+/** Returns whether a program asks lnd to shut down, over any of its protocols. */
+function callsStopDaemon({ name, args }: ProgramRun): boolean {
+  if (name === "lncli") return parseLncli(args).verb === "stop";
+  return lndClients.has(name) && args.some((arg) => /\/v1\/stop\b|[./]StopDaemon$/.test(arg));
+}
+
+const sendsSignal = ({ name, args }: ProgramRun) =>
+  /^(?:kill|pkill|killall)$/.test(name) && !args.includes("-0");

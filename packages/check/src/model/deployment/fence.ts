@@ -6,7 +6,7 @@ export interface Fence {
   /** The logins that are passed to `add_node`. Undefined if any of them is computed in an unknown way. */
   readonly logins: readonly string[] | undefined;
   readonly superusers: readonly string[];
-  /** The keys of ConfigMaps that hold some of its SQL, and that no checked file refers to. */
+  /** The names of the fence's SQL files that a ConfigMap contains, but that no checked file mentions. */
   readonly unusedFiles: readonly string[];
 }
 
@@ -56,6 +56,7 @@ function listGeneratedLogins(sql: string, sources: readonly SourceText[]): reado
 }
 
 function listUnusedFiles(sources: readonly SourceText[]): readonly string[] {
+  if (!sources.some(({ text }) => text.includes(".sql:"))) return [];
   const split = sources.map(({ text }) => splitEmbeddedSql(text));
   const names = new Set(split.flatMap(({ fenceFiles }) => fenceFiles));
   const rest = split.map((item) => item.rest).join("\n");
@@ -64,7 +65,10 @@ function listUnusedFiles(sources: readonly SourceText[]): readonly string[] {
   return [...names].slice(0, maxFiles).filter((name) => !rest.includes(name));
 }
 
-/** Returns the names of a manifest's SQL files that concern the fence, and its other lines without comments. */
+/**
+ * Splits a manifest into the SQL files that it embeds and the rest. Returns the names of the files
+ * that concern the fence, and the rest without its comments.
+ */
 function splitEmbeddedSql(text: string) {
   const fenceFiles: string[] = [];
   const rest: string[] = [];

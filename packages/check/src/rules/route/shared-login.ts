@@ -79,10 +79,9 @@ function checkFencedLogin(
   const { logins = [] } = fence;
   const { name } = listLogins(member, login).find((item) => !logins.includes(item.login)) ?? {};
   if (logins.length === 0 || name === undefined) return undefined;
-  const hint =
-    login === member.name && member.node.workload?.kind === "StatefulSet"
-      ? " In a generated manifest, logins.sql has the pods' name, and the ConfigMap lnd-settings their number. Correct them, and run the Job again."
-      : "";
+  const hint = usesPodName(member, login)
+    ? " In a generated manifest, logins.sql has the pods' name, and the ConfigMap lnd-settings their number. Correct them, and run the Job again."
+    : "";
   return {
     message: `the Postgres login of ${name} is not registered with the fence, so that node cannot take over`,
     advice: `Call lnd_fence.add_node for it.${hint}`,
@@ -93,9 +92,14 @@ function checkFencedLogin(
   };
 }
 
-/** Only a workload's first replicas are members. If one logs in under its own name, so do all the others. */
-function listLogins({ name, node }: Member, login: string) {
-  if (login !== name || node.workload?.kind !== "StatefulSet") return [{ name, login }];
+/** Returns whether a member is a StatefulSet's pod that logs in under its own name. */
+const usesPodName = ({ name, node }: Member, login: string) =>
+  login === name && node.workload?.kind === "StatefulSet";
+
+/** Lists the logins that a member stands for. Only a workload's first replicas are members. */
+function listLogins(member: Member, login: string) {
+  const { name, node } = member;
+  if (!usesPodName(member, login)) return [{ name, login }];
   const length = Math.min(node.nodes ?? 1, maxReplicas);
   const names = Array.from({ length }, (_, ordinal) => getReplicaName(node, ordinal));
   return names.map((replica) => ({ name: replica, login: replica }));

@@ -6,7 +6,7 @@ import type { CheckRule } from "../rule.ts";
 export const unfencedHandover: CheckRule = {
   id: "ROUTE008",
   family: "route",
-  impact: { consequence: "late-write" },
+  impact: { consequence: "closed-channel" },
   title: "a handover without the fence",
   reason:
     "With `WATCHDOG_LEASE_FILE`, a successor starts within a second of the leader's exit, while the leader's last write may still be on its way. If that write lands after the successor has loaded the channel, the peer force closes it. Only the fence refuses it. If the nodes have Postgres logins of their own but no checked file has `fence.sql`, or no Job runs it, `--strict` does not pass.",
@@ -24,7 +24,7 @@ export const unfencedHandover: CheckRule = {
         yield {
           about: { name: group.subject },
           message: `the watchdog of ${member.name} hands over without the fence (${whyUnfenced}), so a dead leader's late write can close a channel`,
-          impact: { consequence: "late-write", uncertainty },
+          impact: { consequence: "closed-channel", uncertainty },
           position,
         };
       }

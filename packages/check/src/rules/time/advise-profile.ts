@@ -3,9 +3,9 @@ import {
   electionOptions,
   listCosts,
   listProfileOptions,
-  profileAdvice,
   profiles,
   type TimingSettings,
+  timingAdvice,
 } from "@leaderlab/lnd-timing";
 import { groupBy } from "@leaderlab/options";
 import {
@@ -15,10 +15,7 @@ import {
 } from "../../model/deployment/lnd-settings.ts";
 import type { Edit } from "../../model/finding.ts";
 
-/** The advice of every rule about the TTL and the leader check. */
-export const timingAdvice = `${profileAdvice.withHandover} ${profileAdvice.withoutHandover}`;
-
-/** The right settings in those rules' examples. */
+/** The right settings in the examples of the rules about the TTL and the leader check. */
 export const profileExample = listProfileOptions(profiles.withoutHandover).join("\n");
 
 /** Returns `timingAdvice` for a node without the watchdog, with what else it must change and what that costs. */

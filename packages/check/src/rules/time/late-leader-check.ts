@@ -1,4 +1,9 @@
-import { explainTimingProblem, findBadCheck, type TimingSettings } from "@leaderlab/lnd-timing";
+import {
+  explainTimingProblem,
+  findBadCheck,
+  type TimingSettings,
+  timingAdvice,
+} from "@leaderlab/lnd-timing";
 import type { ElectionFacts } from "../../facts/nodes/node-facts.ts";
 import {
   findLastEntry,
@@ -6,7 +11,7 @@ import {
   type LndSettings,
 } from "../../model/deployment/lnd-settings.ts";
 import { atOption, type CheckRule, type RuleMatch } from "../rule.ts";
-import { adviseProfile, editProfile, profileExample, timingAdvice } from "./advise-profile.ts";
+import { adviseProfile, editProfile, profileExample } from "./advise-profile.ts";
 
 /** TIME001: a leader has to notice that it has lost etcd before its lease expires. */
 export const lateLeaderCheck: CheckRule = {

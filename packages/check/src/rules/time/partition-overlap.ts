@@ -1,6 +1,6 @@
-import { seconds } from "@leaderlab/lnd-timing";
+import { seconds, timingAdvice } from "@leaderlab/lnd-timing";
 import { atOption, type CheckRule } from "../rule.ts";
-import { adviseProfile, profileExample, timingAdvice } from "./advise-profile.ts";
+import { adviseProfile, profileExample } from "./advise-profile.ts";
 
 /** TIME004: a leader's shutdown can outlast its lease. */
 export const partitionOverlap: CheckRule = {

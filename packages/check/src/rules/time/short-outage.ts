@@ -1,6 +1,6 @@
-import { explainSplitBrainOutage, splitBrainOutageMs } from "@leaderlab/lnd-timing";
+import { explainSplitBrainOutage, splitBrainOutageMs, timingAdvice } from "@leaderlab/lnd-timing";
 import { atOption, type CheckRule } from "../rule.ts";
-import { profileExample, timingAdvice } from "./advise-profile.ts";
+import { profileExample } from "./advise-profile.ts";
 
 /** A restart or upgrade of etcd can cause an outage of up to this length. */
 const shortOutageMs = 60_000;

@@ -25,7 +25,7 @@ export function findClash(
   return undefined;
 }
 
-/** Mirrors lnd 0.21.2 on Linux, which drops an address that one option repeats. */
+/** Returns whether lnd 0.21.2 on Linux fails to bind both. It ignores an address that one option repeats. */
 function clash(a: Listener, b: Listener): boolean {
   if (a.port !== b.port) return false;
   if (getHost(a) === getHost(b)) return a.entry.name !== b.entry.name;

@@ -1,7 +1,7 @@
 import type { ProgramResult } from "../../lab/simulated-node.ts";
 import { programResult, type ShellProgram } from "./program.ts";
 
-/** A script's only effect, given the text of the field that it reads. */
+/** Returns a one-liner's output and exit code, from the field's value and the value that it expects. */
 type Form = (value: string, wanted: string) => ProgramResult;
 
 const imports = /import (?:json, ?sys|sys, ?json)(?:; ?|\n)/.source;
