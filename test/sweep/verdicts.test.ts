@@ -34,7 +34,7 @@ test("a pass names what it played and what it did not reach, and shows its progr
   assert.deepEqual(report.played, ["kill before:AddInvoice", "kill lost:AddInvoice"]);
   assert.deepEqual(report.unreached, ["kill lost:GetInfo"]);
   assert.match(report.message, /2 failovers, at 2 of its 3 points.*kill lost:GetInfo/s);
-  assert.deepEqual([lines.length, lines.at(-1)], [4, report.message]);
+  assert.deepEqual([lines.length, lines.at(-1)], [7, report.message]);
   assert.equal(lab.timeline.events.filter(({ kind }) => kind === "killed").length, 2);
 });
 

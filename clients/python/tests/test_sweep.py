@@ -85,7 +85,9 @@ def test_an_app_that_needs_a_restart_is_late(cluster):
         shop.sell_without_retry, shop.check_books, restart=shop.reconcile, only=LOST_SETTLEMENT, patience=2, log=lines.append
     )
     assert report["late"] == [LOST_SETTLEMENT]
-    assert lines == [f"sweep 1/1: {LOST_SETTLEMENT}", report["message"]]
+    begin, outcome, summary = lines
+    assert [begin, summary] == [f"sweep 1/1: {LOST_SETTLEMENT}", report["message"]]
+    assert outcome.startswith("  late, until the restart: check failed")
 
 
 def test_the_optional_faults_are_played(cluster):

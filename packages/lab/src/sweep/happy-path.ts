@@ -51,6 +51,8 @@ export class HappyPath {
   readonly #deps: HappyPathDeps;
   readonly #initialMsat: number;
   #beforeRunMsat: number;
+  /** The fault that was armed last. It is undefined in the first runs, which have none. */
+  #fault: ArmedFault | undefined;
   /** The last fault that has been waited for. */
   #awaited: LabPoints["injection"];
   #deadlineMs = 0;
@@ -88,6 +90,7 @@ export class HappyPath {
   /** Like `run`, with a new recording of points, and with a fault armed. */
   async runWith(fault: ArmedFault, timeoutMs: number): Promise<RunOutcome> {
     const { points } = this.#deps;
+    this.#fault = fault;
     await points.reset();
     return this.run(timeoutMs, () => points.reset(fault));
   }
@@ -193,11 +196,12 @@ export class HappyPath {
   async #inspect(): Promise<Finding[]> {
     const { books } = this.#deps;
     const { worthMsat } = books;
-    const gain = {
+    const context = {
       gainedMsat: worthMsat - this.#initialMsat,
       gainedInRunMsat: worthMsat - this.#beforeRunMsat,
+      ...(this.#fault && { fault: this.#fault.kind.name, point: this.#fault.point }),
     };
-    const ending = await this.#call("check", () => this.#settings.check(gain));
+    const ending = await this.#call("check", () => this.#settings.check(context));
     const findings: Finding[] = [];
     if ("cause" in ending)
       findings.push({ ...describeFailure("check", ending.cause), kind: "check" });
@@ -208,6 +212,7 @@ export class HappyPath {
   }
 
   async #control(name: "crash" | "restart", problem: string): Promise<void> {
+    // Users pass functions such as `start(port = 3000)`, so these must never get an argument.
     const ending = await this.#call(name, () => this.#settings[name]?.());
     if ("cause" in ending) throw inconclusive(problem, [describeFailure(name, ending.cause)]);
   }

@@ -1,5 +1,6 @@
 import { isErrorCode, type Point, parsePoint } from "../points/point-names.ts";
 import type { HappyPath } from "./happy-path.ts";
+import { orderPoints } from "./order-points.ts";
 import { countSpends, type SweepDeps } from "./sweep-deps.ts";
 import { inconclusive } from "./sweep-errors.ts";
 
@@ -53,7 +54,6 @@ export async function recordBaseline(path: HappyPath, deps: SweepDeps): Promise<
   if (passed.size > maxSweptPoints) {
     throw inconclusive(`the happy path has more than ${maxSweptPoints} points. Split it up.`);
   }
-  // A bug often shows at several points, and `unpaid` and `in-flight` are the easiest to understand.
-  const ordered = [...passed].filter((point) => !inCalls.includes(point)).concat(inCalls);
+  const ordered = orderPoints([...passed]);
   return { points: ordered, durationMs, spendCount, activeChannelCount: books.activeChannelCount };
 }

@@ -6,13 +6,14 @@ import { inconclusive } from "./sweep-errors.ts";
 import type { SweepOptions } from "./sweep-options.ts";
 
 const wait = { action: "wait" };
+const gain = { gainedMsat: 2, gainedInRunMsat: 1 };
 
 /** Starts a sweep that waits for one run and one check, and is then inconclusive. */
 function setUp() {
   const clock = createVirtualClock(0, { settle: "microtasks" });
   const start = async ({ run, check }: SweepOptions, signal = new AbortController().signal) => {
     await abortable(Promise.resolve(run()), signal);
-    await abortable(Promise.resolve(check(undefined as never)), signal);
+    await abortable(Promise.resolve(check(gain)), signal);
     throw inconclusive("no reason.", [{ kind: "stalled", text: "It hung.", cause: new Error() }]);
   };
   const sweep = new RemoteSweep({ start }, clock, {});
@@ -47,14 +48,17 @@ test("a request that its client has given up takes no step", async () => {
   const abandoned = hungUp.next(hangUp.signal);
   hangUp.abort();
   hungUp.complete(1, undefined);
-  assert.deepEqual([await abandoned, await hungUp.next()], [wait, { action: "check", id: 2 }]);
+  assert.deepEqual(
+    [await abandoned, await hungUp.next()],
+    [wait, { action: "check", id: 2, ...gain }],
+  );
 
   // This client's timeout leaves the connection open.
   const { clock, sweep } = setUp();
   await sweep.next();
   const [first, second] = [sweep.next(), sweep.next()];
   sweep.complete(1, undefined);
-  assert.deepEqual(await second, { action: "check", id: 2 });
+  assert.deepEqual(await second, { action: "check", id: 2, ...gain });
   sweep.complete(2, undefined);
   await clock.advance("10s");
   assert.deepEqual(await first, wait);
@@ -75,4 +79,13 @@ test("a sweep whose client asks again goes on, and ends with its findings", asyn
     findings: [{ kind: "stalled", text: "It hung.", isInLaterRun: false }],
     failures: [],
   });
+});
+
+test("a check step has the gains, and not the fault", async () => {
+  const start = async ({ check }: SweepOptions) => {
+    await check({ ...gain, fault: "kill", point: "unpaid" });
+    throw inconclusive("no reason.");
+  };
+  const sweep = new RemoteSweep({ start }, createVirtualClock(0), {});
+  assert.deepEqual(await sweep.next(), { action: "check", id: 1, ...gain });
 });

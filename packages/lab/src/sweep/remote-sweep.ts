@@ -56,7 +56,8 @@ export class RemoteSweep {
     this.#realClock = realClock;
     const callbacks = {
       run: () => this.#call("run"),
-      check: (gain: SweepGain) => this.#call("check", gain),
+      check: ({ gainedMsat, gainedInRunMsat }: SweepGain) =>
+        this.#call("check", { gainedMsat, gainedInRunMsat }),
       setup: canSetUp ? () => this.#call("setup") : undefined,
       crash: canCrash ? () => this.#call("crash") : undefined,
       restart: canRestart ? () => this.#call("restart") : undefined,

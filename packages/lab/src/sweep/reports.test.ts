@@ -106,6 +106,7 @@ To replay it, set the option \`only\` to "crash before:SendPaymentV2".`,
     error.failures?.map(({ group }) => group),
     [1, 1, 2],
   );
+  assert.deepEqual(Object(error).untried, []);
 });
 
 test("keepGoing stops, and blames no later fault, if the books stay wrong", async () => {
@@ -116,7 +117,11 @@ test("keepGoing stops, and blames no later fault, if the books stay wrong", asyn
   };
   const error = await getError(lab.sweep({ keepGoing: true, run, check: () => !isWrong }));
   assert.deepEqual([error.code, error.failures?.length], ["LAB_SWEEP_FAILED", 1]);
-  assert.deepEqual(lab.lines, ["sweep 1/2: kill before:AddInvoice", "  check returned false."]);
+  assert.deepEqual(lab.lines, [
+    "sweep 1/2: kill before:AddInvoice",
+    "  failed: check returned false.",
+  ]);
+  assert.deepEqual(Object(error).untried, ["stop before:AddInvoice"]);
   assert.match(
     error.message,
     /^The sweep tried 1 of 2 faults, and 1 went wrong\.\nIt stopped early: .*gainedInRunMsat.*\n {2}check returned false\.\n\n/,
@@ -179,4 +184,66 @@ test("a failure names the calls that the app made after its restart", async () =
   const restart = () => lab.points.injection?.later.push({ method: "ListPayments" });
   const error = await getError(lab.sweep({ restart, check: () => !lab.points.injection }));
   assert.match(error.message, /App then: +ListPayments is still running/);
+});
+
+test("the log shows each fault as it begins, and its outcome as it ends", async () => {
+  const lab = new FakeSweepLab();
+  let [runCount, fault] = [0, "" as string | undefined];
+  const sweep = lab.sweep({
+    keepGoing: true,
+    reboot: true,
+    run() {
+      if (++runCount === 1) lab.pass("lost:GetInfo");
+      fault = lab.pass("before:AddInvoice");
+    },
+    check: () => assert.ok(fault !== "stop" && fault !== "reboot", `wrong after ${fault}`),
+    restart() {
+      if (fault === "stop") fault = undefined;
+    },
+  });
+  await getError(sweep);
+  // Copies of the standard flows parse the lines that begin with "sweep".
+  assert.deepEqual(lab.lines.slice(0, 8), [
+    "sweep 1/6: kill before:AddInvoice",
+    "  passed",
+    "sweep 2/6: stop before:AddInvoice",
+    "  late, until the restart: check failed: wrong after stop",
+    "sweep 3/6: reboot before:AddInvoice",
+    "  failed: check failed: wrong after reboot",
+    "sweep 4/6: kill lost:GetInfo",
+    "  not reached",
+  ]);
+});
+
+test("the log calls no fault passed or failed without evidence", async () => {
+  const getOutcome = async (only: string, afterFault: (lab: FakeSweepLab) => void) => {
+    const lab = new FakeSweepLab();
+    const run = () => lab.pass("before:AddInvoice") && afterFault(lab);
+    await lab.sweep({ only, run, crash() {}, restart() {} }).catch(() => {});
+    return lab.lines[1] ?? "";
+  };
+  assert.equal(
+    await getOutcome("crash", ({ points }) =>
+      Object.assign(points.injection ?? {}, { isConfirmed: false }),
+    ),
+    "  not confirmed, but nothing went wrong",
+  );
+  assert.match(
+    await getOutcome("kill", (lab) => (lab.openItems = { missed: [], held: [], inFlight: ["ab"] })),
+    /^ {2}inconclusive: Payment ab… is still in flight/,
+  );
+});
+
+test("the log blames the previous fault for a failure in a run that missed its point", async () => {
+  const lab = new FakeSweepLab();
+  let runCount = 0;
+  const run = () => {
+    if (++runCount === 1) lab.pass("lost:GetInfo");
+    lab.pass("before:AddInvoice");
+  };
+  await getError(lab.sweep({ only: "kill", run, check: () => runCount < 5 }));
+  assert.equal(
+    lab.lines.at(-1),
+    "  not reached, and kill before:AddInvoice failed in this later run: check returned false.",
+  );
 });

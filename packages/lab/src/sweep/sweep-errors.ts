@@ -20,7 +20,8 @@ export interface Failure {
 /** How far a sweep got. */
 export interface Progress {
   readonly triedCount: number;
-  readonly plannedCount: number;
+  /** The faults that have no outcome, because the sweep stopped early. */
+  readonly untried: readonly string[];
   /** The faults after which the app needed a restart. */
   readonly late: readonly string[];
   /** Why it could not go on. */
@@ -61,6 +62,7 @@ export function toVerdictError(
   });
   return Object.assign(createError(code, lines, first.findings), toFields(first), {
     late: progress.late,
+    untried: progress.untried,
     failures: failures.map(
       (failure): SweepFailure => ({
         ...toFields(failure),
@@ -74,10 +76,10 @@ export function toVerdictError(
 function describeProgress(
   failures: readonly Failure[],
   groupCount: number,
-  { triedCount, plannedCount, interruption }: Progress,
+  { triedCount, untried, interruption }: Progress,
 ): string[] {
   const results = groupCount > 1 ? `, with ${groupCount} different results` : "";
-  const summary = `The sweep tried ${triedCount} of ${pluralize(plannedCount, "fault")}, and ${failures.length} went wrong${results}.`;
+  const summary = `The sweep tried ${triedCount} of ${pluralize(triedCount + untried.length, "fault")}, and ${failures.length} went wrong${results}.`;
   const reason = interruption?.message.replace(inconclusivePrefix, "It stopped early: ");
   return [summary, ...(reason?.split("\n") ?? [])];
 }

@@ -9,6 +9,14 @@ export interface SweepGain {
   readonly gainedInRunMsat: number;
 }
 
+/** What `check` receives. */
+export interface CheckContext extends SweepGain {
+  /** The kind of the current fault, such as `kill`. The first runs have none. */
+  readonly fault?: string;
+  /** The point of that fault, such as `in-flight`. */
+  readonly point?: string;
+}
+
 /** The options of `Lab.failAt`. */
 export interface FailAtOptions {
   /** The fault. Default: `kill`. */
@@ -25,10 +33,13 @@ export interface SweepOptions extends Pick<FailAtOptions, "outage"> {
    */
   readonly run: () => unknown;
   /** Throws unless your app's books are right. It is retried for as long as `patience` allows. */
-  readonly check: (gain: SweepGain) => unknown;
+  readonly check: (context: CheckContext) => unknown;
   /** Prepares each run, for example by funding a new account. No fault is injected into it. */
   readonly setup?: (() => unknown) | undefined;
-  /** Restarts your app with its data. If that repairs the books, they count as late, and not wrong. */
+  /**
+   * Restarts your app with its data. If that repairs the books, they count as late, and not wrong.
+   * It gets no argument. Unless it follows `crash`, its fault is that of the latest `check`.
+   */
   readonly restart?: (() => unknown) | undefined;
   /** Kills your app without warning, and waits for its exit. It adds the fault `crash`, and needs `restart`. */
   readonly crash?: (() => unknown) | undefined;
@@ -42,7 +53,7 @@ export interface SweepOptions extends Pick<FailAtOptions, "outage"> {
   readonly patience?: Duration | undefined;
   /** Plays only one kind of fault, one point, or both, as in `kill unpaid`. */
   readonly only?: string | undefined;
-  /** Receives a line for each fault, and the summary of a pass. Default: standard error. */
+  /** Receives a line as each fault begins and ends, and the summary of a pass. Default: standard error. */
   readonly log?: ((line: string) => void) | undefined;
 }
 

@@ -1,6 +1,7 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { pluralize } from "@leaderlab/options";
+import { pluralize, visibleText } from "@leaderlab/options";
 import { type Fault, nameFault } from "../points/faults/fault-kind.ts";
+import { isProof } from "./finding.ts";
 import { inconclusive } from "./sweep-errors.ts";
 import type { SweepReport } from "./sweep-options.ts";
 import type { SweepSettings } from "./sweep-settings.ts";
@@ -19,11 +20,7 @@ export function createReport(
       `no fault was played, because your app did not reach ${missed}. It passed ${recorded.join(", ")}.`,
     );
   }
-  // Every crash uses the same function, so one confirmation holds for all faults of its kind.
-  const confirmedKinds = trials.flatMap(({ fault, isConfirmed }) =>
-    isConfirmed ? fault.kind : [],
-  );
-  const survived = reached.filter(({ kind }) => confirmedKinds.includes(kind));
+  const survived = reached.filter((fault) => isKindConfirmed(fault, trials));
   const unreached = listFaults(trials, ({ isReached }) => !isReached);
   const late = listLate(trials);
   const note = (label: string, items: readonly string[]) =>
@@ -60,7 +57,30 @@ export function createReport(
 }
 
 /** Names the faults after which the app needed a restart. */
-export const listLate = (trials: readonly Trial[]) => listFaults(trials, ({ isLate }) => isLate);
+export const listLate = (trials: readonly Trial[]) =>
+  listFaults(trials, ({ lateFinding }) => lateFinding !== undefined);
+
+/** Says on one line how the latest trial has ended. */
+export function describeLastTrial(trials: readonly Trial[]): string {
+  const { fault, failure, lateFinding, isReached } = trials.at(-1) as Trial;
+  if (failure) {
+    const { description, findings } = failure;
+    const [verdict, verb] = isProof(findings)
+      ? ["failed", "failed"]
+      : ["inconclusive", "was inconclusive"];
+    const blame = `not reached, and ${nameFault(description.fault)} ${verb} in this later run`;
+    const outcome = isReached ? verdict : blame;
+    return `${outcome}: ${visibleText(findings[0]?.text ?? "")}`;
+  }
+  if (lateFinding) return `late, until the restart: ${visibleText(lateFinding.text)}`;
+  if (!isReached) return "not reached";
+  return isKindConfirmed(fault, trials) ? "passed" : "not confirmed, but nothing went wrong";
+}
+
+/** Every crash uses the same function, so one confirmation holds for all faults of its kind. */
+function isKindConfirmed({ kind }: Fault, trials: readonly Trial[]): boolean {
+  return trials.some(({ fault, isConfirmed }) => isConfirmed && fault.kind === kind);
+}
 
 function listFaults(trials: readonly Trial[], predicate: (trial: Trial) => boolean): string[] {
   return trials.filter(predicate).map(({ fault }) => nameFault(fault));

@@ -6,17 +6,41 @@ const failure = (message: RegExp) => ({ code: "LAB_SWEEP_FAILED", message });
 const inconclusive = (message: RegExp) => ({ code: "LAB_SWEEP_INCONCLUSIVE", message });
 const forever = () => new Promise(() => {});
 
-test("a sweep plays unpaid and in-flight first, by kill and then by stop", async () => {
+test("a sweep plays every fault at the points that move money first, and at plain reads last", async () => {
   const lab = new FakeSweepLab();
-  const run = () => ["before:AddInvoice", "unpaid"].map((point) => lab.pass(point));
-  const { played } = await lab.sweep({ run });
+  const points = [
+    ...["lost:GetInfo", "lost:TrackPaymentV2:NOT_FOUND", "before:AddInvoice", "lost:AddInvoice"],
+    ...["lost:LookupInvoice:SETTLED", "before:SendCoins", "lost:SendCoins", "unpaid"],
+  ];
+  const { played } = await lab.sweep({ run: () => points.map((point) => lab.pass(point)) });
+  const failovers = (point: string) => [`kill ${point}`, `stop ${point}`];
   assert.deepEqual(played, [
-    "kill unpaid",
-    "kill before:AddInvoice",
-    "stop unpaid",
-    "stop before:AddInvoice",
+    ...["unpaid", "before:SendCoins"].flatMap(failovers),
+    "disconnect before:SendCoins",
+    ...["lost:SendCoins", "before:AddInvoice", "lost:AddInvoice"].flatMap(failovers),
+    ...["lost:LookupInvoice:SETTLED", "lost:TrackPaymentV2:NOT_FOUND"].flatMap(failovers),
+    ...failovers("lost:GetInfo"),
   ]);
-  assert.equal(lab.lines[1], "sweep 2/4: kill before:AddInvoice");
+});
+
+test("check gets the current fault, which is also that of the next restart", async () => {
+  const lab = new FakeSweepLab();
+  const calls: unknown[] = [];
+  let isWrong = false;
+  await lab.sweep({
+    run: () => (isWrong = lab.pass("before:AddInvoice") === "stop"),
+    check({ fault, point }) {
+      if (calls.at(-1) !== `${fault} ${point}`) calls.push(`${fault} ${point}`);
+      return !isWrong;
+    },
+    // An argument would replace the default of a function such as `start(port = 3000)`.
+    restart(...args: unknown[]) {
+      calls.push(args);
+      isWrong = false;
+    },
+  });
+  const [kill, stop] = ["kill before:AddInvoice", "stop before:AddInvoice"];
+  assert.deepEqual(calls, ["undefined undefined", kill, stop, [], stop]);
 });
 
 test("a point counts as not reached after three runs without it", async () => {

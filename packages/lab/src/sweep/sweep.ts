@@ -1,5 +1,4 @@
 import { abortable } from "@leaderlab/clock";
-import { visibleText } from "@leaderlab/options";
 import { type ArmedFault, findRestriction, nameFault } from "../points/faults/fault-kind.ts";
 import { parsePoint } from "../points/point-names.ts";
 import { HappyPath } from "./happy-path.ts";
@@ -7,7 +6,7 @@ import { recordBaseline } from "./record-baseline.ts";
 import type { SweepDeps } from "./sweep-deps.ts";
 import { isInconclusive, toVerdictError } from "./sweep-errors.ts";
 import type { SweepReport } from "./sweep-options.ts";
-import { createReport, listLate } from "./sweep-report.ts";
+import { createReport, describeLastTrial, listLate } from "./sweep-report.ts";
 import type { SweepSettings } from "./sweep-settings.ts";
 import { type Trial, TrialRunner } from "./trial-runner.ts";
 
@@ -39,12 +38,12 @@ export async function sweep(settings: SweepSettings, deps: SweepDeps): Promise<S
         if (!settings.keepsGoing) break;
         await runner.resume();
       }
+      // Users' copies of the standard flows parse this line to decide their verdict. Keep it exactly
+      // as it is, and begin no other line with "sweep".
       await log(`sweep ${trials.length + 1}/${faults.length}: ${nameFault(fault)}`);
-      const trial = await runner.play(fault);
-      trials.push(trial);
+      trials.push(await runner.play(fault));
       // A long sweep may be interrupted before its report.
-      const [finding] = trial.failure?.findings ?? [];
-      if (finding && settings.keepsGoing) await log(`  ${visibleText(finding.text)}`);
+      await log(`  ${describeLastTrial(trials)}`);
     }
   } catch (error) {
     // A sweep that cannot go on still reports the failures that it has found.
@@ -55,7 +54,7 @@ export async function sweep(settings: SweepSettings, deps: SweepDeps): Promise<S
   if (failures.length > 0) {
     const progress = {
       triedCount: trials.length,
-      plannedCount: faults.length,
+      untried: faults.slice(trials.length).map(nameFault),
       interruption,
       late: listLate(trials),
     };
@@ -73,9 +72,9 @@ function planFaults(
 ): ArmedFault[] {
   const points = onlyPoint === undefined ? recorded : [onlyPoint];
   const app = { kill: () => path.crash(), start: () => path.restart() };
-  return kinds.flatMap(({ kind, durationMs }) =>
-    points
-      .filter((point) => findRestriction(kind, parsePoint(point)) === undefined)
-      .map((point) => ({ kind, point, durationMs, app })),
+  return points.flatMap((point) =>
+    kinds
+      .filter(({ kind }) => findRestriction(kind, parsePoint(point)) === undefined)
+      .map(({ kind, durationMs }) => ({ kind, point, durationMs, app })),
   );
 }

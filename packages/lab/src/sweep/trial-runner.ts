@@ -23,8 +23,8 @@ export interface Trial {
   readonly isReached: boolean;
   /** Whether `run` was still pending when the sweep went on. */
   readonly isAbandoned: boolean;
-  /** Whether the app needed a restart. */
-  isLate: boolean;
+  /** What was wrong until the app was restarted, if it needed a restart. */
+  lateFinding?: Finding | undefined;
   /** Whether the lab saw the fault take effect. */
   readonly isConfirmed: boolean;
   /** A note for the report, if the fault affected the app only in part. */
@@ -95,7 +95,6 @@ export class TrialRunner {
       fault,
       isReached: injection !== undefined,
       isAbandoned: outcome.kind === "pending",
-      isLate: false,
       isConfirmed: injection?.isConfirmed === true,
       caveat: injection?.caveat,
     };
@@ -118,7 +117,7 @@ export class TrialRunner {
     if (findings.length === 0 || this.#settings.restart === undefined) return findings;
     await this.#path.restart();
     const remaining = await judge();
-    trial.isLate = remaining.length === 0;
+    trial.lateFinding = remaining.length === 0 ? findings[0] : undefined;
     return remaining;
   }
 

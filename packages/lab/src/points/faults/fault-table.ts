@@ -7,7 +7,7 @@ import { stall } from "./stall.ts";
 
 const table = [kill, stop, disconnect, reboot, stall, crash] as const;
 
-/** Every fault that can be injected at a point, in the order in which a sweep plays them. */
+/** Every fault that can be injected at a point, in the order in which a sweep plays them there. */
 export const faultKinds: readonly FaultKind[] = table;
 
 /** The name of a fault that the lab can inject by itself. */
