@@ -123,7 +123,7 @@ describe("the standard flows", { concurrency: 3 }, () => {
       "overpaid deposit",
       "kill",
       [keepsTheExcess],
-      /the users lose 5000 sat: the users have 10000 \+ 0 sat, and the node gained 15000/,
+      /the users lose 5000 sat: the first user has 10000 sat, expected 15000; the node gained 15000 sat/,
     ],
     [
       "rounds the fee down",
@@ -137,7 +137,7 @@ describe("the standard flows", { concurrency: 3 }, () => {
       "own invoice twice",
       "kill",
       [[/if \(db.withdrawals\[hash\]\) throw.*/, ""]],
-      /the wrong user has the money: the users have 4000 \+ 6000 sat/,
+      /the wrong user has the money: the first user has 4000 sat, expected 7000; the second user has 6000 sat, expected 3000/,
     ],
     [
       "refunds the newest user",

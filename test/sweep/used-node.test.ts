@@ -33,7 +33,7 @@ test("the standard flows catch a wallet that reserves a negative amount", async 
     wallet: [[/if \(msat < 0\).*/, ""]],
     adapter: [impatient],
   });
-  assert.match(output, /a user is overdrawn: the users have -3005.5 \+ 0 sat/);
+  assert.match(output, /a user is overdrawn: the first user has -3005.5 sat, expected 0 or more/);
   assert.equal(code, 1);
 });
 
@@ -64,7 +64,7 @@ const firstPageBugs: readonly [list: string, flow: string, Edit, RegExp][] = [
       `const invoice = (await lnd("/v1/invoices")).invoices.find(
         ({ r_hash }) => Buffer.from(r_hash, "base64").toString("hex") === hash);`,
     ],
-    /no deposit was credited/,
+    /no deposit was credited\s+After the payment, the first user has 0 sat, expected 10000/,
   ],
   [
     "payments",
