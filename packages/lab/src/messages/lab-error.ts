@@ -65,6 +65,8 @@ export class LabError extends Error {
   declare readonly failures?: readonly SweepFailure[];
   /** The faults of a failed sweep after which your app needed `restart`. */
   declare readonly late?: readonly string[];
+  /** The faults that were left when a failed sweep stopped. */
+  declare readonly untried?: readonly string[];
   readonly #message: LabMessage;
 
   /** @internal */
