@@ -21,8 +21,8 @@ const findInReadme = (pattern: RegExp) =>
 const maskPorts = (text: string) => text.replace(/:\d{4,5} +/g, ":PORT ");
 
 /**
- * Registers a test that follows the README in an installed package, and compares each command's
- * output with the block below it. The npm commands and the course have tests of their own.
+ * Registers a test that follows the README from top to bottom in an installed package, and compares each
+ * command's output with the block below it. Like a reader, it leaves the first lab running throughout.
  */
 export function testReadme(getCopy: () => InstalledCopy, options: TestOptions): void {
   test("the README's commands print what it shows", options, async (t) => {
@@ -33,10 +33,11 @@ export function testReadme(getCopy: () => InstalledCopy, options: TestOptions): 
     const source = readBlock("js");
     assert.notEqual(applyDiff(source, readBlock("diff")), source, "the fix must apply to the test");
     writeFileSync(join(folder, findInReadme(/save the test as `(.*?)`/)), source);
-    // The .env keeps a command away from any other lab that has the default port.
-    const runOnLab = (command: string) => run(`set -a; . .lab/.env && ${command}`);
-    const down = findInReadme(/`(npx [^`]* down)`/);
-    t.after(async () => assert.match((await runOnLab(down)).output, /has stopped/));
+    // This stands in for `npm start`, which has a test of its own. Only its page has the default port.
+    const freePorts = ["rpc", "rest", "etcd"].map((name) => `--${name}-port=0`);
+    await using first = copy.leaderlab("up", "--peer", ...freePorts);
+    const hasDefaultPort = /ready/.test(await first.line(/ready in|is in use/));
+    t.after(() => run("npx --no leaderlab down --dir .lab"));
     assert.match((await run(findInReadme(/^(npx .* help)$/m))).output, /Usage: leaderlab/);
 
     const exitCodes: (number | null)[] = [];
@@ -48,13 +49,21 @@ export function testReadme(getCopy: () => InstalledCopy, options: TestOptions): 
       const isTestRun = text.startsWith("node --test");
       assertShows(maskPorts(output), isTestRun ? sample.replace(/^/gm, "…") : sample);
       exitCodes.push(code);
+      if (text.includes(" up ")) await payAndStop(run);
     }
     // `up` and the scenario succeed. The shop's test and the probe's check fail.
     assert.deepEqual(exitCodes, [0, 1, 0, 1]);
-
-    const added = await run("npx --no leaderlab lncli --dir .lab addinvoice 1000");
-    const pay = findInReadme(/`(npx [^`]* pay .*?)`/);
-    const paid = await runOnLab(pay.replace("INVOICE", /lnbcrt\w+/.exec(added.output)?.[0] ?? ""));
-    assert.match(paid.output, /alice paid lnd 1,000 sat/);
+    if (!hasDefaultPort) return t.diagnostic("Another program had the default port.");
+    const course = await fetch(findInReadme(/<(http:[^>]*\/learn\/)>/));
+    assert.match(await course.text(), /<title>/);
   });
+}
+
+/** Runs the commands that the README gives in the text after `up`, which name no lab. */
+async function payAndStop(run: (command: string) => Promise<{ readonly output: string }>) {
+  const added = await run(".lab/bin/lncli addinvoice 1000");
+  const invoice = /lnbcrt\w+/.exec(added.output)?.[0] ?? assert.fail(added.output);
+  const pay = findInReadme(/`(npx [^`]* pay .*?)`/).replace("INVOICE", invoice);
+  assert.match((await run(pay)).output, /alice paid lnd 1,000 sat/);
+  assert.match((await run(findInReadme(/`(npx [^`]* down)`/))).output, /\.lab has stopped/);
 }

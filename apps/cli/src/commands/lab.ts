@@ -18,7 +18,7 @@ const maxAttempts = 20;
 const commonFlags = {
   api: flag({
     placeholder: "URL",
-    help: `The lab's URL. Default: LEADERLAB_API, or ${defaultApi}.`,
+    help: `The lab's URL. Default: LEADERLAB_API, then the project's running lab, then ${defaultApi}.`,
     read: anyString,
   }),
   dir: flag({

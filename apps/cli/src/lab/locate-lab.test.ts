@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, parse } from "node:path";
 import { type TestContext, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
 import { lockForOwner } from "@leaderlab/files";
@@ -23,44 +23,56 @@ function enterProject(t: TestContext, subfolder: string) {
   return paths;
 }
 
-const atDefaultUrl = {
+const [ownUrl, otherUrl] = ["http://127.0.0.1:1/", "http://127.0.0.1:2/"];
+const ownLab = { dir: join("..", ".lab") };
+
+/** What answers at the URL that a command would otherwise use. */
+const rivals = {
   nothing: {},
   "a bare up": { pid: 1, dir: null },
   "another project's lab": { pid: 1, dir: "/other/.lab" },
   "a lab with another name": { pid: 1, dir: "/labs/drill" },
 };
-const [own, other] = [{ dir: join("..", ".lab") }, { api: defaultApi }];
+const variables = { unset: undefined, "the project's URL": ownUrl, "another URL": otherUrl };
 
-for (const [state, rival, expected, notice] of [
-  ["running", "nothing", own, /^$/],
-  ["stopped", "nothing", own, /^$/],
-  ["running", "a bare up", other, /using the lab at http/],
-  ["stopped", "a bare up", other, /^$/],
-  ["running", "another project's lab", own, /^$/],
-  ["stopped", "another project's lab", own, /^$/],
-  ["stopped", "a lab with another name", other, /using the lab in \/labs\/drill/],
-] as const) {
-  test(`a project's ${state} lab ${expected === own ? "wins" : "yields"} with ${rival} at the default URL`, async (t) => {
-    const { manifest } = enterProject(t, "src");
-    const reply = JSON.stringify(atDefaultUrl[rival]);
-    t.after(await interceptRequests(t.mock, (_, response) => response.end(reply)));
-    const lock =
-      state === "running" ? await lockForOwner(manifest, { clock, timeoutMs: 1000 }) : undefined;
-    const notices: string[] = [];
-    const location = await locateLab({}, { env: {}, clock, err: (text) => notices.push(text) });
-    lock?.release();
-    assert.deepEqual(location, expected);
-    assert.match(notices.join(""), notice);
-  });
-}
+/** The winner against each rival, in their order: `o` is the project's own lab, and `u` is the URL. */
+const table = [
+  ["running", "unset", "oooo"],
+  ["stopped", "unset", "ouou"],
+  ["running", "the project's URL", "ouuu"],
+  ["stopped", "the project's URL", "ouuu"],
+  ["running", "another URL", "uuuu"],
+  ["stopped", "another URL", "uuuu"],
+] as const;
 
-test("flags come before LEADERLAB_API, and that comes before the project's lab", async (t) => {
-  enterProject(t, ".");
-  const api = "http://127.0.0.1:1";
-  const terminal = { env: { LEADERLAB_API: api }, clock, err: assert.fail };
-  assert.deepEqual(await locateLab({}, terminal), { api });
-  assert.deepEqual(await locateLab({ dir: "x" }, terminal), { dir: "x" });
-  assert.deepEqual(await locateLab(other, terminal), other);
+for (const [state, variable, winners] of table)
+  for (const [index, [rival, reply]] of Object.entries(rivals).entries())
+    test(`the project's lab is ${state}, LEADERLAB_API is ${variable}, and ${rival} answers`, async (t) => {
+      const { manifest, info } = enterProject(t, "src");
+      writeFileSync(info, JSON.stringify({ format: "leaderlab lab", apiUrl: ownUrl, nodes: [] }));
+      t.after(
+        await interceptRequests(t.mock, (_, response) => response.end(JSON.stringify(reply))),
+      );
+      const lock =
+        state === "running" ? await lockForOwner(manifest, { clock, timeoutMs: 1000 }) : undefined;
+      t.after(() => lock?.release());
+      const notices: string[] = [];
+      const env = { LEADERLAB_API: variables[variable] };
+      const terminal = { env, clock, err: (text: string) => void notices.push(text) };
+      const isOwn = winners[index] === "o";
+      const expected = isOwn ? ownLab : { api: env.LEADERLAB_API ?? defaultApi };
+      assert.deepEqual(await locateLab({}, terminal), expected);
+      assert.equal(notices.length, Number(!isOwn && variable === "unset"));
+      assert.deepEqual(await locateLab({ dir: "x" }, terminal), { dir: "x" });
+      assert.deepEqual(await locateLab({ api: "y" }, terminal), { api: "y" });
+    });
+
+test("without a project's lab, LEADERLAB_API comes before the default port", async (t) => {
+  t.mock.method(process, "cwd", () => parse(tmpdir()).root);
+  for (const api of [undefined, otherUrl]) {
+    const terminal = { env: { LEADERLAB_API: api }, clock, err: assert.fail };
+    assert.deepEqual(await locateLab({}, terminal), { api: api ?? defaultApi });
+  }
 });
 
 test("a lab is found from inside its folder, unless it belongs to another user", (t) => {

@@ -13,11 +13,9 @@ const projectLabName = ".lab";
 type LabLocation = { readonly dir: string } | { readonly api: string };
 
 /**
- * Resolves the lab that a command targets, in this order:
- *
- * 1. the one that `--dir`, `--api` or LEADERLAB_API names;
- * 2. the one at the default URL, unless that is another project's `.lab`;
- * 3. the project's lab, whether it is running or not.
+ * Resolves the lab that a command targets: the one that `--dir`, `--api` or LEADERLAB_API names, then
+ * the project's running lab, then the one on the default port, unless that is another project's. If
+ * none of them is running, it returns the project's stopped lab.
  */
 export async function locateLab(
   flags: { readonly dir?: string | undefined; readonly api?: string | undefined },
@@ -31,19 +29,28 @@ export async function locateLab(
   if (dir === undefined) return { api };
 
   const client = new LabApi(api);
+  const paths = getLabPaths(dir);
+  const ownUrl = readLabInfo(paths)?.apiUrl;
   // A shell that has loaded the lab's .env still means that lab after it has stopped.
-  const isOwnUrl = readLabInfo(getLabPaths(dir))?.apiUrl === client.url;
-  if (namedApi && !isOwnUrl) return { api };
+  if (namedApi && ownUrl !== client.url) return { api };
   const isRunning = await isLabRunning(dir);
-  const other = isRunning && isOwnUrl ? undefined : await tryReadStatus(client, clock);
-  // The lab answers, but its lab.json is missing or damaged, so the folder does not lead to it.
-  if (isRunning && other?.dir === getLabPaths(dir).dir) return { api };
-  if (other?.pid === undefined || basename(other.dir ?? "") === projectLabName) return { dir };
-  if (isRunning || other.dir !== null) {
-    const location = visibleText(other.dir === null ? `at ${api}` : `in ${other.dir}`);
-    err(`leaderlab: using the lab ${location}. Pass --dir ${dir} for this project's.\n`);
-  }
+  if (isRunning && !namedApi && ownUrl !== undefined) return { dir };
+
+  const answer = await tryReadStatus(client, clock);
+  if (answer?.pid === undefined) return { dir };
+  // Without its lab.json, the folder does not lead to the running lab.
+  if (answer.dir === paths.dir) return ownUrl === undefined ? { api } : { dir };
+  if (namedApi) return { api };
+  if (isRunning || basename(answer.dir ?? "") === projectLabName) return { dir };
+  const location = visibleText(answer.dir === null ? `at ${api}` : `in ${answer.dir}`);
+  err(`leaderlab: using the lab ${location}. Pass --dir ${dir} for this project's stopped lab.\n`);
   return { api };
+}
+
+/** Returns the relative path of the project's lab if it is running. */
+export async function findRunningProjectLab(): Promise<string | undefined> {
+  const dir = findProjectLab();
+  return dir !== undefined && (await isLabRunning(dir)) ? dir : undefined;
 }
 
 /**

@@ -2,7 +2,7 @@ import { runLncli as run, splitGlobalFlags } from "@leaderlab/lncli";
 import { thisMachine } from "@leaderlab/lncli/this-machine";
 import { CommandError, toCommandError } from "../command-line/usage-error.ts";
 import { type ExitStatus, exitBySignal, firstSignal, type Terminal } from "../terminal/terminal.ts";
-import { hasOwnTarget } from "./has-own-target.ts";
+import { findOwnTarget } from "./find-own-target.ts";
 
 /** Follows lncli's own help, which does not know these flags. */
 const labHelp = `LAB OPTIONS (anywhere on the line):
@@ -30,7 +30,9 @@ export async function runLncliCommand(
   const namesLab =
     ownArgs.some((text) => /^--(dir|api)(=|$)/.test(text)) ||
     splitGlobalFlags(argv).flags.some(({ words: [text = ""] }) => /^--node(=|$)/.test(text));
-  if (!namesLab && hasOwnTarget(argv, terminal.env)) return runLncli(argv, terminal);
+  const target = namesLab ? undefined : findOwnTarget(argv, terminal.env);
+  if (typeof target === "object") await warnOfRunningLab(target.lndDir, terminal);
+  if (target !== undefined) return runLncli(argv, terminal);
   const { expandLabFlags } = await import("./lab-flags.ts");
   try {
     return await runLncli(
@@ -47,6 +49,16 @@ export async function runLncliCommand(
     terminal.err(problem);
     return { code: 1 };
   }
+}
+
+/** Tells a user who may mean the project's running lab that the command goes to a real node. */
+async function warnOfRunningLab(lndDir: string, terminal: Terminal): Promise<void> {
+  const { findRunningProjectLab } = await import("../lab/locate-lab.ts");
+  const dir = await findRunningProjectLab();
+  if (dir === undefined) return;
+  terminal.err(
+    `leaderlab: calling the node in ${lndDir}. Pass --dir ${dir} for this project's running lab.\n`,
+  );
 }
 
 /** Runs `leaderlab lncli`, which works with both simulated and real nodes. */

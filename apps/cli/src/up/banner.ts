@@ -53,6 +53,8 @@ export interface BannerInfo {
   };
   /** The value of LEADERLAB_API, which may point to another lab. */
   readonly envApi?: string | undefined;
+  /** Whether the working directory has a lab, which commands prefer while it runs. */
+  readonly hasProjectLab?: boolean;
   readonly isLocked?: boolean;
 }
 
@@ -223,10 +225,12 @@ function formatShortcutHint({ hasKeys, webUrl, snapshot }: BannerInfo): string {
 /** Formats a command for this lab, with `--dir` or `--api` where needed. */
 export function labCommand(
   text: string,
-  { apiUrl, stored, envApi }: Pick<BannerInfo, "apiUrl" | "stored" | "envApi">,
+  info: Pick<BannerInfo, "apiUrl" | "stored" | "envApi" | "hasProjectLab">,
 ): string {
-  const isDefault = envApi ? envApi === apiUrl : new URL(apiUrl).port === `${defaultWebPort}`;
-  if (isDefault && (stored === undefined || stored.isProjectLab)) return `${program} ${text}`;
+  const { apiUrl, stored, envApi, hasProjectLab } = info;
+  const isOnDefaultPort = new URL(apiUrl).port === `${defaultWebPort}`;
+  const isFound = stored ? stored.isProjectLab : envApi || (isOnDefaultPort && !hasProjectLab);
+  if (isFound && (!envApi || envApi === apiUrl)) return `${program} ${text}`;
   return `${program} ${text} ${stored ? `--dir ${quote(stored.dir)}` : `--api ${apiUrl}`}`;
 }
 
@@ -252,7 +256,8 @@ function nodeTable(info: BannerInfo, style: Style, columns = Infinity): string[]
     stored,
   } = info;
   const [first] = [...nodes, ...peers];
-  if (first === undefined) return ["  No nodes: this etcd is for your own programs."];
+  if (first === undefined)
+    return [`  No nodes: this ${stored ? "bitcoind" : "etcd"} is for your own programs.`];
   const rows = [...nodes, ...peers].map((node, index) => [
     node.name,
     info.nodes[index]?.restUrl ?? "",
@@ -313,6 +318,8 @@ function nextCommands(info: BannerInfo): string[] {
 }
 
 function storedLabCommands(info: BannerInfo): string[] {
+  if (info.nodes.length === 0)
+    return ["mine 6", "add-peer alice"].map((text) => labCommand(text, info));
   const payer = info.peers[info.snapshot.nodes.length === 0 ? 1 : 0];
   const payee = info.snapshot.nodes.length === 0 ? info.peers[0]?.name : "lnd";
   return [

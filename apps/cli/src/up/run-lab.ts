@@ -143,9 +143,10 @@ function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): 
 
 /** Returns the lab's URL and folder, from which `labCommand` derives `--dir` or `--api`. */
 function describeLocation({ apiUrl, isNew }: LaunchedLab, { dir }: UpOptions, { env }: Terminal) {
-  const location = { apiUrl, envApi: env["LEADERLAB_API"] };
-  if (dir === undefined) return location;
   const projectLab = findProjectLab();
+  const hasProjectLab = projectLab !== undefined;
+  const location = { apiUrl, envApi: env["LEADERLAB_API"], hasProjectLab };
+  if (dir === undefined) return location;
   const isProjectLab = projectLab !== undefined && resolve(projectLab) === resolve(dir);
   return { ...location, stored: { dir, isNew, isProjectLab } };
 }

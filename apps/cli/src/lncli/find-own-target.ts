@@ -15,15 +15,17 @@ const targetFlags = [
 ];
 
 /**
- * Whether the real lncli would have a node to call: a flag or a variable describes one, or the user
- * has an lnd directory. Such a command must never go to a lab instead.
+ * Returns how the real lncli would find a node to call: a flag or a variable names one, or the user has
+ * an lnd directory. Such a command must never go to a lab instead.
  */
-export function hasOwnTarget(argv: readonly string[], env: Terminal["env"]): boolean {
+export function findOwnTarget(
+  argv: readonly string[],
+  env: Terminal["env"],
+): "named" | { readonly lndDir: string } | undefined {
   const given = new Map(splitGlobalFlags(argv).flags.map(({ name, value = "" }) => [name, value]));
   const read = (name: string) => given.get(name) ?? env[`LNCLI_${name.toUpperCase()}`];
-  return (
-    targetFlags.some((name) => read(name) !== undefined) ||
-    (read("network") ?? "regtest").toLowerCase() !== "regtest" ||
-    existsSync(thisMachine.environment(env).appDir("lnd"))
-  );
+  if (targetFlags.some((name) => read(name) !== undefined)) return "named";
+  const lndDir = thisMachine.environment(env).appDir("lnd");
+  if (existsSync(lndDir)) return { lndDir };
+  return (read("network") ?? "regtest").toLowerCase() === "regtest" ? undefined : "named";
 }
