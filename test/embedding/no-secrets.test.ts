@@ -221,6 +221,41 @@ test("a password in place of the command, or in a running lab's flags, is not pr
   for (const text of plant()) assert.deepEqual(await run([text]), []);
 });
 
+test("a login is not printed when its flag is misplaced or misquoted", async () => {
+  const leaks: string[] = [];
+  for (const [command, flag] of [
+    ["proxy", "--etcd-user"],
+    ["up", "--etcd-user"],
+    ["up", "--bitcoind-auth"],
+  ] as const) {
+    const start = [command, ...(requiredArgs[command] ?? [])];
+    for (const login of passwords.map((password) => `root:${password}`)) {
+      const slips = [
+        [...start, `${flag} ${login}`],
+        [...start, `${flag}s`, login],
+        [`${flag}=${login}`, ...start],
+        [flag, login, ...start],
+        [`${command} ${flag} ${login} --json`],
+        [`${command} ${flag}='${login}'`],
+      ];
+      for (const argv of slips) leaks.push(...(await run(argv)));
+    }
+  }
+  assert.deepEqual(leaks, []);
+});
+
+test("a private key in place of its file's path is not printed", async () => {
+  const base64 = `MHcCAQEE${`${marker}+${marker}/`.repeat(8)}==`;
+  const wrapped = base64.replace(/.{68}/g, "$&\n");
+  const pem = `-----BEGIN EC PRIVATE KEY-----\n${wrapped}\n-----END EC PRIVATE KEY-----`;
+  const start = ["proxy", "--node=127.0.0.1:1", "--etcd=https://127.0.0.1:1"];
+  const leaks: string[] = [];
+  for (const key of [base64, wrapped, pem])
+    for (const flag of [["--etcd-key", key], [`--etcd-key=${key}`], [`--etcd-key ${key}`]])
+      leaks.push(...(await run([...start, ...flag])));
+  assert.deepEqual(leaks, []);
+});
+
 const backends = [{ name: "a", grpcAddress: "127.0.0.1:1" }];
 const library: readonly (readonly [(options: never) => Promise<unknown>, string[], object?])[] = [
   // The library prints a folder's path as it is.

@@ -1,7 +1,7 @@
 import { findSecrets } from "./find-secrets.ts";
 import { type Range, replaceRanges } from "./ranges.ts";
 import { secretPlaceholder } from "./secret-masker.ts";
-import { plainName } from "./secret-names.ts";
+import { loginName, plainName } from "./secret-names.ts";
 
 /** A path, which names a secret's file and is needed to understand an error. */
 const pathPattern = /^[/.~]|\.macaroon$/;
@@ -10,7 +10,6 @@ const leadingFlags = String.raw`^(?:-[\w.-]+[= ]){0,2}`;
 
 /** The 24 words of an lnd seed. */
 const seedWords = String.raw`(?:[a-z]{3,8}[\s,]{1,8}){23}[a-z]{3,8}`;
-const seedPattern = new RegExp(`^${seedWords}$`, "i");
 
 /** An argument that is one seed, setting or login. A password may contain any character. */
 const wholeArgumentPatterns = [
@@ -18,7 +17,11 @@ const wholeArgumentPatterns = [
   String.raw`${leadingFlags}[\w.-]*${plainName}[ :]+(.+)`,
   String.raw`${leadingFlags}(?:-|\w+\.)[\w.-]*${plainName}=(.+)`,
   String.raw`${leadingFlags}(?:\w+://)?[\w.@-]*:(?!//|\d{1,5}[/ ,])(.+)@(?!sha256:)`,
+  String.raw`(?:^|\s)--[\w.-]{0,40}${loginName}[= ]+["']?[^\s:]{0,200}:(?!//)(.+)`,
 ].map((pattern) => new RegExp(pattern, "dis"));
+
+/** A secret of this length, such as a seed or a key, cannot be an ordinary word or a part of one. */
+const unmistakableLength = 32;
 
 /** How many characters before a secret identify a repetition of its argument. */
 const contextLength = 4;
@@ -54,7 +57,7 @@ export function createCommandMasker(argv: readonly string[]): (text: string) => 
       findWord(text, value).filter(
         ([start]) =>
           secretStarts.includes(start) ||
-          seedPattern.test(value) ||
+          value.length >= unmistakableLength ||
           (context !== "" && text.endsWith(context, start)),
       ),
     );
@@ -72,15 +75,19 @@ function listSecrets(word: string, previousWord = ""): readonly Secret[] {
   if (secretFlag.test(previousWord) && /^[^-]/.test(word) && !pathPattern.test(word)) {
     return [{ value: word, context: "" }];
   }
+  // A flag's name may be all that marks its value as a secret.
+  const isValue = /^--[\w.-]+$/.test(previousWord) && !word.startsWith("-");
+  const withFlag = isValue ? listSecrets(`${previousWord}=${word}`) : [];
   // A message may repeat a flag's value without the flag.
   const valueStart = word.startsWith("-") ? word.indexOf("=") + 1 : 0;
-  return findInArgument(word).map(([start, end]) => ({
+  const own = findInArgument(word).map(([start, end]) => ({
     value: word.slice(start, end),
     context: word.slice(
       Math.max(start > valueStart ? valueStart : 0, start - contextLength),
       start,
     ),
   }));
+  return [...own, ...withFlag];
 }
 
 function findInArgument(word: string): readonly Range[] {

@@ -1,7 +1,7 @@
 // Each pattern in this file captures a secret in one of its groups. To keep the search linear, a
 // repetition is either bounded, or ends where the next match of its pattern could begin.
 import type { Range } from "./ranges.ts";
-import { ambiguousName, anyName, plainName } from "./secret-names.ts";
+import { ambiguousName, anyName, loginName, plainName } from "./secret-names.ts";
 
 const { raw } = String;
 
@@ -38,6 +38,8 @@ const namedPatterns = [
   // `--password …`
   `${flag}${plainName}${nextArgument}${value}`,
   `${flag}${ambiguousName}${nextArgument}${notPathOrNumber}${value}`,
+  // A private key in base64 where its file's path belongs. It excludes a node's public key.
+  raw`${flag}key(?:[-_]?(?:file|path))?(?:=|${nextArgument})["']?(?![/.~]|0[23][\da-f]{64}\b)([\w+/]{64}(?:[\w+/=\r\n]*[\w+/=])?)`,
   // Directives without an equals sign: a proxy's `X-Api-Key …` header, and a Dockerfile's `ENV RPCPASS …`.
   raw`(?:\bx-[\w-]{0,40}${plainName}|^ENV[ \t]+\w{0,60}${plainName}|insecure-password|\bauth_pass)[ \t]+${value}`,
   raw`authorization\W{1,8}(?:basic|bearer)[ \t\\]+${value}`,
@@ -57,8 +59,8 @@ const positionalPatterns = [
   raw`(?<![^\s="'])\w{1,64}:(?!//)${notReference}([^\s"']{1,200})@(?!sha\d)[\w.-]{1,255}:\d`,
   // The DSN of Go's MySQL driver.
   raw`\w:${notReference}([^\s:]{1,256})@(?:tcp|unix)\(`,
-  // curl's `-u user:…`, and HAProxy's `stats auth user:…`
-  raw`(?:[\s"']-[a-z]{0,8}u|--user|stats[ \t]+auth)(?:=|${nextArgument})["']?[^\s:"']{0,200}:(?!\d+\s)${value}`,
+  // curl's `-u user:…`, `--etcd-user root:…`, and HAProxy's `stats auth user:…`
+  raw`(?:[\s"']-[a-z]{0,8}u|--[\w.-]{0,40}${loginName}|stats[ \t]+auth)(?:=|${nextArgument})["']?[^\s:"']{0,200}:(?!\d+\s|//)${value}`,
   // `echo … | lncli unlock --stdin`, and the same with a here-string or a here-document.
   raw`(?<![\w-])(?:echo|printf)(?:[ \t]+(?:-\w+|["']?%s(?:\\n)?["']?)){0,8}[ \t]+(?=[^\n]{1,1024}\|)${value}\\?["']?[ \t]{0,40}\|[^|\n]{0,300}\blncli\b`,
   raw`\blncli\b[^|\n]{0,300}<<<[ \t]*${value}`,
@@ -98,7 +100,7 @@ const patternsByMode = {
 
 /** Every pattern needs one of these, so most texts are done after a single scan. */
 const hint = new RegExp(
-  raw`${anyName}|@|-[a-z]{0,8}u|lncli|0201036c|AgEDbG5k|prv|-BEGIN |^word `,
+  raw`${anyName}|key|user|@|-[a-z]{0,8}u|lncli|0201036c|AgEDbG5k|prv|-BEGIN |^word `,
   "i",
 );
 
@@ -125,7 +127,7 @@ export function findSecrets(text: string, mode: keyof typeof patternsByMode): re
 const assigningArgument = new RegExp(raw`^(?:--env=)?[\w.-]{0,40}${anyName}=(?=.)`, "is");
 const secretFlag = new RegExp(raw`^-[\w.-]{0,40}${anyName}$`, "i");
 /** Matches `--user name:` up to its password. It excludes a URL, and Docker's `--user 1000:1000`. */
-const userArgument = /^(?:--user[ =]|-u )[^\s:]*:(?!\/\/|\d*$)/;
+const userArgument = new RegExp(raw`^(?:--[\w.-]{0,40}${loginName}[ =]|-u )[^\s:]*:(?!//|\d*$)`);
 
 /**
  * Returns the range of an argument's secret, which may contain anything: the whole argument after

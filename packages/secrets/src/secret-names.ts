@@ -29,6 +29,9 @@ export const ambiguousName = anyOf([
   "client[-_]?key",
 ]);
 
+/** Names of flags whose value is a login, `NAME:PASSWORD`. */
+export const loginName = anyOf(["user", "auth"]);
+
 /** Matches the end of any name of a secret. */
 export const anyName = anyOf([plainName, ambiguousName]);
 
