@@ -7,6 +7,7 @@ import { startLab } from "@leaderlab/lab";
 import { runToEnd } from "../harness/child-process.ts";
 import { leaderlabBin } from "../harness/leaderlab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
+import { root } from "../tidy/source-files.ts";
 
 /** Like Go, lncli takes the home folder from the system. This keeps it away from a real ~/.lnd. */
 const useHomeVariable = `--import=data:text/javascript,
@@ -17,10 +18,10 @@ const useHomeVariable = `--import=data:text/javascript,
 
 async function startProject() {
   const folder = temporaryFolder();
-  const root = join(folder.path, "Bob's shop");
-  const cwd = join(root, "src", "payments");
+  const project = join(folder.path, "Bob's shop");
+  const cwd = join(project, "src", "payments");
   mkdirSync(cwd, { recursive: true });
-  const lab = await startLab({ dir: join(root, ".lab") });
+  const lab = await startLab({ dir: join(project, ".lab") });
   return {
     lab,
     home: folder.path,
@@ -59,7 +60,22 @@ test("lncli never calls the lab in place of a node that the real lncli would cal
   await assertNoLab("lncli getinfo", { LNCLI_RPCSERVER: "localhost:1" });
   mkdirSync(join(project.home, ".lnd"));
   await assertNoLab("lncli getinfo");
+  const notice = /^leaderlab: calling the node in \S+\.lnd\. Pass --dir \.\.\/\.\.\/\.lab /m;
+  assert.match((await project.run("lncli getinfo")).output, notice);
+  assert.doesNotMatch((await project.run("lncli --rpcserver=localhost:1 getinfo")).output, notice);
   assert.match((await project.run("lncli --node alice getinfo")).output, /"alias": +"alice"/);
+});
+
+test("a lab starts for a user ID without a passwd entry", async () => {
+  using folder = temporaryFolder();
+  const noEntry = useHomeVariable.replace(
+    "({ homedir: process.env.HOME })",
+    "{ throw new Error(); }",
+  );
+  const script = `import { startLab } from "leaderlab"; await (await startLab()).stop();`;
+  const command = [process.execPath, noEntry, "--input-type=module", "--eval", script] as const;
+  const { code, output } = await runToEnd(command, { cwd: root, env: { HOME: folder.path } });
+  assert.equal(code, 0, output);
 });
 
 for (const options of [{}, { db: "etcd" }] as const) {

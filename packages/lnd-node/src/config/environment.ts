@@ -12,7 +12,7 @@ export function systemEnvironment(
   programName = "lnd",
   variables: LndEnvironment["variables"] = process.env,
 ): LndEnvironment {
-  const homeDir = userInfo().homedir;
+  const homeDir = findHomeDir(variables);
   return {
     programName,
     variables,
@@ -22,6 +22,15 @@ export function systemEnvironment(
     readTextFile,
     fileExists: existsSync,
   };
+}
+
+/** Like lnd, falls back on HOME for a user ID without a passwd entry, as under `docker run --user`. */
+function findHomeDir(variables: LndEnvironment["variables"]): string {
+  try {
+    return userInfo().homedir;
+  } catch {
+    return variables["HOME"] ?? "";
+  }
 }
 
 function readTextFile(path: string): string {
