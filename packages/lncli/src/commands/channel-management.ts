@@ -199,6 +199,8 @@ export const channelManagementCommands: readonly Command[] = [
       listFlag("address_remove", "an address to remove"),
       stringFlag("alias", "the new alias"),
       stringFlag("color", "the new color, as #RRGGBB"),
+      listFlag("feature_bit_add", "a feature bit to set"),
+      listFlag("feature_bit_remove", "a feature bit to clear"),
     ],
     needsMacaroon,
     load: async () => (await loadManageHandlers()).runUpdateAnnouncement,

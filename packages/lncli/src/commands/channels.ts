@@ -4,6 +4,12 @@ import { simpleCall } from "./simple-call.ts";
 
 const needsMacaroon = true;
 
+/** The flag with which the graph's commands ask for the signatures of channel announcements. */
+export const authProofFlag = booleanFlag(
+  "include_auth_proof",
+  "include the announcement signatures",
+);
+
 /** Commands that list channels, peers and the graph. */
 export const channelCommands: readonly Command[] = [
   {
@@ -53,10 +59,7 @@ export const channelCommands: readonly Command[] = [
     name: "describegraph",
     category: "Graph",
     usage: "Shows the channel graph.",
-    flags: [
-      booleanFlag("include_unannounced", "include unannounced channels"),
-      booleanFlag("include_auth_proof", "include the announcement signatures"),
-    ],
+    flags: [booleanFlag("include_unannounced", "include unannounced channels"), authProofFlag],
     needsMacaroon,
     load: async () => (await import("../handlers/channels.ts")).runDescribeGraph,
   },

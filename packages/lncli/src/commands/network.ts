@@ -1,5 +1,6 @@
 import type { Command } from "../core/command.ts";
 import { booleanFlag, integerFlag, stringFlag } from "../core/flag.ts";
+import { authProofFlag } from "./channels.ts";
 import { simpleCall } from "./simple-call.ts";
 
 const needsMacaroon = true;
@@ -38,6 +39,7 @@ export const networkCommands: readonly Command[] = [
     flags: [
       stringFlag("pub_key, node_key", "the node's public key"),
       booleanFlag("include_channels", "include the node's channels"),
+      authProofFlag,
     ],
     needsMacaroon,
     load: async () => (await loadRoutes()).runGetNode,
@@ -50,6 +52,7 @@ export const networkCommands: readonly Command[] = [
     flags: [
       stringFlag("chan_id", "the short channel ID"),
       stringFlag("chan_point", "the channel point, as txid:output_index"),
+      authProofFlag,
     ],
     needsMacaroon,
     load: async () => (await loadRoutes()).runGetChannel,

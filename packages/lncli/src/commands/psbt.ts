@@ -5,6 +5,10 @@ import { feeFlags, minConfsFlag, strategyFlag } from "./spending-flags.ts";
 const category = "Wallet";
 const needsMacaroon = true;
 const loadPsbt = () => import("../handlers/psbt.ts");
+const fundingFlags = [
+  stringFlag("account", "the account to take coins from"),
+  stringFlag("change_type", "p2tr for a taproot change output"),
+];
 
 /** The `wallet psbt` subcommands. */
 export const psbtCommands: readonly Command[] = [
@@ -17,8 +21,15 @@ export const psbtCommands: readonly Command[] = [
       stringFlag("outputs", "a JSON object of amounts by address, instead of a template"),
       stringFlag("inputs", "a JSON array of inputs, each as txid:output_index"),
       ...feeFlags,
+      integerFlag("unsigned", "sat_per_kw", "the fee rate in sat per 1,000 weight units"),
+      ...fundingFlags,
       minConfsFlag,
       strategyFlag,
+      {
+        names: ["max_fee_ratio"],
+        kind: "float",
+        usage: "the highest ratio of the fee to the outputs; default: 0.2",
+      },
     ],
     needsMacaroon,
     load: async () => (await loadPsbt()).runFundPsbt,
@@ -28,7 +39,10 @@ export const psbtCommands: readonly Command[] = [
     category,
     usage: "Signs a PSBT, and extracts its transaction.",
     argsUsage: "funded_psbt",
-    flags: [stringFlag("funded_psbt", "the PSBT, in base64")],
+    flags: [
+      stringFlag("funded_psbt", "the PSBT, in base64"),
+      stringFlag("account", "the account that signs"),
+    ],
     needsMacaroon,
     load: async () => (await loadPsbt()).runFinalizePsbt,
   },
@@ -44,8 +58,7 @@ export const psbtCommands: readonly Command[] = [
       ),
       stringFlag("inputs", "a JSON array of inputs, each as txid:output_index"),
       ...feeFlags,
-      stringFlag("account", "the account to take coins from"),
-      stringFlag("change_type", "p2tr for a taproot change output"),
+      ...fundingFlags,
       {
         ...integerFlag(
           "integer",

@@ -159,7 +159,12 @@ export const lncliTexts = {
   noBackupChannel: "must specify chan_point if --all isn't set",
   unreadableBackup: (reason: string) => `unable to decode packed backup: ${reason}`,
   invalidJson: (example: string) => `expected JSON such as ${example}`,
-  psbtFee: "either conf_target or sat_per_vbyte should be set, but not both",
+  psbtFee: "only one of conf_target, sat_per_vbyte, or sat_per_kw can be set at the same time",
+  noAnnouncementChanges: "no changes for the node information detected",
+  blindedFinalDelta: "`final_cltv_delta` should not be provided if a blinded path is provided",
+  blindedRouteHints: "--route_hints should not be used if blinded paths are set",
+  blindedHop: (text: string) =>
+    `blinded hops should be expressed as blinded_node_id:hex_encrypted_data, got: ${text}`,
   deleteTargetMissing: "either --all or --payment_hash must be set, not both",
   hopsRequired: "hops required",
   estimateMissing: "fee estimation arguments missing",

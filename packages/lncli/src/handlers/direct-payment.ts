@@ -66,7 +66,7 @@ function readPaymentHash({ flags, terminal }: CommandContext, args: string[]) {
  * Parses `--route_hints`. The error for a non-array matches Go's json.Unmarshal, and the other
  * error messages are leaderlab's own.
  */
-function parseRouteHints(text: string): readonly lnd.RouteHintInput[] {
+export function parseRouteHints(text: string): readonly lnd.RouteHintInput[] {
   let hints: unknown;
   try {
     hints = JSON.parse(text);

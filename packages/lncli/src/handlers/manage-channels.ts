@@ -75,13 +75,26 @@ export const runNodeMetrics = callAndPrint(
 /** `lncli peers updatenodeannouncement` */
 export const runUpdateAnnouncement = callAndPrint(
   ({ peers }) => peers.methods.UpdateNodeAnnouncement,
-  ({ flags }) => ({
-    alias: flags.string("alias"),
-    color: flags.string("color"),
-    address_updates: (["ADD", "REMOVE"] as const).flatMap((action) =>
-      flags.list(`address_${action.toLowerCase()}`).map((address) => ({ action, address })),
-    ),
-  }),
+  ({ flags }) => {
+    if (flags.count === 0) throw new LncliError(lncliTexts.noAnnouncementChanges);
+    const listUpdates = (prefix: string) =>
+      (["ADD", "REMOVE"] as const).flatMap((action) =>
+        flags.list(`${prefix}_${action.toLowerCase()}`).map((value) => ({ action, value })),
+      );
+    return {
+      alias: flags.string("alias"),
+      color: flags.string("color"),
+      address_updates: listUpdates("address").map(({ action, value }) => ({
+        action,
+        address: value,
+      })),
+      feature_updates: listUpdates("feature_bit").map(({ action, value }) => ({
+        action,
+        // The enum has no name for most bits.
+        feature_bit: Number(BigInt.asIntN(32, parseInteger(value))) as unknown as lnd.FeatureBit,
+      })),
+    };
+  },
 );
 
 /** `lncli updatechanpolicy` */

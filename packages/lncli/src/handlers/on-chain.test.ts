@@ -117,14 +117,15 @@ test("wallet psbt fund takes a template or outputs, and by default aims at six b
     raw: { inputs: [coin], outputs: { a: 1 } },
     target_conf: 6,
     min_confs: 1,
+    max_fee_ratio: 0.2,
   });
-  const template = { psbt: bytes("01"), min_confs: 1 };
+  const template = { psbt: bytes("01"), min_confs: 1, max_fee_ratio: 0.2 };
   const fund = "wallet psbt fund --template_psbt AQ==";
   await assertSends(`${fund} --conf_target 1`, FundPsbt, { ...template, target_conf: 1 });
   await assertSends(`${fund} --sat_per_vbyte 2`, FundPsbt, { ...template, sat_per_vbyte: 2 });
   await assertRejected({
     [`${fund} --conf_target 1 --sat_per_vbyte 2`]:
-      "either conf_target or sat_per_vbyte should be set, but not both",
+      "only one of conf_target, sat_per_vbyte, or sat_per_kw can be set at the same time",
     "wallet psbt fund --inputs [1]": 'expected JSON such as ["TXID:0"]',
   });
   const lock = { id: bytes("0a"), outpoint: coin, expiration: 7, pk_script: bytes("03"), value: 9 };

@@ -11,12 +11,14 @@ import { readInputs, readTemplate } from "./psbt-template.ts";
 
 const { methods } = walletKit;
 const defaultConfTarget = 6;
+const defaultMaxFeeRatio = 0.2;
 
 /** `lncli wallet psbt fund` */
 export const runFundPsbt: CommandHandler = async ({ flags, connection, terminal, showHelp }) => {
   if (flags.count === 0) return showHelp();
-  const { target_conf, sat_per_vbyte } = feeFields(flags);
-  if (target_conf !== 0 && sat_per_vbyte !== "0") throw new LncliError(lncliTexts.psbtFee);
+  if (["conf_target", "sat_per_vbyte", "sat_per_kw"].filter((name) => flags.isSet(name)).length > 1)
+    throw new LncliError(lncliTexts.psbtFee);
+  const satPerKw = flags.unsigned("sat_per_kw");
   const raw = {
     inputs: readInputs(flags),
     outputs: parseAmounts(flags.string("outputs") || "{}"),
@@ -24,9 +26,11 @@ export const runFundPsbt: CommandHandler = async ({ flags, connection, terminal,
   const psbt = Buffer.from(flags.string("template_psbt"), "base64");
   const request = {
     ...(psbt.length > 0 ? { psbt } : { raw }),
-    ...psbtFeeFields(flags),
+    ...(satPerKw > 0n ? { sat_per_kw: String(satPerKw) } : psbtFeeFields(flags)),
+    ...fundingFields(flags),
     ...confirmationFields(flags),
     ...strategyFields(flags),
+    max_fee_ratio: flags.isSet("max_fee_ratio") ? flags.float("max_fee_ratio") : defaultMaxFeeRatio,
   };
   const reply = await connection.unary(methods.FundPsbt, request, terminal.cancelOnSignal());
   printJson(terminal, formatFunded(reply));
@@ -42,7 +46,7 @@ export const runFinalizePsbt: CommandHandler = async ({
 }) => {
   const text = flags.string("funded_psbt") || args[0];
   if (text === undefined) return showHelp();
-  const request = { funded_psbt: Buffer.from(text, "base64") };
+  const request = { funded_psbt: Buffer.from(text, "base64"), account: flags.string("account") };
   const reply = await connection.unary(methods.FinalizePsbt, request, terminal.cancelOnSignal());
   printJson(terminal, {
     psbt: reply.signed_psbt.toString("base64"),
@@ -74,13 +78,9 @@ export const runFundTemplate = callAndFormat(
       throw new LncliError(lncliTexts.conflict("conf_target and sat_per_vbyte"));
     const index = Number(flags.integer("change_output_index"));
     if (index < -1) throw new LncliError(lncliTexts.changeIndex(index));
-    const hasChangeType = flags.isSet("change_type");
-    if (hasChangeType && flags.string("change_type") !== "p2tr")
-      throw new LncliError(lncliTexts.changeType(flags.string("change_type")));
     return {
       coin_select: { psbt, ...(index < 0 ? { add: true } : { existing_output_index: index }) },
-      account: flags.string("account"),
-      ...(hasChangeType && { change_type: "CHANGE_ADDRESS_TYPE_P2TR" as const }),
+      ...fundingFields(flags),
       ...psbtFeeFields(flags),
       ...confirmationFields(flags),
       ...strategy,
@@ -88,6 +88,14 @@ export const runFundTemplate = callAndFormat(
   },
   formatFunded,
 );
+
+function fundingFields(flags: FlagValues) {
+  const account = flags.string("account");
+  if (!flags.isSet("change_type")) return { account };
+  const type = flags.string("change_type");
+  if (type !== "p2tr") throw new LncliError(lncliTexts.changeType(type));
+  return { account, change_type: "CHANGE_ADDRESS_TYPE_P2TR" as const };
+}
 
 function psbtFeeFields(flags: FlagValues) {
   const { target_conf, sat_per_vbyte } = feeFields(flags);

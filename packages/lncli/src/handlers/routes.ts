@@ -5,6 +5,7 @@ import type { FlagValues } from "../core/flag.ts";
 import { LncliError, lncliTexts } from "../core/lncli-texts.ts";
 import { callAndPrint } from "./call-and-print.ts";
 import { parsePublicKey } from "./channels.ts";
+import { parseRouteHints } from "./direct-payment.ts";
 import { stripLightningPrefix } from "./payment-request.ts";
 
 /** `lncli queryroutes` */
@@ -29,9 +30,43 @@ export const runQueryRoutes = callAndPrint(
       time_pref: flags.float("time_pref"),
       cltv_limit: Number(flags.unsigned("cltv_limit")),
       final_cltv_delta: Number(flags.integer("final_cltv_delta")),
+      ...readLastHops(flags),
     };
   },
 );
+
+/** Reads the hops that the graph does not have: a blinded path, or route hints. */
+function readLastHops(flags: FlagValues) {
+  const hasHints = flags.isSet("route_hints");
+  if (!flags.isSet("blinding_point"))
+    return hasHints ? { route_hints: parseRouteHints(flags.string("route_hints")) } : {};
+  if (flags.isSet("final_cltv_delta")) throw new LncliError(lncliTexts.blindedFinalDelta);
+  const readKey = (name: string) =>
+    parsePublicKey(flags.string(name), (reason) => `decode ${name.replace("_", " ")}: ${reason}`);
+  const blinded_path = {
+    introduction_node: readKey("introduction_node"),
+    blinding_point: readKey("blinding_point"),
+    blinded_hops: flags.list("blinded_hops").map(parseBlindedHop),
+  };
+  if (hasHints) throw new LncliError(lncliTexts.blindedRouteHints);
+  const readUint32 = (name: string) => Number(BigInt.asUintN(32, flags.unsigned(name)));
+  const path = {
+    blinded_path,
+    base_fee_msat: String(flags.unsigned("blinded_base_fee")),
+    proportional_fee_rate: readUint32("blinded_ppm_fee"),
+    total_cltv_delta: readUint32("blinded_cltv"),
+  };
+  return { blinded_payment_paths: [path] };
+}
+
+function parseBlindedHop(text: string, index: number) {
+  const [node = "", data, ...extra] = text.split(":");
+  if (data === undefined || extra.length > 0) throw new LncliError(lncliTexts.blindedHop(text));
+  return {
+    blinded_node: parsePublicKey(node, (reason) => `hop: ${index} node: ${reason}`),
+    encrypted_data: parseHex(data, (reason) => `hop: ${index} data: ${reason}`),
+  };
+}
 
 /** `lncli getnodeinfo` */
 export const runGetNode = callAndPrint(
@@ -39,6 +74,7 @@ export const runGetNode = callAndPrint(
   ({ flags, args }) => ({
     pub_key: flags.isSet("pub_key") ? flags.string("pub_key") : (args[0] ?? ""),
     include_channels: flags.boolean("include_channels"),
+    include_auth_proof: flags.boolean("include_auth_proof"),
   }),
 );
 
@@ -48,6 +84,7 @@ export const runGetChannel = callAndPrint(
   ({ flags, args }) => ({
     chan_id: flags.isSet("chan_id") ? flags.string("chan_id") : (args[0] ?? "0"),
     chan_point: flags.string("chan_point"),
+    include_auth_proof: flags.boolean("include_auth_proof"),
   }),
 );
 
