@@ -41,8 +41,13 @@ export class LndPeer extends LndClient implements AsyncDisposable {
     ]);
   }
 
+  /** The current or most recent process. */
+  get process(): TestProcess {
+    return this.#process ?? assert.fail("lnd has not been started.");
+  }
+
   awaitActive(): Promise<void> {
-    return this.awaitServing(this.#process ?? assert.fail("lnd has not been started."));
+    return this.awaitServing(this.process);
   }
 
   /** Sends a signal, and waits for lnd to exit. */

@@ -8,6 +8,7 @@ import { EtcdCluster } from "./etcd-cluster.ts";
 import { watchdogScript } from "./guarded-process.ts";
 import { playKilledMigration } from "./killed-migration.ts";
 import { ldkIncidents } from "./ldk-incidents.ts";
+import { playLostBackend } from "./lost-backend/play-lost-backend.ts";
 import { playMaintenance } from "./maintenance.ts";
 import { outages } from "./outages/outages.ts";
 import { playOutage } from "./outages/play-outage.ts";
@@ -45,7 +46,7 @@ function readArguments() {
   }
 }
 
-const names = [...Object.keys({ ...ldkIncidents, ...otherIncidents }), "refunds"];
+const names = [...Object.keys({ ...ldkIncidents, ...otherIncidents }), "refunds", "lost-backend"];
 const { values, positionals } = readArguments();
 const [name = "", rounds = "1", earlierScript] = positionals;
 const [incident, playOther] = [ldkIncidents[name], otherIncidents[name]];
@@ -58,13 +59,14 @@ const isKnown = name === "snapshot" ? setup.snapshot : names.includes(name);
 const hasNumbers = /^[1-9]\d*$/.test(rounds) && /^\d+$/.test(values.latency ?? "0");
 if (!isKnown || !hasNumbers || (incident?.upgrades && !earlierScript)) exitWithUsage();
 /** These incidents create their own nodes, so no option applies to them. */
-const hasOwnNodes = ["maintenance", "killed-migration", "refunds"].includes(name);
+const hasOwnNodes = ["maintenance", "killed-migration", "refunds", "lost-backend"].includes(name);
 if (hasOwnNodes && Object.keys(values).length > 0) exitWithUsage();
 
 /** Plays the incident, and returns what was seen with each watchdog or database. */
 async function play(folder: string): Promise<object[]> {
   const { snapshot, tables } = setup;
   if (name === "refunds") return playRefunds({ folder, defer }, Number(rounds));
+  if (name === "lost-backend") return playLostBackend({ folder, defer });
   const scripts = [watchdogScript, earlierScript ?? watchdogScript];
   const versions = new Map(scripts.map((script) => [script, readVersions(script)]));
   if (name === "snapshot" && snapshot) {

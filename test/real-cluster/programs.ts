@@ -39,6 +39,14 @@ export function readWalletVersions() {
   };
 }
 
+/** Returns the versions that a recording of a lost chain backend names. */
+export function readBackendVersions() {
+  const bitcoind = execFileSync(programs.bitcoind, ["-version", "-nosettings"], {
+    encoding: "utf8",
+  });
+  return { lnd: read(programs.lnd), bitcoind: bitcoind.split("\n")[0] };
+}
+
 /** Hashes the two safeguards without their comments. */
 export function hashSafeguards(script = watchdogScript) {
   return {
