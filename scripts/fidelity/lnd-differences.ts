@@ -12,6 +12,8 @@ export const lndDifferences: Differences = {
     "The simulated [watchdog](reference/watchdog.md#in-a-lab) has no setting for its start timeout. After a freeze, lnd always runs for 0.5 s before the kill; in a paused virtual machine it can run [much longer](reference/watchdog.md#limits). While the watchdog waits for etcd, a simulated node reports `WAITING_TO_START`, and exits with 1 if it is stopped. The real script has not started lnd at that point, and exits with 0. The simulated fence waits 3 s for the old leader only if the lab has a watchdog too, and the real one always does. In a handover, the simulated watchdog never dies with lnd, and its calls to etcd take milliseconds because it starts no etcdctl. It always knows lnd's lease, whereas the real one leaves a lease to expire until it has found the key. If another process has joined with the same ID, it leaves the lease only while that key exists, and a planned stop still kills lnd. It never turns the handover off, for example for a wrapper or a read-only etcd role.",
   "Chain backend":
     "A lab's nodes share its chain. A standalone node behaves as with `nochainbackend`, even if it is configured for btcd or bitcoind. With neutrino, it stays in RPC_ACTIVE.",
+  "A lost chain backend":
+    "[A stopped bitcoind](reference/lab.md#a-lost-chain-backend) follows one recording of 33 calls to lnd 0.21.2 with Bitcoin Knots 29.4, in every version. Related calls, such as `SendMany`, and the errors of all but `GetInfo` follow lnd's source. Other calls answer as usual, including the lab's own, and a node still sees the transactions that its peers publish. A waiting call goes on as soon as bitcoind is back. Real lnd waits for its next retry, and can then get bitcoind's error -28 while that starts.",
   "An old chain tip":
     "A node stays synced however old the last block is, so that an idle lab keeps working. lnd counts a tip older than two hours as not synced, also on regtest: until the next block, `synced_to_chain` is false, it neither opens nor accepts channels, and a starting node stays in RPC_ACTIVE.",
   "A failover at a point":
@@ -41,7 +43,7 @@ export const lndDifferences: Differences = {
   "etcd lost during a start":
     "Once its wallet is loaded, a starting node gives up at the first 30 s timeout. lnd can keep going through more than three such timeouts.",
   "Health checks":
-    "Only the leader check runs. With an interval of 0, it runs continuously. Judging by its source, real lnd would panic.",
+    "Only the leader check runs, and in a lab the chain backend's. With an interval of 0, the leader check runs continuously. Judging by its source, real lnd would panic.",
   Wallet:
     "Passwords are hashed at a lower scrypt cost than lnd's. InitWallet refuses an extended key and watch-only accounts, and an existing seed does not rescan the chain. The only account besides the default one is `imported`, for ImportTapscript. Coin leases, labels, imported scripts and changes to the node announcement are kept by the lab, not in the database.",
   Signer:
@@ -92,6 +94,8 @@ export const channelDifferences: Differences = {
 
 /** Where the lab's chain and its JSON-RPC differ from Bitcoin Core 30 on regtest. */
 export const bitcoindDifferences: Differences = {
+  Evidence:
+    "Our bitcoind follows Bitcoin Core's source, and has never been compared with a running one.",
   Chain:
     "The chain ends at 100,000 blocks, and one call mines at most 10,000. Nodes count as synced at height 0. In a stored lab, blocks that an earlier release mined have no witness commitment.",
   Network:

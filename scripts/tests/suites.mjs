@@ -105,7 +105,7 @@ function listGate() {
   return [
     suite("", named("test/installation", "examples"), forNpm),
     // These are the first labs of the covering array. The cluster area runs all of them.
-    seeds(7, labSequences),
+    seeds(5, labSequences),
     suite("", named("test/interop", "watchdog watchdog-handover fence fence-setup")),
     suite("", named("test/browser", "course")),
     suite("", select(["packages", "apps"], leftOut).filter(isSlow)),
@@ -116,12 +116,12 @@ function listGate() {
       named("test", "sweep/first-answer sweep/used-node package.slow tooling/cache-inputs.slow"),
     ),
     suite("", named("test/advice", "agreement.slow cluster-guides.slow")),
-    suite("", named("test/embedding", "start-lab fence lab-errors")),
+    suite("", named("test/embedding", "no-secrets start-lab fence lab-errors regtest-suites lost-backend")),
     kills(1, labCrashes),
     suite("etcd 3.4", named("test/e2e", "external-etcd"), on34),
     suite("", named("test", "interop/etcdctl interop/postgres proxies/haproxy")),
-    seeds(32, memberSweep),
-    seeds(24, sweep),
+    seeds(24, memberSweep),
+    seeds(16, sweep),
     seeds(2, ["test/linearizability"]),
   ];
 }

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { type Connection, type Lab, startLab } from "@leaderlab/lab";
 import { startLnd } from "@leaderlab/lnd-sim";
@@ -106,4 +107,50 @@ test("a client's new wallet ends a hold in NON_EXISTING", { timeout: 30_000 }, a
   const { cipher_seed_mnemonic } = await callRest(client, "/v1/genseed");
   const wallet = { cipher_seed_mnemonic, wallet_password: btoa("password") };
   assert.ok((await callRest(client, "/v1/initwallet", wallet)).admin_macaroon);
+});
+
+/** Unlocks a node through ChangePassword, and returns the admin macaroon of the reply. */
+async function changePassword(lab: Lab, fields: object): Promise<string> {
+  const passwords = { current_password: btoa("leaderlab"), new_password: btoa("leaderlab") };
+  const reply = await callRest(lab, "/v1/changepassword", { ...passwords, ...fields });
+  await lab.waitForLeader();
+  return Buffer.from(reply.admin_macaroon, "base64").toString("hex");
+}
+
+const readEnvMacaroon = (lab: Lab) =>
+  /^LND_MACAROON_HEX=(.*)$/m.exec(readFileSync(lab.status().envPath, "utf8"))?.[1] ?? "";
+
+for (const options of [{ nodes: 1, seed: 1 }, { nodes: 2 }, { nodes: 2, db: "etcd" }] as const)
+  test(`a new root key revokes every macaroon, and reaches .env (${JSON.stringify(options)})`, async () => {
+    await using lab = await startLab({ ...options, locked: true });
+    const getInfo = async (macaroon: string) =>
+      (await callRest({ ...lab.node("lnd"), macaroon }, "/v1/getinfo")).message ?? "accepted";
+    const failOver = async () => {
+      await lab.node("lnd").restart();
+      await lab.waitForLeader();
+    };
+    await unlockAndGetPaid(lab);
+    const permissions = [{ entity: "info", action: "read" }];
+    const baked = await callRest(lab, "/v1/macaroon", { permissions, root_key_id: 5 });
+    // lnd changes the root key only on a node that has written its macaroon files.
+    await failOver();
+    await unlockAndGetPaid(lab);
+    await failOver();
+    const revoked = [baked.macaroon, readEnvMacaroon(lab)];
+    await changePassword(lab, { new_macaroon_root_key: true });
+    for (const macaroon of revoked) assert.match(await getInfo(macaroon), /signature mismatch/);
+    assert.equal(await getInfo(readEnvMacaroon(lab)), "accepted");
+    await failOver();
+    await unlockAndGetPaid(lab);
+  });
+
+test("a stateless node takes the lab's commands, and has its files again after a plain unlock", async () => {
+  await using lab = await startLab({ locked: true });
+  assert.equal(await changePassword(lab, { stateless_init: true }), lab.macaroon);
+  assert.deepEqual([existsSync(lab.macaroonPath), readEnvMacaroon(lab)], [false, ""]);
+  await lab.counterparty.fund("lnd", 5000);
+  await lab.openChannel("lnd:alice=100000");
+  await lab.node("lnd").restart();
+  await unlockAndGetPaid(lab);
+  assert.equal(readEnvMacaroon(lab), readFileSync(lab.macaroonPath, "hex"));
 });

@@ -21,13 +21,13 @@ import {
 import { checkListenAddresses } from "./options/listen-hosts.ts";
 import { checkLndFlags, listFlagNotices } from "./options/lnd-flags.ts";
 import { buildNetworkPlan, getDefaultNetwork } from "./options/network-plan.ts";
+import { checkOwnPorts } from "./options/own-ports.ts";
 import { CleanupStack } from "./running/cleanup-stack.ts";
 import type { LaunchedLab } from "./running/launched-lab.ts";
 import { RunningLab } from "./running/running-lab.ts";
 import { checkDatabases } from "./start/check-databases.ts";
 import { checkEtcd } from "./start/check-etcd.ts";
 import { explainListenError } from "./start/listen-error.ts";
-import { serveBitcoind } from "./start/serve-bitcoind.ts";
 import { startNodes } from "./start/start-nodes.ts";
 import { openStoredLab, type StoredLab } from "./storage/stored-lab.ts";
 
@@ -96,14 +96,13 @@ async function attemptStart(
     if (!isTransient) {
       for (const notice of listFlagNotices(settings.lndFlags, folder)) context.warn(notice);
     }
-    const bitcoind = isTransient
-      ? undefined
-      : await serveBitcoind(settings, started.cluster.lightning, deps.random);
-    cleanup.defer(() => bitcoind?.stop());
+    const { bitcoind } = started.nodes.deps;
+    await bitcoind.serve(settings, started.cluster.lightning, deps.random);
+    cleanup.defer(() => bitcoind.close());
 
     const lab = new RunningLab(started, {
       realClock,
-      bitcoind: bitcoind?.info ?? null,
+      bitcoind: bitcoind.info,
       stopping: cleanup.started,
       stop: () => cleanup.run(),
     });
@@ -147,6 +146,7 @@ function planNetwork(requested: LabSettings, folder: string): LabSettings {
     network: { ...buildNetworkPlan(plan, nodes, isEmpty), file: undefined },
   };
   checkLndFlags(settings, folder);
+  checkOwnPorts(settings.ownPorts, nodes, settings.network.peers);
   return settings;
 }
 

@@ -10,7 +10,8 @@ test("an error names the option, not the flag", async () => {
     [{ channels: ["lnd:bob=50000"] }, /startLab: `channels` names bob; add it to `peers`/],
     [{ proxy: true }, /startLab: `proxy` needs a cluster/],
     [{ lndVersion: "9" }, /startLab: `lndVersion` takes/],
-    [{ nodes: 0 }, /`nodes: 0` leaves the lab empty.*such as `peers: \["alice", "bob"\]`/],
+    [{ rpcPort: { bob: 1 } }, /`rpcPort` names bob, but the lab has only lnd-1, alice/],
+    [{ rpcPort: { alice: 1 }, restPort: { "lnd-1": 1 } }, /gives port 1 to lnd-1, but .* to alice/],
     [{ election: false }, /`election: false` requires `db: "postgres"`/],
   ] as const) {
     await assert.rejects(startLab(options as LabOptions), message);

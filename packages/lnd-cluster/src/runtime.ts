@@ -17,6 +17,7 @@ export type {
   ClosableEtcdClient,
   ClusterRuntime,
   Host,
+  HostOptions,
   ManagedEtcd,
   ManagedMember,
   MembersOptions,

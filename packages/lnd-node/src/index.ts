@@ -88,6 +88,7 @@ export { rethrowAs, wrapError } from "./errors/wrap-error.ts";
 export { diskFiles } from "./host/disk-files.ts";
 export type { Files } from "./host/files.ts";
 export type {
+  ChainBackendLink,
   EtcdConnection,
   HostEnvironment,
   OpenPorts,

@@ -16,6 +16,11 @@ export interface CertificateRequest {
   readonly extendedKeyUsage: readonly ("serverAuth" | "clientAuth")[];
   /** 16 bytes. The top bit is cleared, because serial numbers must be positive. */
   readonly serialNumber: Uint8Array;
+  /**
+   * 48 bytes from which a P-256 key is derived. The same request then always gives the same files.
+   * Default: a random key.
+   */
+  readonly keySeed?: Uint8Array;
 }
 
 /** A PEM-encoded certificate and its key. The key is an `EC PRIVATE KEY` block, as Go writes it. */
@@ -45,28 +50,61 @@ export async function createCertificate(request: CertificateRequest): Promise<Ce
   await import("reflect-metadata"); // the library's dependency injection must be loaded first
   const x509 = await import("@peculiar/x509");
   x509.cryptoProvider.set(webcrypto as never);
-  const algorithm = { name: "ECDSA", namedCurve: request.curve };
-  const keys = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
+  const { keys, provider } = await createSigner(request);
   const serialNumber = Buffer.from(request.serialNumber);
   serialNumber[0] = (serialNumber[0] ?? 0) & 0x7f;
   const { name, extensions } = getTemplate(request, x509);
-  const certificate = await x509.X509CertificateGenerator.createSelfSigned({
-    serialNumber: serialNumber.toString("hex"),
-    name,
-    notBefore: new Date(request.notBefore),
-    notAfter: new Date(request.notAfter),
-    signingAlgorithm: { name: "ECDSA", hash: request.hash },
-    keys: keys as never,
-    extensions: [
-      ...extensions.beforeKey,
-      await x509.SubjectKeyIdentifierExtension.create(keys.publicKey as never),
-      ...extensions.afterKey,
-    ],
-  });
+  const certificate = await x509.X509CertificateGenerator.createSelfSigned(
+    {
+      serialNumber: serialNumber.toString("hex"),
+      name,
+      notBefore: new Date(request.notBefore),
+      notAfter: new Date(request.notAfter),
+      signingAlgorithm: { name: "ECDSA", hash: request.hash },
+      keys: keys as never,
+      extensions: [
+        ...extensions.beforeKey,
+        await x509.SubjectKeyIdentifierExtension.create(keys.publicKey as never),
+        ...extensions.afterKey,
+      ],
+    },
+    provider as never,
+  );
   return {
     cert: `${certificate.toString("pem")}\n`,
     key: KeyObject.from(keys.privateKey).export({ type: "sec1", format: "pem" }).toString(),
   };
+}
+
+/** Returns a key pair, and the Web Crypto provider that signs with it. */
+async function createSigner({ curve, keySeed }: CertificateRequest) {
+  const { subtle } = webcrypto;
+  const algorithm = { name: "ECDSA", namedCurve: curve };
+  if (keySeed === undefined)
+    return {
+      keys: await subtle.generateKey(algorithm, true, ["sign", "verify"]),
+      provider: webcrypto,
+    };
+  const { p256 } = await import("@noble/curves/nist.js");
+  const { secretKey } = p256.keygen(keySeed);
+  const publicKey = await subtle.importKey(
+    "raw",
+    p256.getPublicKey(secretKey, false),
+    algorithm,
+    true,
+    ["verify"],
+  );
+  const jwk = {
+    ...(await subtle.exportKey("jwk", publicKey)),
+    key_ops: ["sign"],
+    d: Buffer.from(secretKey).toString("base64url"),
+  };
+  const privateKey = await subtle.importKey("jwk", jwk, algorithm, true, ["sign"]);
+  // Web Crypto's signatures are random, whereas these follow RFC 6979.
+  const sign = async (_algorithm: unknown, _key: unknown, data: ArrayBuffer) =>
+    p256.sign(new Uint8Array(data), secretKey).slice().buffer;
+  const provider = { subtle: { sign, exportKey: subtle.exportKey.bind(subtle) } };
+  return { keys: { privateKey, publicKey }, provider };
 }
 
 /** The parts of a certificate that do not depend on its key, serial number or validity. */

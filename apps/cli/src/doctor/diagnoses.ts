@@ -32,7 +32,7 @@ export async function diagnose(path: string): Promise<readonly Diagnosis[]> {
   const node: Diagnosis = { result: "ok", what: `Node ${process.versions.node}` };
   const portChecks = await Promise.all(
     ports.map(async ({ flag, count, what }): Promise<Diagnosis> => {
-      const first = flags[flag].read([], flag) ?? defaultWebPort;
+      const first = Number(flags[flag].read([], flag) ?? defaultWebPort);
       const requiredPorts = Array.from({ length: count }, (_, index) => first + index);
       const errors = await Promise.all(requiredPorts.map(findPortProblem));
       const unavailablePorts = requiredPorts.filter((_, index) => errors[index] !== undefined);

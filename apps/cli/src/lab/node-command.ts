@@ -29,6 +29,13 @@ export function createNodeCommand(action: string, description: string): LabComma
       const peer = peers?.find((candidate) => candidate.name === name);
       if (peer !== undefined)
         return { json: peer, text: `${name} is ${peer.isPaused ? "paused" : peer.status}` };
+      if (name === "bitcoind") {
+        const isRunning = action.endsWith("start");
+        return {
+          json: { name, isRunning },
+          text: `${name} is ${isRunning ? "running" : "stopped"}`,
+        };
+      }
       const member = members.find((candidate) => candidate.name === name);
       if (member !== undefined) return { json: member, text: formatMember(member, members) };
       // The reply says which node `lnd` meant.

@@ -45,20 +45,21 @@ export function toNodeArguments(
   // An address that names no node may be a tunnel to the default one.
   const target = node ?? getOwnNode(lab);
   const { lndDir, macaroonPath } = target;
-  const macaroon = given.get("macaroonpath");
+  const macaroon = findMacaroon(given.get("macaroonpath"), dirname(macaroonPath));
+  const sendsNoMacaroon = !existsSync(macaroon ?? "") && writesNoMacaroons(lab, target);
   return [
     `--network=${lab.network}`,
     `--lnddir=${lndDir}`,
     `--rpcserver=${node?.grpcHost ?? server}`,
-    ...(macaroon ? [`--macaroonpath=${findMacaroon(macaroon, dirname(macaroonPath))}`] : []),
-    ...(runsWithoutMacaroons(lab, target) ? ["--no-macaroons"] : []),
+    ...(macaroon ? [`--macaroonpath=${macaroon}`] : []),
+    ...(sendsNoMacaroon ? ["--no-macaroons"] : []),
     ...flags.flatMap((flag) => (replaced.includes(flag) ? [] : flag.words)),
     ...rest,
   ];
 }
 
-/** Whether a node has served without writing a macaroon, which indicates `--no-macaroons`. */
-function runsWithoutMacaroons({ nodes }: LabAddresses, { pubkey }: NodeInfo): boolean {
+/** Whether a node has served without writing a macaroon, as with `--no-macaroons` or a stateless wallet. */
+function writesNoMacaroons({ nodes }: LabAddresses, { pubkey }: NodeInfo): boolean {
   if (!pubkey) return false;
   return !nodes.some((node) => node.pubkey === pubkey && existsSync(node.macaroonPath));
 }
@@ -84,7 +85,8 @@ function findByAddress(lab: LabAddresses, server: string): NodeInfo | undefined 
 }
 
 /** Maps a container's path to the node's macaroon of that name. A file that exists here is kept. */
-function findMacaroon(path: string, folder: string): string {
+function findMacaroon(path: string | undefined, folder: string): string | undefined {
+  if (!path) return undefined;
   const own = join(folder, basename(path));
   return !existsSync(path) && existsSync(own) ? own : path;
 }

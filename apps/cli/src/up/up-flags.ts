@@ -22,6 +22,7 @@ import {
 } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 import { versionFlag } from "../lnd/version-flag.ts";
+import { nodePortsFlag } from "./node-ports-flag.ts";
 
 const { maxFeeRate, maxMembers, maxNodes, maxPort, maxSeed, maxSpeed, maxTtlSeconds } = labLimits;
 
@@ -33,6 +34,11 @@ export const upFlags = {
     read: anyString,
   }),
   fresh: toggle("With --dir: delete the stored lab and start over. Other files stay."),
+  seed: flag({
+    placeholder: "N",
+    help: "Derive each node's public key, macaroons and certificate from N and its name, so that every new lab has the same ones. Default: random ones.",
+    read: integerBetween(0, maxSeed),
+  }),
   empty: toggle(
     "Start a new lab at height 0, without funds or channels, for regtest setup scripts. Stored labs are unaffected.",
   ),
@@ -148,18 +154,8 @@ export const upFlags = {
     aliases: ["members"],
     read: integerBetween(1, maxMembers),
   }),
-  "rest-port": flag({
-    placeholder: "P",
-    help: "The first node's REST port; the others count up.",
-    initial: String(usualPorts.restPort),
-    read: port,
-  }),
-  "rpc-port": flag({
-    placeholder: "P",
-    help: "The first node's gRPC port; the others count up.",
-    initial: String(usualPorts.rpcPort),
-    read: port,
-  }),
+  "rest-port": nodePortsFlag("REST", usualPorts.restPort),
+  "rpc-port": nodePortsFlag("gRPC", usualPorts.rpcPort),
   proxy: toggle(
     "Add a proxy to the leader: gRPC on 11009, REST on 8090, and /leader, /ready, /metrics and grpc.health.v1 on 9110.",
   ),
@@ -199,7 +195,7 @@ export const upFlags = {
   "accept-amp": toggle("Nodes and peers accept spontaneous AMP payments."),
   lag: flag({
     placeholder: "SEED",
-    help: "Make balances, chain sync and gossip lag realistically. Default: 0 (off).",
+    help: "Make payments take time, and balances, chain sync and gossip lag realistically. Default: 0 (off).",
     read: integerBetween(0, maxSeed),
   }),
   "lnd-version": versionFlag("Every node's and peer's lnd version"),

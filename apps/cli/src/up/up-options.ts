@@ -29,7 +29,7 @@ export const upCommandLine: CommandLine<typeof flags, UpOptions> = {
     "Runs a lab: an in-memory etcd, simulated nodes lnd-1, lnd-2 … that compete for leadership, and a web page. With --dir, it is a persistent Lightning network for daily development.",
   flags,
   groups: {
-    Everyday: ["dir", "detach", "fresh", "locked", "nodes", "lnd-version", "lnd-flag"],
+    Everyday: ["dir", "detach", "fresh", "seed", "locked", "nodes", "lnd-version", "lnd-flag"],
     "Peers and payments": [
       "peer",
       "peers",

@@ -98,6 +98,16 @@ export class NodeFiles {
     }
   }
 
+  /** Makes the macaroons that this node has match those of the node that has revoked them. */
+  followRevocation(revoker: NodeFiles): void {
+    for (const file of macaroonModes.keys()) {
+      const [own, current] = [this.#readOwn(file), revoker.#readOwn(file)];
+      if (own === undefined || current?.equals(own)) continue;
+      if (current === undefined) rmSync(this.#path(file));
+      else this.#write(file, current);
+    }
+  }
+
   /**
    * Returns a function that deletes the lab's files. If a new wallet is to use the folder, rejects
    * with a LabFolderError when the user's files would keep it from working.

@@ -4,8 +4,9 @@ import { tryListen } from "@leaderlab/rpc/ports";
 import { getPeerSlot, type LabManifest, type NodeSettings } from "../folder/lab-manifest.ts";
 import { OptionError } from "../messages/lab-error.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
-import { listCertificateHosts, toCertificateFlags } from "../options/listen-hosts.ts";
+import { listCertificateFlags } from "../options/listen-hosts.ts";
 import { checkLndFlags, withExternalIp } from "../options/lnd-flags.ts";
+import { findOwnPort, type PortOption } from "../options/own-ports.ts";
 import type { StoredLab } from "../storage/stored-lab.ts";
 import { listPortRanges } from "../storage/stored-options.ts";
 import type { NodeDetails } from "./lab-status.ts";
@@ -64,7 +65,7 @@ export class LabLayout {
 
   /** Returns the flags that the lab adds to a node's command line. */
   listFlags(settings: NodeSettings, hasChain: boolean): readonly string[] {
-    const certificateFlags = toCertificateFlags(listCertificateHosts(this.#options));
+    const certificateFlags = listCertificateFlags(this.#options);
     const dsn = this.#options.nodeDsns.find((_, index) => settings.name === toNodeName(index));
     const dsnFlags = dsn === undefined ? [] : [`--db.postgres.dsn=${dsn}`];
     const flags = [...certificateFlags, ...dsnFlags, ...this.#listLndFlags(settings)];
@@ -114,23 +115,26 @@ export class LabLayout {
   }
 
   /** Returns the ports of the node at `index`, counting the peers' slots after the nodes. */
-  getPorts(index: number): NodePorts {
-    const offset = (first: number) => (first === 0 ? 0 : first + index);
-    return { rpcPort: offset(this.#options.rpcPort), restPort: offset(this.#options.restPort) };
+  getPorts(name: string, index: number): NodePorts {
+    const getPort = (option: PortOption) => {
+      const { ownPorts, [option]: first } = this.#options;
+      return findOwnPort(ownPorts, option, name) ?? (first === 0 ? 0 : first + index);
+    };
+    return { rpcPort: getPort("rpcPort"), restPort: getPort("restPort") };
   }
 
-  /** Returns the lowest slot whose ports neither the lab nor another program uses, if there is one. */
-  async findFreeSlot(): Promise<number | undefined> {
+  /** Returns the lowest slot for a new peer whose ports nothing else uses, if there is one. */
+  async findFreeSlot(name: string): Promise<number | undefined> {
     const { nodes, listen } = this.#options;
-    const slots = this.peers.map((name) => getPeerSlot(this.#layout, name));
+    const slots = this.peers.map((peer) => getPeerSlot(this.#layout, peer));
     // A node that is stopped still owns its ports.
-    const ranges = listPortRanges(this.#options, slots);
+    const ranges = listPortRanges(this.#options, this.#layout);
     const own = ranges.flatMap(({ first, offsets }) => offsets.map((offset) => first + offset));
     const isFree = async (port: number) =>
       port === 0 || (!own.includes(port) && (await tryListen(port, listen)) === undefined);
     for (let slot = 0; slot < maxPeerSlots; slot++) {
       if (slots.includes(slot)) continue;
-      const { rpcPort, restPort } = this.getPorts(nodes + slot);
+      const { rpcPort, restPort } = this.getPorts(name, nodes + slot);
       if ((await isFree(rpcPort)) && (await isFree(restPort))) return slot;
     }
     return undefined;

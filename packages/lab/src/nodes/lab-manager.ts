@@ -45,7 +45,7 @@ export class LabManager {
       checkPeerName(name, nodes.cluster.nodes.length > 0);
       if (layout.peers.includes(name)) throw conflict(`the lab already has a peer named ${name}`);
       if (layout.peers.length >= maxPeers) throw conflict(`a lab has at most ${maxPeers} peers`);
-      const slot = await layout.findFreeSlot();
+      const slot = await layout.findFreeSlot(name);
       if (slot === undefined) {
         throw conflict(
           (spell) =>
@@ -79,12 +79,9 @@ export class LabManager {
         .flatMap(({ terms }) => [nodes.getName(terms.funder), nodes.getName(terms.fundee)])
         .filter((side) => side !== name);
     const remove = async () => {
-      const { layout, logs, stored } = nodes.deps;
+      const { layout, logs } = nodes.deps;
       if (this.#describeNode(name).role === "node") {
         throw invalid(`${name} is your node; only a peer can be removed`);
-      }
-      if (stored !== undefined && nodes.describe().length === 1) {
-        throw conflict(`${name} is the lab's only node. Add another peer first.`);
       }
       const pubkey = nodes.getPubkey(name) ?? "";
       const hash = findDependentPayment(nodes.deps.lightning.ledger, pubkey);

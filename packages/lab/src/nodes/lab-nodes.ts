@@ -11,6 +11,7 @@ import {
   watchLedger,
   watchPayments,
 } from "@leaderlab/lnd-cluster";
+import type { HostOptions } from "@leaderlab/lnd-cluster/runtime";
 import {
   allowsDirectPayments,
   type CallableNode,
@@ -25,9 +26,11 @@ import { SecretMasker } from "@leaderlab/secrets";
 import { readLabInfo } from "../folder/lab-info.ts";
 import type { NodeSettings } from "../folder/lab-manifest.ts";
 import type { LabPaths } from "../folder/lab-paths.ts";
+import { createFixedRandom } from "../options/fixed-random.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
 import type { StoredLab } from "../storage/stored-lab.ts";
 import { startPeer } from "./control-node.ts";
+import type { LabBitcoind } from "./lab-bitcoind.ts";
 import type { LabLayout } from "./lab-layout.ts";
 import type { LabLifecycle } from "./lab-lifecycle.ts";
 import type { NodeDetails } from "./lab-status.ts";
@@ -42,6 +45,7 @@ export interface LabNodesDeps {
   readonly layout: LabLayout;
   readonly logs: NodeLogs;
   readonly lightning: LightningNetwork;
+  readonly bitcoind: LabBitcoind;
   /** The lab's clock. */
   readonly clock: Clock;
   readonly random: Random;
@@ -54,18 +58,26 @@ export interface LabNodesDeps {
   readonly isSettingUp: () => boolean;
   /** Whether a node that starts now skips its usual delays. */
   readonly startsQuickly: () => boolean;
+  /** Called when a node has written or deleted its macaroon files. */
+  readonly onMacaroonsChanged: (name: string, isRevocation: boolean) => Promise<void>;
 }
 
 /** Returns the folder, ports and log of the node or peer at `index`. */
-export function getHostOptions(deps: LabNodesDeps, name: string, index: number) {
+export function getHostOptions(deps: LabNodesDeps, name: string, index: number): HostOptions {
   const { options, layout, logs, paths, isSettingUp, startsQuickly } = deps;
-  const ports = options.isTransient ? { rpcPort: 0, restPort: 0 } : layout.getPorts(index);
+  const ports = options.isTransient ? { rpcPort: 0, restPort: 0 } : layout.getPorts(name, index);
+  const isPeer = index >= options.nodes;
+  // A peer that is added again must not get the key of the removed one, whose channels remain.
+  const predecessor = layout.removedPeers.findLast((peer) => peer.name === name)?.pubkey ?? "";
+  const fixedRandom = createFixedRandom(options.seed, isPeer ? name + predecessor : clusterName);
+  // Peers stand for other parties, who have their own backends, unless the lab has nothing else.
+  const chainBackend = isPeer && options.nodes > 0 ? undefined : deps.bitcoind;
+  const onMacaroonsChanged = (isRevocation: boolean) => deps.onMacaroonsChanged(name, isRevocation);
   return {
     folder: join(paths.nodes, name),
     listen: { host: options.listen, ...ports },
     monitor: logs.createMonitor(name),
-    isSettingUp,
-    startsQuickly,
+    labEnvironment: { isSettingUp, startsQuickly, fixedRandom, onMacaroonsChanged, chainBackend },
   };
 }
 
@@ -88,6 +100,7 @@ export class LabNodes {
     this.cluster = cluster;
     const { ledger } = deps.lightning;
     this.network = ledger && networkOf(ledger, cluster, cluster.peers.nodes);
+    if (this.network) this.network.findObstacle = () => deps.bitcoind.obstacle;
     for (const { name, pubkey } of deps.layout.removedPeers) this.#names.set(pubkey, name);
     // A locked node refuses GetInfo, so read its public key from the previous lab.json.
     const { stored, options } = deps;
@@ -222,7 +235,7 @@ export class LabNodes {
     const { options, layout, logs } = this.deps;
     const { name, state = null, tlsCertPath, macaroonPath } = node;
     const settings = layout.getSettings(name);
-    const { rpcPort, restPort } = layout.getPorts(index);
+    const { rpcPort, restPort } = layout.getPorts(name, index);
     const atPort = (address: string, port: number) =>
       options.isTransient ? address.replace(/\d+$/, String(port)) : address;
     return {

@@ -47,7 +47,10 @@ export interface LabOptions {
   /** The fee estimate in sat/vbyte. Default: 1. */
   readonly feeRate?: number;
 
-  /** A seed from 1 up makes balances, chain sync and gossip lag as on a real network. Default: 0. */
+  /**
+   * A seed from 1 up makes payments take time, and balances, chain sync and gossip lag, as on a real
+   * network. Default: 0.
+   */
   readonly lag?: number;
   /** The version of every node and peer, such as "0.19". Default: $LEADERLAB_LND_VERSION, or "master". */
   readonly lndVersion?: string;
@@ -62,6 +65,11 @@ export interface LabOptions {
   readonly dir?: string;
   /** Deletes the lab in `dir`, and creates a new one. Default: false. */
   readonly fresh?: boolean;
+  /**
+   * Derives each node's public key, macaroons and certificate from this number and the node's name,
+   * so that every new lab has the same ones. They are then no secret. Default: they are random.
+   */
+  readonly seed?: number;
   /** Keeps your node's data in etcd or Postgres, where faults affect it. Default: in the folder. */
   readonly db?: "etcd" | "postgres";
   /** The DSN of an external Postgres for your node's data, or one DSN for each node. */
@@ -102,10 +110,13 @@ export interface LabOptions {
   readonly etcdListen?: string;
   /** The port of the page and the API. Like all ports, it defaults to a free one. */
   readonly port?: number;
-  /** The first node's gRPC port. The other nodes and the peers use the next ones. */
-  readonly rpcPort?: number;
-  /** The first node's REST port. */
-  readonly restPort?: number;
+  /**
+   * The first node's gRPC port, after which the other nodes and the peers count up. Or the ports of
+   * some of them by name, such as `{ alice: 10001, bob: 11009 }`.
+   */
+  readonly rpcPort?: number | Readonly<Record<string, number>>;
+  /** The same for the REST ports. */
+  readonly restPort?: number | Readonly<Record<string, number>>;
   /** The port of the in-memory etcd. */
   readonly etcdPort?: number;
   /** The proxy's ports. They imply `proxy`. */
@@ -169,6 +180,17 @@ export const channelRule: Rule = is.matching('a channel such as "lnd:bob=1000000
 
 const dsnList = is.list(is.string, '["postgres://lnd_1@localhost/lnd"]');
 
+/** Accepts a port, or an object with a port for each name. */
+const nodePortsRule: Rule = (value, name) => {
+  if (typeof value !== "object" || value === null || Array.isArray(value))
+    return is.port(value, name);
+  const ports = Object.entries(value).map(([node, port]) => [
+    node,
+    is.port(port, `${name}: each port`),
+  ]);
+  return Object.fromEntries(ports);
+};
+
 /** Checks the type and range of each option, and converts durations to numbers. */
 export const labOptionTable: OptionTable<LabOptions> = {
   nodes: is.integer(0, labLimits.maxNodes),
@@ -191,6 +213,7 @@ export const labOptionTable: OptionTable<LabOptions> = {
   acceptAmp: is.boolean,
   dir: is.string,
   fresh: is.boolean,
+  seed: is.integer(0, labLimits.maxSeed),
   db: is.oneOf(["etcd", "postgres"]),
   postgres: (value, name) => (Array.isArray(value) ? dsnList : is.string)(value, name),
   fence: is.boolean,
@@ -206,8 +229,8 @@ export const labOptionTable: OptionTable<LabOptions> = {
   apiListen: is.string,
   etcdListen: is.string,
   port: is.port,
-  rpcPort: is.port,
-  restPort: is.port,
+  rpcPort: nodePortsRule,
+  restPort: nodePortsRule,
   etcdPort: is.port,
   proxyPorts: {
     grpcPort: is.required(is.port),

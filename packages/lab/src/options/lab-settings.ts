@@ -9,6 +9,7 @@ import { type DatabaseSettings, readDatabaseOptions } from "./database-options.t
 import { parseEtcdEndpoint, parseEtcdUser } from "./etcd-endpoint.ts";
 import type { LabDefaults } from "./lab-defaults.ts";
 import { type LabOptions, labLimits, loopback, type ProxyPorts, toLndFlag } from "./lab-options.ts";
+import { listOwnPorts, type OwnPort, type PortOption } from "./own-ports.ts";
 import {
   readChannel,
   readCredentials,
@@ -51,8 +52,13 @@ export interface LabSettings extends DatabaseSettings {
   readonly etcdPort: number;
   /** The number of members of the in-memory etcd. */
   readonly etcdMembers: number;
+  /** The first of the nodes' REST ports. */
   readonly restPort: number;
   readonly rpcPort: number;
+  /** The ports that single nodes have in place of one from those ranges. */
+  readonly ownPorts: readonly OwnPort[];
+  /** What the nodes' identities and credentials are derived from. Undefined if they are random. */
+  readonly seed: number | undefined;
   /** The port of bitcoind's JSON-RPC. Undefined if it is not served. */
   readonly bitcoindPort: number | undefined;
   /** Undefined for a random password. */
@@ -108,7 +114,8 @@ export function resolveSettings(given: LabOptions, defaults: LabDefaults): LabSe
   checkCombinations(given);
   if (nodes === 0) checkWithoutNodes(given);
   const user = parseEtcdUser(given.etcdUser);
-  const checkRoom = (option: string, first: number) => {
+  const readFirstPort = (option: PortOption) => {
+    const first = typeof given[option] === "number" ? given[option] : ports[option];
     const count = nodes + network.peers.length;
     if (first === 0 || first + count - 1 <= labLimits.maxPort) return first;
     throw new OptionError((spell) => `${spell(option, first)} leaves no room for ${count} ports`);
@@ -136,8 +143,10 @@ export function resolveSettings(given: LabOptions, defaults: LabDefaults): LabSe
     webPort: given.port ?? ports.webPort,
     etcdPort: given.etcdPort ?? ports.etcdPort,
     etcdMembers: given.etcdMembers ?? 1,
-    restPort: checkRoom("restPort", given.restPort ?? ports.restPort),
-    rpcPort: checkRoom("rpcPort", given.rpcPort ?? ports.rpcPort),
+    restPort: readFirstPort("restPort"),
+    rpcPort: readFirstPort("rpcPort"),
+    ownPorts: listOwnPorts(given),
+    seed: given.seed,
     bitcoindPort: readBitcoindPort(given, defaults),
     bitcoindAuth: readBitcoindAuth(given, defaults, listen),
     feeRate: given.feeRate,

@@ -27,11 +27,13 @@ export async function checkListenAddresses({
 
 /**
  * Returns the names and addresses, besides loopback, that the nodes' certificates must contain. A
- * stored lab always includes the names that containers use, so that they cause no renewal later.
+ * stored lab always includes the names that containers use, so that they cause no renewal later. A
+ * lab with a seed leaves out the machine's addresses, so that every machine gets the same certificate.
  */
-export function listCertificateHosts({ listen, dir }: LabSettings): readonly string[] {
+export function listCertificateHosts({ listen, dir, seed }: LabSettings): readonly string[] {
+  if (listen !== loopback && !isWildcard(listen)) return [listen, ...guestNames];
+  if (seed !== undefined) return guestNames;
   if (listen === loopback) return dir === undefined ? [] : guestNames;
-  if (!isWildcard(listen)) return [listen, ...guestNames];
   // IPv6 privacy addresses change daily, and would renew the certificate each time.
   const addresses = Object.values(networkInterfaces())
     .flatMap((entries) => entries ?? [])
@@ -39,9 +41,11 @@ export function listCertificateHosts({ listen, dir }: LabSettings): readonly str
   return [...addresses.map(({ address }) => address), ...guestNames];
 }
 
-/** Returns the lnd flags that add these hosts to a new certificate. */
-export function toCertificateFlags(hosts: readonly string[]): readonly string[] {
-  return hosts.map((host) => `--${isIP(host) ? "tlsextraip" : "tlsextradomain"}=${host}`);
+/** Returns the lnd flags that decide which hosts a new certificate covers. */
+export function listCertificateFlags(settings: LabSettings): readonly string[] {
+  const toFlag = (host: string) => `--${isIP(host) ? "tlsextraip" : "tlsextradomain"}=${host}`;
+  const flags = listCertificateHosts(settings).map(toFlag);
+  return settings.seed === undefined ? flags : [...flags, "--tlsdisableautofill"];
 }
 
 /** Whether an address stands for every interface. */

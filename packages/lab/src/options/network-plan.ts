@@ -70,7 +70,8 @@ function mergePlans({ file, ...flagPlan }: LabSettings["network"]): NetworkPlan 
 }
 
 /** Returns the network of a new lab whose options name no peers and no channels. */
-export function getDefaultNetwork({ defaults: { network }, isEmpty }: LabSettings) {
+export function getDefaultNetwork({ defaults: { network }, isEmpty, nodes }: LabSettings) {
+  if (nodes === 0) return { peers: [], channels: [] };
   return isEmpty ? { ...network, channels: [] } : network;
 }
 

@@ -31,7 +31,8 @@ export function createLabCounterparty(
     timeoutClock,
     addPeer,
     nodes: () => clusterDeps.nodes().map((node) => attachToLab(node, nodes)),
-    findObstacle: () => findAnyObstacle(cluster) ?? diagnose().problem,
+    findObstacle: () =>
+      findAnyObstacle(cluster) ?? diagnose().problem ?? nodes.deps.bitcoind.obstacle,
     finish: (work, operation = "") => finishOperation(work, operation, lifecycle),
     waitForNodes: (isReady, signal) =>
       lifecycle.waits.require("pay", async () => diagnose().isReady && (await isReady()), {

@@ -85,6 +85,7 @@ export interface Lab
   /**
    * Returns an instance of your node, such as `lnd-2`, or a peer, such as `alice`. `lnd` is the
    * instance that leads at the time of this call. While none of several leads, that throws.
+   * `bitcoind` is your node's chain backend, which you can only stop and start.
    */
   node(name: string): LabNode;
   /**

@@ -19,8 +19,9 @@ import {
 import { toEnvironment } from "../folder/env-file.ts";
 import type { BitcoindInfo, LabInfo } from "../folder/lab-info.ts";
 import { notFound } from "../messages/refusals.ts";
-import { controlProcess, findNode } from "../nodes/control-node.ts";
+import { controlProcess, findNode, type NodeAction } from "../nodes/control-node.ts";
 import { describeLabNetwork } from "../nodes/describe-lab-network.ts";
+import { bitcoindName } from "../nodes/lab-bitcoind.ts";
 import type { LabLifecycle } from "../nodes/lab-lifecycle.ts";
 import type { LabManager } from "../nodes/lab-manager.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
@@ -151,6 +152,8 @@ export class RunningLab implements LaunchedLab {
       this.#handles.set(node, handle);
       return handle;
     }
+    if (name === bitcoindName)
+      return createLabProcess(name, (action) => this.controlBitcoind(action));
     const servers =
       cluster.etcdEndpoints.length === 0 ? [] : [{ name: "etcd" }, ...cluster.etcd.members];
     const names = [...cluster.nodes, ...nodes.peers, ...servers].map((each) => each.name);
@@ -158,6 +161,11 @@ export class RunningLab implements LaunchedLab {
       throw notFound(`there is no node ${formatInput(name)}, only ${names.join(", ")}`);
     }
     return createLabProcess(name, (action) => controlProcess(this.lifecycle, name, action));
+  }
+
+  controlBitcoind(action: NodeAction): Promise<void> {
+    const act = () => this.nodes.deps.bitcoind.control(action);
+    return this.lifecycle.run(`${action} ${bitcoindName}`, { act });
   }
 
   waitForLeader(): Promise<LabNode> {
@@ -183,7 +191,7 @@ export class RunningLab implements LaunchedLab {
       nodes: this.nodes.describe(),
       channels: events.reduce(nextState, before).channels,
       gainedMsat: this.sweeps.gainedMsat,
-      hints: deps.logs.hints,
+      hints: [deps.bitcoind.obstacle ?? [], deps.logs.hints].flat(),
       missedEvents,
       eventCounts,
     };

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import type { Clock } from "@leaderlab/clock";
+import { type Clock, ignoreTimeout, withTimeout } from "@leaderlab/clock";
 import { type Cluster, startCluster, toNodeName } from "@leaderlab/lnd-cluster";
 import {
   clusterName,
@@ -11,6 +11,7 @@ import {
 } from "@leaderlab/lnd-sim";
 import { OptionError } from "../messages/lab-error.ts";
 import type { Spelling } from "../messages/lab-message.ts";
+import { LabBitcoind } from "../nodes/lab-bitcoind.ts";
 import { LabLayout } from "../nodes/lab-layout.ts";
 import { LabLifecycle } from "../nodes/lab-lifecycle.ts";
 import { LabManager } from "../nodes/lab-manager.ts";
@@ -23,6 +24,7 @@ import { LabPoints } from "../points/lab-points.ts";
 import { type FirstLeaderDeps, waitForFirstLeader, waitForProxy } from "./first-leader.ts";
 import { growNetwork } from "./grow-network.ts";
 import { lockCluster, requireUnlocked } from "./lock-cluster.ts";
+import { publishMacaroons } from "./publish-macaroons.ts";
 
 /** The prefix of the election's keys. */
 export const electionPrefix = "cluster-leader";
@@ -71,8 +73,12 @@ export async function startNodes(options: LabSettings, deps: StartNodesDeps): Pr
     logs,
     paths,
     lightning,
+    bitcoind: new LabBitcoind(),
     isSettingUp: () => !isReady,
     startsQuickly: (): boolean => !isReady || points.isInjecting,
+    onMacaroonsChanged: async (name: string, isRevocation: boolean): Promise<void> => {
+      if (isReady) await publishMacaroons(manager, nodes, isRevocation ? name : undefined);
+    },
   };
   const cluster = await startLabCluster(nodeDeps);
   const lifecycle = new LabLifecycle(cluster, deps.realClock, warn);
@@ -117,7 +123,17 @@ async function createNetwork(
   // Set-up scripts dial the ports of their own compose file, which the lab cannot know.
   const ignoresPorts = stored ? stored.manifest.ignoresPeerPorts : isEmpty;
   if (ignoresPorts && base.ledger) base.ledger.peers.ignoresPorts = true;
-  return { ...base, ...(requiresChannels && { requiresChannels }), activity: new Map() };
+  // A payment needs no advance of a paused clock, so real time also ends its transit.
+  const waitInTransit = (delayMs: number, signal: AbortSignal) =>
+    withTimeout(realClock, delayMs, (late) => clock.sleep(delayMs, late), { signal }).catch(
+      ignoreTimeout,
+    );
+  return {
+    ...base,
+    ...(requiresChannels && { requiresChannels }),
+    activity: new Map(),
+    waitInTransit,
+  };
 }
 
 function startLabCluster(deps: LabNodesDeps): Promise<Cluster> {
@@ -185,7 +201,7 @@ async function setUpNetwork(
 function mineEvery(everyMs: number, network: LabNetwork, deps: StartNodesDeps): void {
   deps.clock.setTimer(everyMs, () => {
     try {
-      network.mine();
+      if (network.findObstacle() === undefined) network.mine();
     } catch (error) {
       if (!isLabRefusal(error)) throw error;
       return deps.warn(`${deps.spell("mineEvery")} has stopped: ${error.message}`);

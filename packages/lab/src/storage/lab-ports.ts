@@ -3,6 +3,7 @@ import { findFreePort, tryListen } from "@leaderlab/rpc/ports";
 import { LabFolderError } from "../folder/lab-paths.ts";
 import type { Spelling } from "../messages/lab-message.ts";
 import type { LabOptions } from "../options/lab-options.ts";
+import { isPortKey } from "../options/own-ports.ts";
 
 /** Ports that a lab needs, and that move together. */
 export interface PortRange {
@@ -10,6 +11,8 @@ export interface PortRange {
   readonly name: string;
   /** The option that sets the first port. */
   readonly option: keyof LabOptions;
+  /** The node that the option gives this one port to by name, if it does. */
+  readonly node?: string;
   /** The option's value or default. */
   readonly first: number;
   /** The distance of each port from `first`. */
@@ -20,7 +23,7 @@ export interface PortRange {
 /** The inputs of `choosePorts`. */
 export interface PortChoiceOptions {
   /** Whether the user has chosen this port. */
-  readonly isGiven: (option: keyof LabOptions) => boolean;
+  readonly isGiven: (range: PortRange) => boolean;
   /** The ports of the lab's last start. */
   readonly stored: Readonly<Record<string, number>>;
   readonly random: Pick<Random, "nextFloat">;
@@ -35,14 +38,15 @@ export async function choosePorts(
   ranges: readonly PortRange[],
   { isGiven, stored, random }: PortChoiceOptions,
 ): Promise<Readonly<Record<string, number>>> {
-  const chosen = { ...stored };
+  // A node's own port ends when its option is set again without it.
+  const chosen = Object.fromEntries(Object.entries(stored).filter(([name]) => !isPortKey(name)));
   const taken = new Set<number>();
   const problems: ((spell: Spelling) => string)[] = [];
   for (const range of ranges) {
     const { name, option, offsets } = range;
     const count = Math.max(0, ...offsets) + 1;
-    const isExplicit = isGiven(option) && range.first !== 0;
-    const mayMove = isGiven(option) ? !isExplicit : stored[name] === undefined;
+    const isExplicit = isGiven(range) && range.first !== 0;
+    const mayMove = isGiven(range) ? !isExplicit : stored[name] === undefined;
     const wanted = isExplicit ? range.first : (stored[name] ?? range.first);
     const problem =
       wanted === 0 ? undefined : await findProblem({ ...range, first: wanted }, taken);

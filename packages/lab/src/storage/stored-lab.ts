@@ -5,19 +5,14 @@ import { clusterName, DatabaseError, type LabStore } from "@leaderlab/lnd-sim";
 import { findFileProblem, toFolderError } from "../folder/folder-problem.ts";
 import { LabFolder } from "../folder/lab-folder.ts";
 import type { LabInfo } from "../folder/lab-info.ts";
-import {
-  getPeerSlot,
-  type LabManifest,
-  setManifestRecord,
-  writeManifest,
-} from "../folder/lab-manifest.ts";
+import { type LabManifest, setManifestRecord, writeManifest } from "../folder/lab-manifest.ts";
 import { getLabPaths, LabFolderError, type LabPaths } from "../folder/lab-paths.ts";
 import { NodeFiles } from "../folder/node-files.ts";
 import type { LabMessage } from "../messages/lab-message.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
 import { listCertificateHosts } from "../options/listen-hosts.ts";
 import { checkLndFlags } from "../options/lnd-flags.ts";
-import { choosePorts } from "./lab-ports.ts";
+import { choosePorts, type PortRange } from "./lab-ports.ts";
 import {
   type ExistingLab,
   openExistingLab,
@@ -82,16 +77,15 @@ export async function openStoredLab(
       !requested.isFresh && existing.manifest?.isComplete ? existing.manifest : undefined;
     const { options, settings } = mergeStoredOptions(requested, stored);
     const { tls } = checkLndFlags(options, paths.nodes);
-    const slots = settings.peers.map((name) => getPeerSlot(stored ?? settings, name));
+    const storedPorts = stored?.ports ?? {};
     // A transient lab listens on free ports, and leaves its own as they are.
-    const ranges = requested.isTransient ? [] : listPortRanges(options, slots);
-    const ports = await choosePorts(ranges, {
-      // Free ports by default count as an option of 0, so that they may move.
-      isGiven: (option) =>
-        requested.given[option] !== undefined || requested.defaults.ports.rpcPort === 0,
-      stored: stored?.ports ?? {},
-      random: deps.random,
-    });
+    const ports = requested.isTransient
+      ? storedPorts
+      : await choosePorts(listPortRanges(options, stored ?? settings), {
+          isGiven: (range) => isGiven(range, requested),
+          stored: storedPorts,
+          random: deps.random,
+        });
     const manifest = { ...stored, ...settings, ports, isComplete: stored !== undefined };
     if (stored === undefined || store === undefined) {
       store = await startOver(folder, existing, manifest, {
@@ -115,6 +109,13 @@ export async function openStoredLab(
     folder?.release();
     throw toFolderError(error, getLabPaths(dir).dir) ?? error;
   }
+}
+
+/** Whether the user has chosen a range's first port. Free ports by default count as an option of 0. */
+function isGiven({ option, node }: PortRange, { given, defaults, ownPorts }: LabSettings): boolean {
+  const namesNodes = ownPorts.some((own) => own.option === option);
+  const isSet = given[option] !== undefined && !namesNodes;
+  return node !== undefined || isSet || defaults.ports.rpcPort === 0;
 }
 
 interface OpenLabOptions {

@@ -1,10 +1,18 @@
+import { toNodeName } from "@leaderlab/lnd-cluster";
 import { checkOptions } from "@leaderlab/options";
-import type { LabManifest } from "../folder/lab-manifest.ts";
+import { getPeerSlot, type LabManifest } from "../folder/lab-manifest.ts";
 import { OptionError } from "../messages/lab-error.ts";
 import { toFlagName } from "../messages/lab-message.ts";
 import { type LabOptions, labOptionTable, loopback, toOptionName } from "../options/lab-options.ts";
 import { hasNetworkOptions, type LabSettings, resolveSettings } from "../options/lab-settings.ts";
 import { buildNetworkPlan, getDefaultNetwork } from "../options/network-plan.ts";
+import {
+  checkOwnPorts,
+  findOwnPort,
+  inheritOwnPorts,
+  type PortOption,
+  toPortKey,
+} from "../options/own-ports.ts";
 import { checkHandover } from "../options/watchdog-options.ts";
 import type { PortRange } from "./lab-ports.ts";
 
@@ -21,6 +29,7 @@ const inheritedOptions = [
   ["watchdog"],
   ["handover"],
   ["bitcoindAuth"],
+  ["seed"],
 ] as const;
 
 /** The options of a lab in a folder, and the part of them that is stored. */
@@ -42,22 +51,12 @@ export function mergeStoredOptions(
 ): StoredOptions {
   const { given, defaults, isEmpty } = requested;
   const nodes = given.nodes ?? stored?.nodes ?? defaults.nodes;
-  if (stored !== undefined && nodes !== stored.nodes) {
-    throw new OptionError(
-      (spell) =>
-        `the lab in ${given.dir} was created with ${spell("nodes", stored.nodes)}, which cannot change. Leave it out, pass ${spell("fresh", true)} to delete the lab and start over, or choose another ${spell("dir")}.`,
-    );
-  }
+  if (stored !== undefined) checkFixedOptions(given, stored);
   const plan = hasNetworkOptions(given)
     ? buildNetworkPlan(requested.network, nodes, isEmpty, stored?.peers)
     : undefined;
   const { peers, channels } = stored ?? plan ?? getDefaultNetwork(requested);
-  if (nodes === 0 && stored === undefined && (plan?.peers.length ?? 0) === 0) {
-    throw new OptionError(
-      (spell) =>
-        `${spell("nodes", 0)} leaves the lab empty. Add peers, such as ${spell("peers", ["alice", "bob"])}.`,
-    );
-  }
+  checkOwnPorts(requested.ownPorts, nodes, [...new Set([...peers, ...(plan?.peers ?? [])])]);
   const current = {
     ...given,
     ...(plan?.mineEveryMs !== undefined && { mineEvery: plan.mineEveryMs }),
@@ -77,6 +76,7 @@ export function mergeStoredOptions(
       ...options,
       given,
       network,
+      ownPorts: [...requested.ownPorts, ...inheritOwnPorts(stored?.ports ?? {}, given)],
       isTransient: requested.isTransient,
       ...(stored && plan && { requestedNetwork: plan }),
       requiresChannels,
@@ -93,6 +93,19 @@ export function mergeStoredOptions(
       ...(stored === undefined && isEmpty && { ignoresPeerPorts: true }),
     },
   };
+}
+
+/** Throws an OptionError if an option differs from what only a new lab can choose. */
+function checkFixedOptions(given: LabOptions, stored: LabManifest): void {
+  const fixed = { nodes: stored.nodes, seed: parseInheritedFlags(stored.flags).seed };
+  for (const name of ["nodes", "seed"] as const) {
+    const value = fixed[name];
+    if (given[name] === undefined || given[name] === value) continue;
+    throw new OptionError(
+      (spell) =>
+        `the lab in ${given.dir} was created ${value === undefined ? `without ${spell(name)}` : `with ${spell(name, value)}`}, which cannot change. Leave it out, pass ${spell("fresh", true)} to delete the lab and start over, or choose another ${spell("dir")}.`,
+    );
+  }
 }
 
 function mergeInheritedFlags(
@@ -141,17 +154,12 @@ function rejectClusterOptions(settings: LabSettings): void {
   );
 }
 
-/** Lists the ports that a lab needs. `slots` are those of its peers. */
-export function listPortRanges(
-  options: LabSettings,
-  slots: readonly number[],
-): readonly PortRange[] {
+/** Lists the ports that a lab needs. */
+export function listPortRanges(options: LabSettings, layout: PeerLayout): readonly PortRange[] {
   const { nodes, proxy, listen: host } = options;
-  const offsets = [...countTo(nodes), ...slots.map((slot) => nodes + slot)];
   const proxyRange = { option: "proxyPorts", offsets: [0], host } as const;
   return [
-    { name: "rpc", option: "rpcPort", first: options.rpcPort, offsets, host },
-    { name: "rest", option: "restPort", first: options.restPort, offsets, host },
+    ...listNodePorts(options, layout),
     {
       name: "api",
       option: "port",
@@ -178,6 +186,30 @@ export function listPortRanges(
           { ...proxyRange, name: "proxyRest", first: proxy.restPort },
           { ...proxyRange, name: "proxyAdmin", first: proxy.adminPort, host: loopback },
         ]),
+  ];
+}
+
+type PeerLayout = Pick<LabManifest, "peers" | "nodeSettings">;
+
+/** Lists the ports of single nodes, and then the ranges of the others, which may have to avoid them. */
+function listNodePorts(options: LabSettings, layout: PeerLayout): readonly PortRange[] {
+  const { nodes, ownPorts, listen: host } = options;
+  const positions = [
+    ...countTo(nodes).map((index) => [toNodeName(index), index] as const),
+    ...layout.peers.map((name) => [name, nodes + getPeerSlot(layout, name)] as const),
+  ];
+  const toRange = (name: string, option: PortOption) => {
+    const others = positions.filter(([node]) => findOwnPort(ownPorts, option, node) === undefined);
+    return { name, option, first: options[option], offsets: others.map(([, at]) => at), host };
+  };
+  return [
+    ...ownPorts.map((own) => {
+      const isUsed = positions.some(([node]) => node === own.node);
+      const { option, node, port: first } = own;
+      return { name: toPortKey(own), option, node, first, offsets: isUsed ? [0] : [], host };
+    }),
+    toRange("rpc", "rpcPort"),
+    toRange("rest", "restPort"),
   ];
 }
 
@@ -211,6 +243,7 @@ export function withPorts(options: LabSettings, ports: LabManifest["ports"]): La
     ...options,
     rpcPort: rpc,
     restPort: rest,
+    ownPorts: options.ownPorts.map((own) => ({ ...own, port: ports[toPortKey(own)] ?? own.port })),
     webPort: api,
     etcdPort: etcd,
     bitcoindPort: options.bitcoindPort === undefined ? undefined : bitcoind,

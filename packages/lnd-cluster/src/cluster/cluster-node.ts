@@ -255,6 +255,7 @@ export class ClusterNode extends ConnectableNode {
     if (host.wipe === undefined) throw new NodeStateError(`${this.name} cannot be wiped here`);
     if (this.isUp) await this.kill();
     await host.wipe();
+    this.lastMacaroon = undefined;
     timeline.append({ kind: "wiped", process: this.name });
   }
 
@@ -380,6 +381,7 @@ export class ClusterNode extends ConnectableNode {
         this.#lostLease = undefined;
         return;
       case "state":
+        if (event.state === "RPC_ACTIVE") this.lastMacaroon = this.#lnd?.adminMacaroon;
         timeline.append({ kind: "state", node, state: event.state });
         if (event.state === "NON_EXISTING") void createFirstWallet(this, this.#deps);
         return;

@@ -18,6 +18,8 @@ export abstract class ConnectableNode {
   protected abstract readonly config: LndConfig;
   protected abstract readonly recorder: CallRecorder;
   protected abstract readFile(path: string): Buffer;
+  /** The admin macaroon of the last process that served. A stateless node has it in no file. */
+  protected lastMacaroon: Buffer | undefined;
 
   /** Lets a held node continue. */
   release(): void {
@@ -72,13 +74,13 @@ export abstract class ConnectableNode {
 
   /**
    * The admin macaroon in hex, or an empty string with `--no-macaroons`. Throws an error with the code
-   * ENOENT until the node has been the leader once.
+   * ENOENT until the node has been the leader once. A stateless node has one, but no file.
    */
   get macaroon(): string {
     if (!this.config.macaroons.isEnabled) return "";
     const problem =
       "has no admin macaroon yet: lnd writes it only once it leads and has unlocked its wallet. Use the leader's macaroon, which every node accepts, or wait until this node serves";
-    return this.#readCredential(this.macaroonPath, problem).toString("hex");
+    return this.#readCredential(this.macaroonPath, problem, this.lastMacaroon).toString("hex");
   }
 
   /** @deprecated Use `macaroon`. */
@@ -106,13 +108,14 @@ export abstract class ConnectableNode {
     return this.config.release?.api ?? "master";
   }
 
-  /** Reads a file that lnd writes. If it is missing, the error explains why and keeps the code ENOENT. */
-  #readCredential(path: string, problem: string): Buffer {
+  /** Reads a file that lnd writes. Without it or a fallback, the error says why and keeps the code ENOENT. */
+  #readCredential(path: string, problem: string, fallback?: Buffer): Buffer {
     try {
       return this.readFile(path);
     } catch (cause) {
       const { code } = cause as { readonly code?: string };
       if (code !== "ENOENT") throw cause;
+      if (fallback !== undefined) return fallback;
       throw Object.assign(new Error(`${this.name} ${problem}.`, { cause }), { code, path });
     }
   }

@@ -1,7 +1,7 @@
 import type { Clock, HostClock } from "@leaderlab/clock";
 import type { EtcdClient, WatchEvent } from "@leaderlab/election";
 import type { Etcd } from "@leaderlab/etcd-core";
-import type { KeyValueStore, LndConfig, NodeMonitor } from "@leaderlab/lnd-sim";
+import type { HostEnvironment, KeyValueStore, LndConfig, NodeMonitor } from "@leaderlab/lnd-sim";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import type { AppliedToxic, RpcFault, Undo } from "../faults/fault-kind.ts";
 import type { TimeControl } from "../time/time-control.ts";
@@ -114,11 +114,15 @@ export interface HostOptions {
   readonly hasIdleEtcdLink?: boolean;
   /** @internal Whether the node has another certificate than the cluster. Default: false. */
   readonly hasOwnCertificate?: boolean;
-  /** @internal See `HostEnvironment.isSettingUp`. */
-  readonly isSettingUp?: () => boolean;
-  /** @internal See `HostEnvironment.startsQuickly`. */
-  readonly startsQuickly?: () => boolean;
+  /** @internal What a lab adds to the environment of a node on real sockets. */
+  readonly labEnvironment?: LabEnvironment;
 }
+
+/** @internal The parts of a node's environment that only a lab supplies. */
+export type LabEnvironment = Pick<
+  HostEnvironment,
+  "isSettingUp" | "startsQuickly" | "fixedRandom" | "onMacaroonsChanged" | "chainBackend"
+>;
 
 /** The machine that one node runs on. */
 export interface Host {

@@ -29,6 +29,8 @@ export interface NodeProcess
   readonly overrides?: LndNode["overrides"];
   /** @internal Only a simulated node can end its streams without stopping. */
   readonly endStreams?: LndNode["endStreams"];
+  /** @internal Only a simulated node reveals an admin macaroon that is in no file. */
+  readonly adminMacaroon?: LndNode["adminMacaroon"];
   /** @internal Only a simulated node can have a watchdog. */
   readonly watchdog?: Watchdog;
 }

@@ -44,6 +44,12 @@ export interface LightningNetwork {
    */
   save?(): Promise<void> | undefined;
   /**
+   * Waits while an HTLC of a node with `--sim.lag` travels to its payee. Rejects with the signal's
+   * reason. Default: HTLCs arrive at once.
+   * @internal
+   */
+  readonly waitInTransit?: ((delayMs: number, signal: AbortSignal) => Promise<void>) | undefined;
+  /**
    * Resolves when all nodes of a persistent lab are back. Until then no node resumes its payments,
    * because they would fail at nodes that merely start a moment later.
    */

@@ -10,6 +10,7 @@ import {
   type ResolvedLndConfig,
 } from "@leaderlab/lnd-node";
 import { selectPaymentsStore } from "@leaderlab/lnd-node/postgres";
+import type { BackendClient } from "../chain/backend-client.ts";
 import { type NetworkParams, networkParams } from "../chain/network-params.ts";
 import { type ChannelReads, createChannelReads } from "../channels/channel-reads.ts";
 import { createChannelStore } from "../channels/channel-store.ts";
@@ -74,6 +75,8 @@ export interface NodeServicesDeps {
   readonly entropy: Uint8Array;
   readonly macaroons: MacaroonService;
   readonly lightning: LightningNetwork;
+  /** Undefined if the node's chain backend is always up. */
+  readonly backend?: BackendClient | undefined;
   readonly isPartitioned?: (() => boolean) | undefined;
   readonly isSettingUp?: boolean | undefined;
   readonly blockHeight: () => number;
@@ -106,6 +109,7 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     network: lightning,
     canSend: () => connections?.canSend !== false,
     prepareToSend: (channel) => connections?.prepareToSend(channel),
+    drawTransitMs: (hopCount) => channels.lag?.drawTransitMs(hopCount),
     onHtlc: (htlc) => streams.htlcs.publish(htlc),
   });
   const addresses = createAddressBook(store, keys, network);

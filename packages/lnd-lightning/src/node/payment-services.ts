@@ -18,7 +18,7 @@ import { InvoiceRegistry } from "../invoices/invoice-registry.ts";
 import { createInvoiceStore, type InvoiceStore } from "../invoices/invoice-store.ts";
 import { HtlcInterceptor } from "../payments/htlc-interceptor.ts";
 import { HtlcSender, type HtlcSenderDeps } from "../payments/htlc-sender.ts";
-import { PaymentRegistry } from "../payments/payment-registry.ts";
+import { PaymentRegistry, type PaymentRegistryDeps } from "../payments/payment-registry.ts";
 import { createPaymentStore } from "../payments/payment-store.ts";
 import { createPaymentReceiver } from "../payments/receive-payments.ts";
 import { MissionControl } from "../routing/mission-control.ts";
@@ -59,6 +59,7 @@ export interface PaymentServicesDeps extends HtlcSenderDeps, PathfinderDeps {
   readonly log: Log;
   readonly serverStarted: Promise<void>;
   readonly activity?: NodeActivity | undefined;
+  readonly backend?: PaymentRegistryDeps["backend"];
 }
 
 function openInvoiceStore({ store, config, clock, activity }: PaymentServicesDeps): InvoiceStore {

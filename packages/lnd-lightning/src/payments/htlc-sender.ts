@@ -35,6 +35,8 @@ export interface HtlcSenderDeps {
   readonly signal: AbortSignal;
   /** See `PeerConnections.prepareToSend`. */
   readonly prepareToSend: (channel: Channel | undefined) => Promise<void> | undefined;
+  /** Returns how long an HTLC takes over this many channels, or undefined if the node does not lag. */
+  readonly drawTransitMs?: ((hopCount: number) => number | undefined) | undefined;
   /**
    * Reports the HTLC events of direct payments. For payments over channels, the ledger reports
    * them.
@@ -126,6 +128,8 @@ export class HtlcSender {
     signal: AbortSignal,
   ): Promise<AttemptResult> {
     const { clock } = this.#deps;
+    const transit = this.#travel(delivery, signal);
+    if (transit) await transit;
     for (;;) {
       const receive = await this.#findPayee(delivery);
       signal.throwIfAborted();
@@ -182,6 +186,8 @@ export class HtlcSender {
     };
     const notify = (change: HtlcNotice["change"]) => onHtlc({ ...circuit, type: "SEND", change });
     notify({ kind: "forward", incoming: { amountMsat: 0n, timeLock: 0 }, outgoing });
+    const transit = this.#travel(delivery, signal);
+    if (transit) await transit;
     for (; ; await clock.sleep(reconnectMs, signal)) {
       let receive = await this.#findPayee(delivery);
       for (; receive === "stuck"; receive = await this.#findPayee(delivery)) {
@@ -198,6 +204,13 @@ export class HtlcSender {
       );
       return this.#replyToResult(reply, delivery);
     }
+  }
+
+  /** Waits until an HTLC reaches its payee. Returns undefined if it does so at once. */
+  #travel({ route }: Delivery, signal: AbortSignal): Promise<void> | undefined {
+    const { network, drawTransitMs } = this.#deps;
+    const delayMs = drawTransitMs?.(route.hops.length);
+    return delayMs === undefined ? undefined : network.waitInTransit?.(delayMs, signal);
   }
 
   /** Returns the payee's handler, or undefined if it is offline. A test may stand in for it. */

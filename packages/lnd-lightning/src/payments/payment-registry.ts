@@ -1,5 +1,6 @@
 import { type Clock, LinkedAbortController, type Random, type Timer } from "@leaderlab/clock";
 import { createBroadcast, KeyedQueue, LndError } from "@leaderlab/lnd-node";
+import type { BackendClient } from "../chain/backend-client.ts";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
 import {
   type FailureReason,
@@ -28,6 +29,7 @@ export interface PaymentRegistryDeps extends PlanDeps {
   readonly identity?: string;
   readonly store: PaymentStore;
   readonly sender: HtlcSender;
+  readonly backend?: Pick<BackendClient, "request"> | undefined;
   readonly network?: Pick<LightningNetwork, "failures">;
   /** `--keep-failed-payment-attempts`. Default: false. */
   readonly keepsFailedAttempts?: boolean | undefined;
@@ -263,6 +265,9 @@ export class PaymentRegistry {
   async #runPayment(started: PaymentRecord, getInterruption?: GetInterruption): Promise<void> {
     const { sender, signal } = this.#deps;
     const pendingResults = new Map<number, Promise<readonly [id: number, AttemptResult]>>();
+    // lnd first asks for the height. If that fails, the payment stays in flight until the next start.
+    const reading = this.#deps.backend?.request("getblockchaininfo");
+    if (reading) await reading;
     let payment = started;
     while (payment.status === "IN_FLIGHT" && !signal.aborted) {
       const unsentAttempt = liveAttempts(payment).find(

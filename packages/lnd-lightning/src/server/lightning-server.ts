@@ -20,14 +20,20 @@ import {
   refreshBackupFile,
 } from "../backup/channel-backup.ts";
 import { unpackBackups } from "../backup/unpack-backups.ts";
+import { BackendClient } from "../chain/backend-client.ts";
 import { chainTip } from "../chain/chain-tip.ts";
 import { createLightningNetwork, type LightningNetwork } from "../htlc/lightning-network.ts";
 import type { NodeInfo } from "../node/describe-node.ts";
-import { createNodeServices, type NodeServices } from "../node/node-services.ts";
+import {
+  createNodeServices,
+  type NodeServices,
+  type NodeServicesDeps,
+} from "../node/node-services.ts";
 import { createLndEndpoints } from "../services/lnd-services.ts";
 import type { UsageCounter } from "../versions/api-usage.ts";
 import { adaptToVersion, hasMethod } from "../versions/as-version.ts";
 import { VersionSchema } from "../versions/version-schema.ts";
+import { watchBackend, withBackendRequest } from "./backend-requests.ts";
 import { observeCall } from "./observe-calls.ts";
 import { sampleChannels, withPostgresReads } from "./postgres-reads.ts";
 import { StreamShutdown } from "./stream-shutdown.ts";
@@ -56,10 +62,11 @@ export function createLightningServer(
   options: LightningServerOptions = {},
 ): Server {
   const { lightning, counters = [], isPartitioned } = options;
-  const { config, clock, random, log, usesPostgres } = node;
+  const { config, clock, random, log, usesPostgres, chainBackend } = node;
   const { release = masterRelease } = config;
   let services: NodeServices | undefined;
   let store: KeyValueStore | undefined;
+  let backend: BackendClient | undefined;
   const getStore = () => {
     if (store === undefined) throw new LndError("serviceNotReady");
     return store;
@@ -81,6 +88,7 @@ export function createLightningServer(
       })
         .filter(({ method }) => hasMethod(release, method.path))
         .map((endpoint) => (usesPostgres ? withPostgresReads(endpoint, getStore) : endpoint))
+        .map((endpoint) => (chainBackend ? withBackendRequest(endpoint, () => backend) : endpoint))
         .map((endpoint) => shutdown.wrap(adaptToVersion(release, endpoint))),
     endStreams: () => shutdown.endOpenStreams(),
     routerOptions: () => ({
@@ -101,8 +109,10 @@ export function createLightningServer(
     }),
     async open(wallet) {
       store = wallet.store;
+      backend = chainBackend && new BackendClient(chainBackend, clock, wallet.signal);
       services = await createNodeServices({
         ...wallet,
+        backend,
         config,
         clock,
         random,
@@ -112,7 +122,7 @@ export function createLightningServer(
         lightning: lightning ?? createLightningNetwork(),
         blockHeight: () => getNodeInfo().tip.height,
       });
-      const hooks = createHooks(node, wallet, services, lightning?.restored);
+      const hooks = createHooks(node, { ...wallet, backend }, services, lightning?.restored);
       return { ...hooks, onStopped: () => shutdown.stop() };
     },
   };
@@ -127,21 +137,24 @@ function saveBeforeReplies(lightning: LightningNetwork | undefined): readonly Cr
 
 /** Keeps channel.backup up to date, and resumes the payments that the last leader left in flight. */
 function createHooks(
-  { config, files, clock, heartbeatClock = clock, log, usesPostgres }: NodeContext,
-  { store, signal, channelBackups }: UnlockedWallet,
+  node: NodeContext,
+  { store, signal, channelBackups, backend }: UnlockedWallet & Pick<NodeServicesDeps, "backend">,
   services: NodeServices,
   restored: Promise<void> | undefined,
 ): ServerHooks {
+  const { config, files, clock, heartbeatClock = clock, log, usesPostgres } = node;
   const { backup, streams, resumePayments, reads } = services;
   const path = goJoinPath(config.networkDir, "channel.backup");
   const refresh = () => refreshBackupFile(files, path, backup);
   return {
+    connect: () => backend?.request("getblockhash", "unable to create partial chain control: "),
     onStarting() {
       if (channelBackups) restoreChannels(services, channelBackups, log);
       refresh();
       void keepBackupFileUpdated(streams.backups.subscribe(signal), refresh, log);
     },
     onServing() {
+      if (backend) void watchBackend(backend, node);
       services.connections?.onServing();
       services.deliveries?.noteServing(signal);
       if (usesPostgres) {

@@ -9,6 +9,8 @@ const delays = {
   /** The receiver of an HTLC waits for its peer's commitment, which lnd batches for 50 ms. */
   incomingHtlc: [50, 150],
   outgoingHtlc: [5, 50],
+  /** For each channel of its route, how long an HTLC stays in flight. */
+  transit: [150, 250],
   block: [20, 200],
   /** From SERVER_ACTIVE to active channels. lnd took 0.2 s, and 1.9 s with etcd 20 ms away. */
   dialing: [500, 1900],
@@ -32,6 +34,8 @@ export interface LagDeps {
 export class Lag {
   readonly #deps: LagDeps;
   readonly #random: Random;
+  /** A source of its own, so that a seed's other delays do not depend on how often the node pays. */
+  readonly #transitRandom: Random;
   readonly #events: DelayQueue;
   readonly #gossip: DelayQueue;
   readonly #dials: DelayQueue;
@@ -46,7 +50,9 @@ export class Lag {
   constructor(deps: LagDeps) {
     const { config, alias, clock, signal } = deps;
     this.#deps = deps;
-    this.#random = createSeededRandom(sha256(`${config.seed} ${alias}`).readUIntBE(0, 6));
+    const hash = sha256(`${config.seed} ${alias}`);
+    this.#random = createSeededRandom(hash.readUIntBE(0, 6));
+    this.#transitRandom = createSeededRandom(hash.readUIntBE(6, 6));
     this.#events = new DelayQueue(clock);
     this.#gossip = new DelayQueue(clock);
     this.#dials = new DelayQueue(clock);
@@ -87,6 +93,11 @@ export class Lag {
     this.#dials.add(this.#draw(delays.dialing), dial);
   }
 
+  /** Returns how many milliseconds an HTLC takes over this many channels. */
+  drawTransitMs(hopCount: number): number {
+    return hopCount * this.#draw(delays.transit, this.#transitRandom);
+  }
+
   /** Holds gossip until the next batch. lnd releases one every `--trickledelay`. */
   readonly delayGossip = (deliver: () => void): void => {
     const { clock, config } = this.#deps;
@@ -121,7 +132,7 @@ export class Lag {
     });
   }
 
-  #draw([minMs, maxMs]: readonly [number, number]): number {
-    return minMs + Math.floor(this.#random.nextFloat() * (maxMs - minMs));
+  #draw([minMs, maxMs]: readonly [number, number], random = this.#random): number {
+    return minMs + Math.floor(random.nextFloat() * (maxMs - minMs));
   }
 }

@@ -193,6 +193,8 @@ export interface LndConfig {
     readonly leaderSessionTtlSeconds: number;
   };
   readonly leaderCheck: HealthCheckConfig;
+  /** @internal The health check of the chain backend. */
+  readonly chainCheck?: HealthCheckConfig;
   /**
    * Set if the host gives its nodes one database in place of their own files.
    * @internal
@@ -273,13 +275,10 @@ export function buildLndConfig(
       leaderSessionTtlSeconds: sessionTtlSeconds(ttlSeconds),
     },
     leaderCheck: {
-      intervalMs: toMs(values.get("healthcheck.leader.interval")),
-      attempts: hasChange(values.release, "leaderCheck")
-        ? values.get("healthcheck.leader.attempts")
-        : 0,
-      timeoutMs: toMs(values.get("healthcheck.leader.timeout")),
-      backoffMs: toMs(values.get("healthcheck.leader.backoff")),
+      ...readHealthCheck(values, "leader"),
+      ...(!hasChange(values.release, "leaderCheck") && { attempts: 0 }),
     },
+    chainCheck: readHealthCheck(values, "chainbackend"),
   };
   rememberFlags(config, values);
   return config;
@@ -373,4 +372,13 @@ function buildRpc(values: FlagValues, validated: ValidatedSettings): LndConfig["
 /** Returns whether a database runs on a server, which the nodes of a cluster can share. */
 export function isRemoteBackend(backend: DatabaseBackend): boolean {
   return backend === "etcd" || backend === "postgres";
+}
+
+function readHealthCheck(values: FlagValues, name: "leader" | "chainbackend"): HealthCheckConfig {
+  return {
+    intervalMs: toMs(values.get(`healthcheck.${name}.interval`)),
+    attempts: values.get(`healthcheck.${name}.attempts`),
+    timeoutMs: toMs(values.get(`healthcheck.${name}.timeout`)),
+    backoffMs: toMs(values.get(`healthcheck.${name}.backoff`)),
+  };
 }

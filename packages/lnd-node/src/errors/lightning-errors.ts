@@ -286,6 +286,12 @@ export const lightningErrors = {
   // Logging.
   invalidDebugLevel: goError((reason: string) => `the specified ${reason}`),
 
+  // The chain backend. Recorded from v0.21.2 with bitcoind.
+  backendUnreachable: goError(
+    (context: string, method: string, id: number, address: string) =>
+      `${context}invalid http POST response (nil), method: ${method}, id: ${id}, last error=Post "http://${address}": dial tcp ${address}: connect: connection refused`,
+  ),
+
   // Smaller services.
   watchtowerInactive: goError("watchtower not active"),
   watchtowerClientInactive: goError("watchtower client not active"),

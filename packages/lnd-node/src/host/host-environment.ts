@@ -11,6 +11,20 @@ import type { Log } from "../log/log.ts";
 import type { Files } from "./files.ts";
 import type { CreateCertificate } from "./tls-files.ts";
 
+/** Returns a source that always gives the same bytes for the same purpose, such as `wallet`. */
+export type FixedRandom = (purpose: string) => Pick<Random, "nextBytes">;
+
+/** A chain backend that can be stopped, such as a lab's bitcoind. */
+export interface ChainBackendLink {
+  /** The address of its JSON-RPC, as `HOST:PORT`. */
+  readonly address: string;
+  readonly isDown: boolean;
+  /** How often it has gone down. */
+  readonly outageCount: number;
+  /** Resolves once it is in this state. Rejects with the signal's reason. */
+  waitUntil(state: "up" | "down", signal: AbortSignal): Promise<void>;
+}
+
 /** Calculates the latency of a simulated link to etcd, without sending requests over it. */
 export interface SimulatedLink {
   /**
@@ -81,6 +95,23 @@ export interface HostEnvironment {
    * @internal
    */
   readonly beforeElection?: ((signal: AbortSignal) => Promise<void>) | undefined;
+  /**
+   * Returns the source of the bytes for one of a new node's secrets, so that a lab can give it the
+   * same identity and credentials each time. Default: they are random.
+   * @internal
+   */
+  readonly fixedRandom?: FixedRandom | undefined;
+  /**
+   * Awaited when an unlock has written or deleted the node's macaroon files. `isRevocation` is true if
+   * a password change has deleted the earlier ones.
+   * @internal
+   */
+  readonly onMacaroonsChanged?: ((isRevocation: boolean) => Promise<void>) | undefined;
+  /**
+   * The node's chain backend. Default: it is always up.
+   * @internal
+   */
+  readonly chainBackend?: ChainBackendLink | undefined;
   /** Is told of each step of the node's leader check, for a simulation's trace. */
   readonly onLeaderCheck?: ((event: LeaderCheckEvent) => void) | undefined;
   /**

@@ -18,6 +18,7 @@ export interface AwaitWalletDeps {
   /** Aborts when the node begins to shut down. */
   readonly stopping: AbortSignal;
   readonly log: Log;
+  /** The source of a new wallet's entropy. */
   readonly random: Pick<Random, "nextBytes">;
   readonly files: Pick<Files, "read">;
   /** The current time in Unix seconds, used as the birthday of a new wallet. */

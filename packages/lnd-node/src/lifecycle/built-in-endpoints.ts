@@ -4,6 +4,7 @@ import type { MacaroonPaths } from "../config/lnd-config.ts";
 import type { LndRelease } from "../config/lnd-release.ts";
 import type { DeriveKey } from "../crypto/derive-key.ts";
 import type { Files } from "../host/files.ts";
+import type { FixedRandom } from "../host/host-environment.ts";
 import type { StateHub } from "../state/state-hub.ts";
 import { createStateService } from "../state/state-service.ts";
 import type { WalletLoader } from "../wallet/wallet-loader.ts";
@@ -21,6 +22,7 @@ export interface BuiltInDeps {
   readonly random: Random;
   readonly files: Files;
   readonly deriveKey: DeriveKey;
+  readonly fixedRandom?: FixedRandom | undefined;
 }
 
 /** Returns the endpoints of the services that every node has: State, WalletUnlocker and Versioner. */

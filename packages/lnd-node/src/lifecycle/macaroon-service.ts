@@ -5,9 +5,9 @@ import type { LndConfig } from "../config/lnd-config.ts";
 import { EtcdReadError } from "../db/etcd-store.ts";
 import { DatabaseError, type KeyValueStore } from "../db/key-value-store.ts";
 import { LndError, macaroonReasons } from "../errors/index.ts";
-import type { Files } from "../host/files.ts";
+import type { HostEnvironment } from "../host/host-environment.ts";
 import { authorizeCall, authorizeMacaroon } from "../macaroon/authorize.ts";
-import { bakeMacaroon, defaultRootKeyId } from "../macaroon/bake.ts";
+import { bakeMacaroon, defaultRootKeyId, rootKeyBytes } from "../macaroon/bake.ts";
 import { type MacaroonFileName, macaroonFiles } from "../macaroon/macaroon-files.ts";
 import { openRootKeys, type RootKeys } from "../macaroon/root-keys.ts";
 import type { MiddlewareChain } from "../middleware/middleware-chain.ts";
@@ -46,7 +46,7 @@ export interface MacaroonServiceDeps {
   readonly clock: Pick<Clock, "unixNow">;
   readonly random: Random;
   readonly middleware: Pick<MiddlewareChain, "findHandler">;
-  readonly files: Pick<Files, "exists" | "makeFolder" | "write">;
+  readonly machine: Pick<HostEnvironment, "files" | "fixedRandom" | "onMacaroonsChanged">;
 }
 
 /**
@@ -58,12 +58,8 @@ export async function openMacaroonService(
   unlockResult: UnlockResult,
   deps: MacaroonServiceDeps,
 ): Promise<MacaroonService> {
-  const { config, clock, random } = deps;
-  const rootKeys = await openRootKeys(unlockResult, deps.store, random);
-  const rootKey = await rootKeys.findOrCreate(defaultRootKeyId);
-  const bake = (name: MacaroonFileName) =>
-    bakeMacaroon({ rootKey, permissions: macaroonFiles[name].permissions, random });
-  if (config.isEnabled && !unlockResult.statelessInit) writeFiles(deps, bake);
+  const { clock, random } = deps;
+  const { rootKeys, bake } = await openKeysAndFiles(unlockResult, deps);
   const hasMiddleware = (caveat: string) => deps.middleware.findHandler(caveat) !== undefined;
   const pendingReads = new Set<Promise<unknown>>();
   let locked: Promise<unknown> | undefined;
@@ -126,14 +122,30 @@ function getPeerIp({ peer }: Call): string {
 
 const fileNames = Object.keys(macaroonFiles) as MacaroonFileName[];
 
-function writeFiles(
-  { config, files }: Pick<MacaroonServiceDeps, "config" | "files">,
-  bake: (name: MacaroonFileName) => Buffer,
-): void {
-  const { paths } = config;
-  for (const name of fileNames) {
-    if (files.exists(paths[name])) continue;
+/** Opens the root keys, and writes the macaroon files that are missing. */
+async function openKeysAndFiles(unlockResult: UnlockResult, deps: MacaroonServiceDeps) {
+  const { config, random, machine } = deps;
+  const { files, fixedRandom } = machine;
+  const { isNew, statelessInit, removesMacaroons = false } = unlockResult;
+  const fixedKey = isNew && fixedRandom?.("root key").nextBytes(rootKeyBytes);
+  const options = { ...(fixedKey && { rootKey: Buffer.from(fixedKey) }), ...unlockResult };
+  const rootKeys = await openRootKeys(options, deps.store, random);
+  const rootKey = await rootKeys.findOrCreate(defaultRootKeyId);
+  const bake = (name: MacaroonFileName) =>
+    bakeMacaroon({
+      rootKey,
+      permissions: macaroonFiles[name].permissions,
+      random: fixedRandom?.(`${name} macaroon`) ?? random,
+    });
+  const { paths, isEnabled } = config;
+  const missing = fileNames.filter(
+    (name) => isEnabled && !statelessInit && !files.exists(paths[name]),
+  );
+  for (const name of missing) {
     files.makeFolder(goDirOfPath(paths[name]));
     files.write(paths[name], bake(name), macaroonFiles[name].mode);
   }
+  if (machine.onMacaroonsChanged && (removesMacaroons || missing.length > 0))
+    await machine.onMacaroonsChanged(removesMacaroons);
+  return { rootKeys, bake };
 }

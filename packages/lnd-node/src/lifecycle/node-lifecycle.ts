@@ -108,6 +108,11 @@ export class NodeLifecycle {
     return this.#elector?.candidacy;
   }
 
+  /** An admin macaroon, once the wallet is unlocked. A stateless node has it in no file. */
+  get adminMacaroon(): Buffer | undefined {
+    return this.#services?.macaroons.adminMacaroon;
+  }
+
   /** Rejects with an `LndError` unless the call's macaroon authorizes it. */
   async checkMacaroon(call: Call): Promise<void> {
     if (!this.#config.macaroons.isEnabled) return;
@@ -228,7 +233,7 @@ export class NodeLifecycle {
       beforeLeaving: (state) => this.#beforeLeaving(state, this.loader.unlockedByClient),
       stopping: this.#stopping.signal,
       log: this.#deps.log,
-      random: this.#deps.random,
+      random: this.#deps.machine.fixedRandom?.("wallet") ?? this.#deps.random,
       files: this.#deps.machine.files,
       nowUnixSeconds: this.startedAt,
     });
@@ -246,7 +251,7 @@ export class NodeLifecycle {
     unlockResult.reply(macaroons.adminMacaroon);
     try {
       await this.#beforeLeaving("UNLOCKED");
-      await this.#startWallet(unlockResult);
+      await this.#startWallet(unlockResult, hooks.connect?.());
       await this.#database.run(startupSteps.createServer, signal);
       this.hub.move("RPC_ACTIVE");
       await this.#beforeLeaving("RPC_ACTIVE");
@@ -263,8 +268,9 @@ export class NodeLifecycle {
     }
   }
 
-  async #startWallet({ isNew }: UnlockResult): Promise<void> {
+  async #startWallet({ isNew }: UnlockResult, connected?: Promise<void>): Promise<void> {
     const { signal } = this.#stopping;
+    if (connected) await connected;
     await this.#deriveKeys((isNew ? derivations.create : derivations.unlock) - 1);
     if (isNew) await this.#database.run(startupSteps.createAccounts, signal);
     await this.#database.run(startupSteps.startWallet, signal);
@@ -295,12 +301,8 @@ export class NodeLifecycle {
 
   async #openServer(server: Server, unlockResult: UnlockResult) {
     const store = await this.#database.store;
-    const macaroons = await openMacaroonService(unlockResult, {
-      ...this.#deps,
-      files: this.#deps.machine.files,
-      store,
-      config: this.#config.macaroons,
-    });
+    const deps = { ...this.#deps, store, config: this.#config.macaroons };
+    const macaroons = await openMacaroonService(unlockResult, deps);
     const hooks = await server.open({
       store,
       entropy: unlockResult.wallet.entropy,

@@ -51,6 +51,8 @@ export interface NodeContext {
   readonly usesPostgres?: boolean;
   /** @internal */
   readonly heartbeatClock?: HostEnvironment["heartbeatClock"];
+  /** @internal */
+  readonly chainBackend?: HostEnvironment["chainBackend"];
   readonly middleware: MiddlewareChain;
   readonly hub: Pick<StateHub, "state">;
   readonly overrides: SimulationOverrides;
@@ -76,6 +78,8 @@ export interface UnlockedWallet {
 
 /** The callbacks that the life cycle invokes after `Server.open`. */
 export interface ServerHooks {
+  /** Awaited in UNLOCKED, before the wallet starts. A rejection makes the node exit. */
+  connect?(): Promise<void> | undefined;
   /** Called just before the node enters SERVER_ACTIVE. If it throws, the node exits. */
   onStarting?(): void;
   /** Called just after the node has entered SERVER_ACTIVE. */

@@ -61,6 +61,8 @@ export interface LndNode extends AsyncDisposable {
   kill(): Promise<NodeExit>;
   /** @internal Ends the open streams as a graceful shutdown would, but keeps serving. */
   readonly endStreams?: Server["endStreams"] | undefined;
+  /** @internal An admin macaroon, once the wallet is unlocked. */
+  readonly adminMacaroon?: Buffer | undefined;
 }
 
 /**
@@ -92,6 +94,7 @@ export async function startNode(
     isSettingUp: machine.isSettingUp,
     trackReply: machine.trackReply,
     heartbeatClock: machine.heartbeatClock,
+    chainBackend: machine.chainBackend,
     usesPostgres: config.db.backend === "postgres" || machine.fence !== undefined,
     middleware,
     hub: lifecycle.hub,
@@ -137,6 +140,7 @@ function createNodeRouter(
     random,
     files: machine.files,
     deriveKey: machine.deriveKey,
+    fixedRandom: machine.fixedRandom,
   });
   const endpoints = server
     .createEndpoints(builtIn)
@@ -184,6 +188,9 @@ function runNode(
     },
     get candidacy() {
       return lifecycle.candidacy;
+    },
+    get adminMacaroon() {
+      return lifecycle.adminMacaroon;
     },
     rpcAddresses: ports.rpcAddresses,
     restAddresses: ports.restAddresses,

@@ -1,5 +1,5 @@
 import type { Random } from "@leaderlab/clock";
-import { type BucketPath, updateBuckets, viewBuckets } from "../db/buckets.ts";
+import { type BucketPath, type BucketTx, updateBuckets, viewBuckets } from "../db/buckets.ts";
 import { DatabaseError, type KeyValueStore } from "../db/key-value-store.ts";
 import { macaroonReasons } from "../errors/index.ts";
 import { decrypt, encrypt } from "../wallet/wallet.ts";
@@ -26,7 +26,7 @@ export interface RootKeys {
 
 /**
  * Opens the root keys of an unlocked wallet. Creates the default key if it is missing, and replaces
- * it if the unlock call requested a new key.
+ * every key if the unlock call requested that. Mirrors: lnd RootKeyStorage.GenerateNewRootKey.
  */
 export async function openRootKeys(
   unlockResult: UnlockResult,
@@ -34,21 +34,22 @@ export async function openRootKeys(
   random: Random,
 ): Promise<RootKeys> {
   const { dataKey } = unlockResult.wallet;
-  const findOrCreate = (
-    id: string,
-    options?: { readonly key?: Buffer; readonly replace?: boolean },
-  ) =>
-    updateBuckets(store, async (tx) => {
-      const stored = await tx.get(rootKeysBucket, id);
-      const keepsExisting = stored !== undefined && !options?.replace && options?.key === undefined;
-      if (keepsExisting) return decrypt(dataKey, stored);
-      const key = options?.key ?? Buffer.from(random.nextBytes(rootKeyBytes));
-      await tx.put(rootKeysBucket, id, encrypt(dataKey, key, random));
-      return key;
+  const put = async (tx: BucketTx, id: string, given?: Buffer) => {
+    const key = given ?? Buffer.from(random.nextBytes(rootKeyBytes));
+    await tx.put(rootKeysBucket, id, encrypt(dataKey, key, random));
+    return key;
+  };
+  const list = () =>
+    viewBuckets(store, async (view) => {
+      const entries = await view.scan(rootKeysBucket, { from: "0", to: ":", limit: maxIds });
+      return entries.map(({ name }) => name);
     });
-  await findOrCreate(defaultRootKeyId, {
-    ...(unlockResult.rootKey !== undefined && { key: unlockResult.rootKey }),
-    replace: unlockResult.replaceRootKey === true,
+  const { rootKey, replaceRootKey } = unlockResult;
+  const revokedIds = replaceRootKey ? await list() : [];
+  await updateBuckets(store, async (tx) => {
+    const stored = await tx.get(rootKeysBucket, defaultRootKeyId);
+    if (stored === undefined || rootKey !== undefined) await put(tx, defaultRootKeyId, rootKey);
+    for (const id of revokedIds) await put(tx, id);
   });
   /** The key that was found last. Every call reads it again, but it rarely needs decrypting. */
   let recent: { readonly stored: Buffer; readonly key: Buffer } | undefined;
@@ -65,12 +66,12 @@ export async function openRootKeys(
       if (!recent?.stored.equals(stored)) recent = { stored, key: decrypt(dataKey, stored) };
       return recent.key;
     },
-    findOrCreate: (id) => findOrCreate(id),
-    list: () =>
-      viewBuckets(store, async (view) => {
-        const entries = await view.scan(rootKeysBucket, { from: "0", to: ":", limit: maxIds });
-        return entries.map(({ name }) => name);
+    findOrCreate: (id) =>
+      updateBuckets(store, async (tx) => {
+        const stored = await tx.get(rootKeysBucket, id);
+        return stored === undefined ? put(tx, id) : decrypt(dataKey, stored);
       }),
+    list,
     delete: (id) =>
       updateBuckets(store, async (tx) => {
         const stored = await tx.get(rootKeysBucket, id);

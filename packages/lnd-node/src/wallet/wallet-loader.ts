@@ -33,8 +33,10 @@ export interface UnlockResult {
   readonly statelessInit: boolean;
   /** A macaroon root key that the caller chose. */
   readonly rootKey?: Buffer;
-  /** Whether to replace the root key, which invalidates all existing macaroons. */
+  /** Whether to replace every root key, which invalidates all existing macaroons. */
   readonly replaceRootKey?: boolean;
+  /** Whether the call has deleted the node's macaroon files. */
+  readonly removesMacaroons?: boolean;
   /** Backups to restore when the server starts. */
   readonly channelBackups?: ChannelBackups;
   /** Completes the call that unlocked the wallet. */
@@ -44,7 +46,7 @@ export interface UnlockResult {
 /** The options of calls that unlock the wallet. */
 export type UnlockOptions = Pick<
   UnlockResult,
-  "statelessInit" | "rootKey" | "replaceRootKey" | "channelBackups"
+  "statelessInit" | "rootKey" | "replaceRootKey" | "removesMacaroons" | "channelBackups"
 > & {
   /** Whether this is a cluster creating its own first wallet, which must not end a hold. */
   readonly isSetup?: boolean;

@@ -8,6 +8,7 @@ import type { DeriveKey } from "../crypto/derive-key.ts";
 import { quickKey } from "../crypto/quick-key.ts";
 import { LndError } from "../errors/index.ts";
 import type { Files } from "../host/files.ts";
+import type { FixedRandom } from "../host/host-environment.ts";
 import { discardedSeedKey } from "../overrides/metadata-keys.ts";
 import { type DecipheredSeed, decipherSeed, generateSeed } from "./seed.ts";
 import { defaultPassword, type UnlockOptions, type WalletLoader } from "./wallet-loader.ts";
@@ -21,6 +22,7 @@ export interface WalletUnlockerDeps {
   readonly random: Random;
   readonly files: Pick<Files, "remove">;
   readonly deriveKey: DeriveKey;
+  readonly fixedRandom?: FixedRandom | undefined;
 }
 
 /** Whether a cluster is creating its own first wallet. */
@@ -30,7 +32,7 @@ const isSetup = (call: Call) => call.metadata(discardedSeedKey).length > 0;
 export function createWalletUnlockerService(
   loader: WalletLoader,
   macaroonPaths: MacaroonPaths,
-  { clock, random, files, deriveKey }: WalletUnlockerDeps,
+  { clock, random, files, deriveKey, fixedRandom }: WalletUnlockerDeps,
 ): Implementation {
   const chooseSeedKdf = (call: Call) => (isSetup(call) ? quickKey : deriveKey);
   return implement(lnd.walletUnlocker, {
@@ -43,7 +45,7 @@ export function createWalletUnlockerService(
       const seed = await generateSeed({
         ...(entropy.length > 0 && { entropy }),
         passphrase: request.aezeed_passphrase,
-        random,
+        random: fixedRandom?.("wallet") ?? random,
         deriveKey: chooseSeedKdf(call),
         birthdayUnixMs: clock.unixNow(),
       });
@@ -83,13 +85,13 @@ export function createWalletUnlockerService(
       const currentPassword =
         requestPassword.length === 0 ? defaultPassword : loader.toWalletPassword(requestPassword);
       const { stateless_init: statelessInit, new_macaroon_root_key: replaceRootKey } = request;
+      const removesMacaroons = statelessInit || replaceRootKey;
       const adminMacaroon = await loader.changePassword(currentPassword, request.new_password, {
         statelessInit,
         replaceRootKey,
+        removesMacaroons,
         beforeChange: () => {
-          if (statelessInit || replaceRootKey) {
-            removeFiles(files, macaroonPaths, statelessInit);
-          }
+          if (removesMacaroons) removeFiles(files, macaroonPaths, statelessInit);
         },
       });
       return { admin_macaroon: adminMacaroon };

@@ -58,6 +58,9 @@ type CallNode = <T>(
 export class LabNetwork {
   readonly #ledger: Ledger;
   readonly #nodes: () => readonly CallableNode[];
+  /** @internal Returns why the chain cannot change now. Whatever would change it then throws a TypeError. */
+  findObstacle: () => string | undefined = () => undefined;
+
   constructor(ledger: Ledger, nodes: () => readonly CallableNode[]) {
     this.#ledger = ledger;
     this.#nodes = nodes;
@@ -80,6 +83,7 @@ export class LabNetwork {
 
   /** Mines blocks, one by default. Throws a `LedgerError` for an invalid count. */
   mine(blocks = 1): readonly Pick<ChainBlock, "height" | "hash">[] {
+    this.#requireChain("mine");
     return this.#ledger.mine(blocks).map(({ height, hash }) => ({ height, hash }));
   }
 
@@ -88,6 +92,7 @@ export class LabNetwork {
    * the new tip.
    */
   async mineInTurns(blocks = 1, address?: string): Promise<Pick<ChainBlock, "height" | "hash">> {
+    this.#requireChain("mine");
     const script = address === undefined ? undefined : tryParseAddress(address);
     if (address !== undefined && script === undefined) {
       throw new TypeError(`${address} is not an address on regtest`);
@@ -101,6 +106,7 @@ export class LabNetwork {
    * with the txid.
    */
   async fund(to: string, amount: number, { confirmed = true } = {}): Promise<string> {
+    this.#requireChain("send coins");
     if (!Number.isSafeInteger(amount))
       throw new TypeError(`${amount} is not a whole number of satoshis`);
     return this.#withClients((callNode) => this.#pay(to, amount, callNode, confirmed));
@@ -138,6 +144,7 @@ export class LabNetwork {
     by: string,
     { force = false, confirmed = true } = {},
   ): Promise<string> {
+    this.#requireChain("close the channel");
     // lnd closes only a confirmed channel cooperatively.
     if (channel.status === "pending" && (confirmed || !force)) this.#confirm();
     const { txid, index } = channel.terms.point;
@@ -155,6 +162,11 @@ export class LabNetwork {
     return channel.closing.txid;
   }
 
+  #requireChain(action: string): void {
+    const obstacle = this.findObstacle();
+    if (obstacle !== undefined) throw new TypeError(`cannot ${action}: ${obstacle}`);
+  }
+
   /** Mines enough blocks for any channel to open or close. */
   #confirm(): void {
     this.mine(blocksToOpen);
@@ -166,6 +178,7 @@ export class LabNetwork {
     callNode: CallNode,
     { isPrivate = false, confirmed = true }: OpenOptions = {},
   ): Promise<Channel> {
+    this.#requireChain("open the channel");
     if (!this.nodes.some(({ name }) => name === from)) throw this.#unknownNode(from);
     if (from === to) throw new TypeError(`${from} cannot open a channel to itself`);
     const identity = await readPubkey(to, callNode);

@@ -30,7 +30,7 @@ async function play(name: LabScenarioName) {
     nodes: 2,
     sessionTtlSeconds: 5,
     lndFlags: () => ["--healthcheck.leader.interval=2s", "--healthcheck.leader.timeout=10s"],
-    hosts: () => ({ startsQuickly: () => true }),
+    hosts: () => ({ labEnvironment: { startsQuickly: () => true } }),
   });
   const { clock, timeline } = cluster;
   await cluster.time.advance(2000);

@@ -70,7 +70,10 @@ export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab>
     nodes: places.length,
     ttl: labTimings.ttlSeconds,
     // The nodes share this process, so the work of a full startup would stall all of them.
-    hosts: (index) => ({ listen: getListenAddress(places, index), startsQuickly: () => true }),
+    hosts: (index) => ({
+      listen: getListenAddress(places, index),
+      labEnvironment: { startsQuickly: () => true },
+    }),
     lndFlags: (index) => [
       // `hookCalls` requires macaroons instead.
       "--no-macaroons",

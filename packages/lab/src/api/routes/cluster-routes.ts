@@ -3,7 +3,13 @@ import { type Counterparty, parseOverrides } from "@leaderlab/lnd-sim";
 import { formatInput } from "@leaderlab/options";
 import * as z from "zod";
 import { conflict, notFound } from "../../messages/refusals.ts";
-import { controlProcess, findNode, nodeActions } from "../../nodes/control-node.ts";
+import {
+  controlProcess,
+  findNode,
+  type NodeAction,
+  nodeActions,
+} from "../../nodes/control-node.ts";
+import { bitcoindName } from "../../nodes/lab-bitcoind.ts";
 import type { LabLifecycle } from "../../nodes/lab-lifecycle.ts";
 import { listOf } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
@@ -78,17 +84,21 @@ export const clusterRoutes = [
   }),
   route("POST /api/nodes/{name}/{action}", {
     summary:
-      "Controls a node, a peer or an etcd member. The name `lnd` means the leader (409 while none leads), or the only node. The reply is the snapshot, with the target's name in `node`.",
+      "Controls a node, a peer, bitcoind or an etcd member. The name `lnd` means the leader (409 while none leads), or the only node. The reply is the snapshot, with the target's name in `node`.",
     params: {
-      name: "A node, peer or member, such as lnd-1, alice or etcd-1, or lnd for the leader.",
+      name: "A node, peer or member, such as lnd-1, alice or etcd-1, lnd for the leader, or bitcoind.",
       action:
         "kill, stop, start, restart, pause or resume; for a member of etcd also lead, wipe (erase its disk) or join (start with --initial-cluster-state=existing).",
     },
     actions: [...new Set([...nodeActions, ...Object.keys(memberActions)])],
     reply: ref("Snapshot"),
     errors: [404, 409],
-    async handle({ cluster, lifecycle, counterparty, params: { name, action } }) {
+    async handle({ cluster, lifecycle, counterparty, lab, params: { name, action } }) {
       const node = findNode(cluster, name);
+      if (lab && node === undefined && name === bitcoindName) {
+        await lab.controlBitcoind(toNodeAction(action));
+        return { ...cluster.snapshot(), node: name };
+      }
       const isAdopted = node === undefined && cluster.peers.all.some((peer) => peer.name === name);
       await (isAdopted
         ? runPeerAction(counterparty, name, action)
@@ -123,9 +133,13 @@ async function runPeerAction(counterparty: Counterparty, name: string, action: s
 async function runNodeAction(lifecycle: LabLifecycle, target: ClusterNode | string, verb: string) {
   const member = typeof target === "string" ? requireMember(lifecycle.cluster, target) : undefined;
   if (member && Object.hasOwn(memberActions, verb)) return runMemberAction(member, verb);
+  await controlProcess(lifecycle, target, toNodeAction(verb));
+}
+
+function toNodeAction(verb: string): NodeAction {
   const action = nodeActions.find((candidate) => candidate === verb);
   if (action === undefined) throw notFound(`only a member of etcd can ${verb}`);
-  await controlProcess(lifecycle, target, action);
+  return action;
 }
 
 async function runMemberAction(member: EtcdMember, action: string): Promise<void> {

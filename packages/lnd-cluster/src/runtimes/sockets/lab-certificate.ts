@@ -1,11 +1,14 @@
 import { X509Certificate } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
-import type { LndConfig } from "@leaderlab/lnd-sim";
+import type { HostEnvironment, LndConfig } from "@leaderlab/lnd-sim";
 import {
   type CertificateFiles,
   type CertificateRequest,
   createCertificate,
 } from "@leaderlab/rpc/certificate";
+
+/** The validity of a fixed certificate. Users commit such certificates, so it must never change. */
+const fixedValidity = { notBefore: Date.UTC(2025, 0, 1), notAfter: Date.UTC(2049, 11, 31) };
 
 /**
  * The TLS certificate shared by all nodes of a lab. Sharing is necessary because a client behind a
@@ -32,6 +35,20 @@ export class LabCertificate {
     );
     this.#lastCreation = created.catch(() => {});
     return created;
+  }
+
+  /** Creates a certificate that depends only on `fixedRandom` and on the names that it covers. */
+  createFixed(
+    request: CertificateRequest,
+    fixedRandom: NonNullable<HostEnvironment["fixedRandom"]>,
+  ): Promise<CertificateFiles> {
+    return this.#createNew({
+      ...request,
+      ...fixedValidity,
+      name: request.name.map(([field, value]) => [field, field === "CN" ? "localhost" : value]),
+      serialNumber: fixedRandom("certificate").nextBytes(16),
+      keySeed: fixedRandom("TLS key").nextBytes(48),
+    });
   }
 
   #find(request: CertificateRequest, nowMs: number): CertificateFiles | undefined {

@@ -6,6 +6,7 @@ import {
   type OpenPortsOptions,
   thisMachine,
 } from "@leaderlab/lnd-sim";
+import type { LabEnvironment } from "../cluster-runtime.ts";
 import { HostLinks, type HostLinksOptions } from "./host-links.ts";
 import type { LabCertificate } from "./lab-certificate.ts";
 import { LocalServer } from "./local-client.ts";
@@ -18,8 +19,7 @@ export interface LinkedMachineOptions extends HostLinksOptions {
   readonly stopSignal: AbortSignal;
   /** Opens the node's database instead of its own file. */
   readonly openDatabase?: (() => KeyValueStore) | undefined;
-  readonly isSettingUp?: HostEnvironment["isSettingUp"];
-  readonly startsQuickly?: HostEnvironment["startsQuickly"];
+  readonly labEnvironment?: LabEnvironment | undefined;
 }
 
 const cachedKeys = new Map<string, Promise<Buffer>>();
@@ -44,11 +44,11 @@ export class LinkedMachine extends HostLinks {
   constructor(options: LinkedMachineOptions) {
     super(options);
     this.#options = options;
-    const { work, openDatabase, isSettingUp, startsQuickly } = options;
+    const { work, openDatabase, labEnvironment = {} } = options;
+    const { startsQuickly } = labEnvironment;
     this.environment = {
       ...thisMachine,
-      isSettingUp,
-      startsQuickly,
+      ...labEnvironment,
       trackReply: (peer, onSent) => this.trackReply(peer, onSent),
       ...(openDatabase && { openLocalStore: async () => openDatabase() }),
       deriveKey: (...secret) =>
@@ -82,10 +82,16 @@ export class LinkedMachine extends HostLinks {
       rest: { ...rest, listeners: rest.listeners.map(() => internalListener) },
     };
     const { certificate, clock, work } = this.#options;
+    const { fixedRandom } = this.environment;
     const internalPorts = await thisMachine.openPorts(router, {
       ...options,
       config,
-      createCertificate: (request) => work.track(certificate.create(request, clock.unixNow())),
+      createCertificate: (request) =>
+        work.track(
+          fixedRandom
+            ? certificate.createFixed(request, fixedRandom)
+            : certificate.create(request, clock.unixNow()),
+        ),
     });
     const server = new LocalServer(router, options.clock);
     this.server = server;

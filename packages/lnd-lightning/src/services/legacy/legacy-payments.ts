@@ -61,6 +61,7 @@ function lightningHandlers(
       for await (const final of find(SendPaymentV2)(withDefaults(SendPaymentV2, request), call)) {
         return paymentResponse(final);
       }
+      call.signal.throwIfAborted();
       throw new LndError("serverExiting");
     });
   };

@@ -40,10 +40,27 @@ export const clusterRows = {
     }),
   ],
   chainBackend: [
-    accepted("healthcheck.chainbackend.interval", "time.Duration", "1m0s"),
-    accepted("healthcheck.chainbackend.attempts", "int", "3"),
-    accepted("healthcheck.chainbackend.timeout", "time.Duration", "30s"),
-    accepted("healthcheck.chainbackend.backoff", "time.Duration", "2m0s"),
+    used(
+      "healthcheck.chainbackend.interval",
+      "time.Duration",
+      "How often the node checks a lab's bitcoind",
+      { default: "1m0s" },
+    ),
+    used(
+      "healthcheck.chainbackend.attempts",
+      "int",
+      "How many checks may fail before the node stops; 0 for no checks",
+      { default: "3" },
+    ),
+    used("healthcheck.chainbackend.timeout", "time.Duration", "How long one check may take", {
+      default: "30s",
+    }),
+    used(
+      "healthcheck.chainbackend.backoff",
+      "time.Duration",
+      "How long to wait after a failed check",
+      { default: "2m0s" },
+    ),
   ],
   diskSpace: [
     accepted("healthcheck.diskspace.diskrequired", "float64", "0.1"),
