@@ -13,7 +13,7 @@ export const lndDifferences: Differences = {
   "Chain backend":
     "A lab's nodes share its chain. A standalone node behaves as with `nochainbackend`, even if it is configured for btcd or bitcoind. With neutrino, it stays in RPC_ACTIVE.",
   "A lost chain backend":
-    "[A stopped bitcoind](reference/lab.md#a-lost-chain-backend) follows one recording of 33 calls to lnd 0.21.2 with Bitcoin Knots 29.4, in every version. Related calls, such as `SendMany`, and the errors of all but `GetInfo` follow lnd's source. Other calls answer as usual, including the lab's own, and a node still sees the transactions that its peers publish. A waiting call goes on as soon as bitcoind is back. Real lnd waits for its next retry, and can then get bitcoind's error -28 while that starts.",
+    "[A stopped bitcoind](reference/lab.md#a-lost-chain-backend) follows one recording of 33 calls to lnd 0.21.2 with Bitcoin Knots 29.4, in every version. Related calls, such as `SendMany`, and the errors of all but `GetInfo` follow lnd's source. Other calls answer as usual, and a node still sees the transactions that its peers publish. A waiting call goes on as soon as bitcoind is back. Real lnd waits for its next retry, and can then get bitcoind's error -28 while that starts.",
   "An old chain tip":
     "A node stays synced however old the last block is, so that an idle lab keeps working. lnd counts a tip older than two hours as not synced, also on regtest: until the next block, `synced_to_chain` is false, it neither opens nor accepts channels, and a starting node stays in RPC_ACTIVE.",
   "A failover at a point":

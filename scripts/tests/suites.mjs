@@ -116,7 +116,10 @@ function listGate() {
       named("test", "sweep/first-answer sweep/used-node package.slow tooling/cache-inputs.slow"),
     ),
     suite("", named("test/advice", "agreement.slow cluster-guides.slow")),
-    suite("", named("test/embedding", "no-secrets start-lab fence lab-errors regtest-suites lost-backend")),
+    suite(
+      "",
+      named("test/embedding", "no-secrets start-lab fence lab-errors regtest-suites lost-backend"),
+    ),
     kills(1, labCrashes),
     suite("etcd 3.4", named("test/e2e", "external-etcd"), on34),
     suite("", named("test", "interop/etcdctl interop/postgres proxies/haproxy")),

@@ -154,3 +154,13 @@ test("a stateless node takes the lab's commands, and has its files again after a
   await unlockAndGetPaid(lab);
   assert.equal(readEnvMacaroon(lab), readFileSync(lab.macaroonPath, "hex"));
 });
+
+test("a stored lab does not restore the macaroons of a stateless node", async () => {
+  using folder = temporaryFolder();
+  const options = { dir: folder.path, locked: true };
+  await using first = await startLab(options);
+  await changePassword(first, { stateless_init: true });
+  await first.stop();
+  await using lab = await startLab(options);
+  assert.equal(existsSync(lab.macaroonPath), false);
+});

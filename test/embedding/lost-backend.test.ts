@@ -121,6 +121,8 @@ test("a stopped bitcoind has no port and no new blocks, and comes back with its 
     "fund lnd 5000",
     "open-channel lnd:alice=100000",
     "close-channel lnd alice",
+    "add-peer bob",
+    "set-node lnd --alias x",
     "status",
   ])
     assert.match(await run(line), /bitcoind is stopped \(start it\)/, line);
@@ -137,6 +139,8 @@ test("without nodes, the peers lose bitcoind, and their health check follows its
   const lndFlags = ["attempts=1", "interval=1m"].map((flag) => `healthcheck.chainbackend.${flag}`);
   await using lab = await startLab({ clock: "virtual", nodes: 0, peers: ["bob"], lndFlags });
   await lab.node("bitcoind").stop();
+  const invoice = await addInvoice(lab.node("bob"), 1000);
+  await assert.rejects(lab.counterparty.pay(invoice), /cannot pay: bitcoind is stopped/);
   await lab.advance("80s");
   assert.equal(lab.node("bob").state, "SERVER_ACTIVE");
   await lab.advance("5s");

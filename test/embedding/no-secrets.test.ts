@@ -231,7 +231,7 @@ test("a login is not printed when its flag is misplaced or misquoted", async () 
     const start = [command, ...(requiredArgs[command] ?? [])];
     for (const login of passwords.map((password) => `root:${password}`)) {
       const slips = [
-        [...start, `${flag} ${login}`],
+        ...[" ", ":", ""].map((separator) => [...start, flag + separator + login]),
         [...start, `${flag}s`, login],
         [`${flag}=${login}`, ...start],
         [flag, login, ...start],

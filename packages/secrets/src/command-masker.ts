@@ -17,7 +17,7 @@ const wholeArgumentPatterns = [
   String.raw`${leadingFlags}[\w.-]*${plainName}[ :]+(.+)`,
   String.raw`${leadingFlags}(?:-|\w+\.)[\w.-]*${plainName}=(.+)`,
   String.raw`${leadingFlags}(?:\w+://)?[\w.@-]*:(?!//|\d{1,5}[/ ,])(.+)@(?!sha256:)`,
-  String.raw`(?:^|\s)--[\w.-]{0,40}${loginName}[= ]+["']?[^\s:]{0,200}:(?!//)(.+)`,
+  String.raw`(?:^|\s)--?${loginName}[=: ]{0,8}["']?[^\s:]{0,200}:(?!//)(.+)`,
 ].map((pattern) => new RegExp(pattern, "dis"));
 
 /** A secret of this length, such as a seed or a key, cannot be an ordinary word or a part of one. */

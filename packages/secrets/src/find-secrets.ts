@@ -60,7 +60,7 @@ const positionalPatterns = [
   // The DSN of Go's MySQL driver.
   raw`\w:${notReference}([^\s:]{1,256})@(?:tcp|unix)\(`,
   // curl's `-u user:…`, `--etcd-user root:…`, and HAProxy's `stats auth user:…`
-  raw`(?:[\s"']-[a-z]{0,8}u|--[\w.-]{0,40}${loginName}|stats[ \t]+auth)(?:=|${nextArgument})["']?[^\s:"']{0,200}:(?!\d+\s|//)${value}`,
+  raw`(?:[\s"']-[a-z]{0,8}u|--user|--${loginName}|stats[ \t]+auth)(?:=|${nextArgument})["']?[^\s:"']{0,200}:(?!\d+\s|//)${value}`,
   // `echo … | lncli unlock --stdin`, and the same with a here-string or a here-document.
   raw`(?<![\w-])(?:echo|printf)(?:[ \t]+(?:-\w+|["']?%s(?:\\n)?["']?)){0,8}[ \t]+(?=[^\n]{1,1024}\|)${value}\\?["']?[ \t]{0,40}\|[^|\n]{0,300}\blncli\b`,
   raw`\blncli\b[^|\n]{0,300}<<<[ \t]*${value}`,
@@ -127,7 +127,7 @@ export function findSecrets(text: string, mode: keyof typeof patternsByMode): re
 const assigningArgument = new RegExp(raw`^(?:--env=)?[\w.-]{0,40}${anyName}=(?=.)`, "is");
 const secretFlag = new RegExp(raw`^-[\w.-]{0,40}${anyName}$`, "i");
 /** Matches `--user name:` up to its password. It excludes a URL, and Docker's `--user 1000:1000`. */
-const userArgument = new RegExp(raw`^(?:--[\w.-]{0,40}${loginName}[ =]|-u )[^\s:]*:(?!//|\d*$)`);
+const userArgument = new RegExp(raw`^(?:--(?:user|${loginName})[ =]|-u )[^\s:]*:(?!//|\d*$)`);
 
 /**
  * Returns the range of an argument's secret, which may contain anything: the whole argument after

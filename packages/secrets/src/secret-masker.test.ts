@@ -33,6 +33,12 @@ test("a name that merely ends like bypass or compass is a secret's", () => {
   assertMasked("hunter2", ["DERBYPASS=§", "telecompass: §"]);
 });
 
+test("a login's password is masked, but not the default of a user name", () => {
+  assertMasked("hunter2", ["proxy --etcd-user root:§"]);
+  for (const text of [`--bitcoind.rpcuser=\${U:-bitcoin}`, "--run-as-user=lnd:lnd"])
+    assert.equal(maskSecrets(text), text);
+});
+
 test("the password of a DSN is masked, whatever it contains", () => {
   for (const password of ["hunter2", "p@ss/hunter2", "a:b#hunter2"]) {
     assertMasked(password, ["postgres://lnd:§@db:5432/lnd", "redis://:§@h/0"]);

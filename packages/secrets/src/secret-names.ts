@@ -29,8 +29,8 @@ export const ambiguousName = anyOf([
   "client[-_]?key",
 ]);
 
-/** Names of flags whose value is a login, `NAME:PASSWORD`. */
-export const loginName = anyOf(["user", "auth"]);
+/** The whole names of leaderlab's flags whose value is a login, `NAME:PASSWORD`. */
+export const loginName = anyOf(["etcd[-_]?user", "bitcoind[-_]?auth"]);
 
 /** Matches the end of any name of a secret. */
 export const anyName = anyOf([plainName, ambiguousName]);

@@ -39,6 +39,7 @@ export interface BannerInfo {
   readonly hasFence?: boolean;
   readonly hasWatchdog?: boolean;
   readonly hasHandover?: boolean;
+  readonly hasSeed?: boolean;
   readonly electionPrefix: string;
   /** Whether keyboard shortcuts are available, which requires a TTY. */
   readonly hasKeys: boolean;
@@ -126,8 +127,10 @@ function chosenRows(info: BannerInfo): Row[] {
   const rows: Row[] = [];
   if (isVerbose || nodes.some(({ version }) => version !== "master"))
     rows.push(...versionRows(info));
-  if (listen !== loopback)
-    rows.push(["Listen", listen, "the nodes' certificates include it, and host.docker.internal"]);
+  const certificates = info.hasSeed
+    ? "with --seed, the certificates include host.docker.internal, and an address only if you name it"
+    : "the nodes' certificates include it, and host.docker.internal";
+  if (listen !== loopback) rows.push(["Listen", listen, certificates]);
   if (postgres !== null) {
     const kind = info.isEmbeddedPostgres
       ? "the nodes' state, in memory, discarded on exit"

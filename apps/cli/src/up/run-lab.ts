@@ -126,6 +126,7 @@ function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): 
     hasFence: lab.settings.hasFence,
     hasWatchdog: lab.settings.hasWatchdog,
     hasHandover: lab.settings.hasHandover,
+    hasSeed: lab.settings.seed !== undefined,
     electionPrefix,
     lightning: cluster.lightning,
     nodes,

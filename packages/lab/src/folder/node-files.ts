@@ -106,6 +106,9 @@ export class NodeFiles {
       if (current === undefined) rmSync(this.#path(file));
       else this.#write(file, current);
     }
+    // A later start must not restore a macaroon that was deleted on purpose.
+    this.#writeCopies([...this.#readCopies()].filter(([file]) => !macaroonModes.has(file)));
+    this.record();
   }
 
   /**

@@ -1,4 +1,5 @@
 import { CounterpartyError } from "@leaderlab/lnd-sim";
+import { formatInput } from "@leaderlab/options";
 import type { LabErrorCode } from "./lab-error.ts";
 import { formatMessage, type LabMessage, type Spelling, spellOption } from "./lab-message.ts";
 
@@ -10,6 +11,12 @@ export const invalid = refusal("invalid");
 
 /** Creates the error for a name that the lab does not have. */
 export const notFound = refusal("notFound");
+
+/** Creates the error for a node's name that is none of `names`. */
+export const unknownNode = (name: string, names: readonly string[]) =>
+  notFound(
+    `there is no node ${formatInput(name)}, ${names.length > 0 ? `only ${names.join(", ")}` : "nor any other"}`,
+  );
 
 /** Creates the error for a node that a call needs and cannot have. */
 export const unavailable = refusal("conflict", "LAB_UNAVAILABLE");

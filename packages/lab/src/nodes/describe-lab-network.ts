@@ -5,8 +5,7 @@ import {
   type NamedNode,
   type NetworkStatus,
 } from "@leaderlab/lnd-sim";
-import { formatInput } from "@leaderlab/options";
-import { notFound } from "../messages/refusals.ts";
+import { unknownNode } from "../messages/refusals.ts";
 import type { LabNodes } from "./lab-nodes.ts";
 
 /**
@@ -32,10 +31,11 @@ export function describeLabNetwork(lab: LabNodes, name: string | undefined): Net
   }
   const isFirst = name === undefined || cluster.nodes.some((node) => node.name === name);
   const chosen = isFirst ? nodes[0] : nodes.find((node) => node.name === name);
-  if (chosen === undefined && name !== undefined) {
-    const known = nodes.map((node) => node.name).join(", ") || "etcd";
-    throw notFound(`there is no node ${formatInput(name)}, only ${known}`);
-  }
+  if (chosen === undefined && name !== undefined)
+    throw unknownNode(
+      name,
+      nodes.map((node) => node.name),
+    );
   const { lightning, clock } = deps;
   const nowUnixMs = clock.unixNow();
   return describeNetwork({ lightning, nodes, names, chosen: chosen?.pubkey ?? "", nowUnixMs });

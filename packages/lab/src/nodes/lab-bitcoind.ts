@@ -3,13 +3,16 @@ import type { BitcoindOptions, BitcoindServer } from "@leaderlab/bitcoind";
 import type { Random } from "@leaderlab/clock";
 import type { HostEnvironment, LightningNetwork } from "@leaderlab/lnd-sim";
 import { type BitcoindInfo, defaultBitcoind } from "../folder/lab-info.ts";
-import { conflict } from "../messages/refusals.ts";
+import { conflict, unavailable } from "../messages/refusals.ts";
 import { createFixedRandom } from "../options/fixed-random.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
 import type { NodeAction } from "./control-node.ts";
 
 /** The name under which commands, routes and `Lab.node` control the lab's bitcoind. */
 export const bitcoindName = "bitcoind";
+
+/** Peers stand for other parties, who have their own backends, unless the lab has no other nodes. */
+export const usesBitcoind = ({ nodes }: LabSettings, isPeer: boolean) => !isPeer || nodes === 0;
 
 const passwordKey = "password";
 
@@ -32,6 +35,11 @@ export class LabBitcoind implements ChainBackendLink {
   /** Why no block can be mined and your node has no chain, and what to do. Undefined while it runs. */
   get obstacle(): string | undefined {
     return this.isDown ? `${bitcoindName} is stopped (start it)` : undefined;
+  }
+
+  /** Throws a CounterpartyError if bitcoind is stopped. `description` completes "cannot …". */
+  require(description: string): void {
+    if (this.isDown) throw unavailable(`cannot ${description}: ${this.obstacle}`);
   }
 
   async waitUntil(state: "up" | "down", signal: AbortSignal): Promise<void> {

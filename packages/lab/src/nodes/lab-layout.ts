@@ -85,8 +85,9 @@ export class LabLayout {
     return { ...resolved, alias: resolved.alias || (isPeer ? settings.name : "") };
   }
 
-  /** Throws an OptionError if a node's own settings do not work with the lab's flags or version. */
+  /** Throws an OptionError if a node's own settings or ports conflict with the rest of the lab. */
   checkSettings(): void {
+    this.#checkPorts();
     for (const settings of this.#layout.nodeSettings ?? []) {
       try {
         this.resolve(settings);
@@ -97,6 +98,25 @@ export class LabLayout {
             `${error.describe(spell)}. ${settings.name} has its own version or flags; change them with \`leaderlab set-node\`.`,
         );
       }
+    }
+  }
+
+  /** A stored lab moves its default ports out of the way, but other labs would fail to listen. */
+  #checkPorts(): void {
+    const { nodes, ownPorts } = this.#options;
+    const names = [
+      ...Array.from({ length: nodes }, (_, index) => toNodeName(index)),
+      ...this.peers,
+    ];
+    for (const { option, node, port } of this.#stored ? [] : ownPorts) {
+      const other = names.find(
+        (name, index) => name !== node && Object.values(this.getPorts(name, index)).includes(port),
+      );
+      if (other === undefined || port === 0) continue;
+      throw new OptionError(
+        (spell) =>
+          `${spell(option)} gives port ${port} to ${node}, but ${other} has it by default. Give ${other} a port too.`,
+      );
     }
   }
 

@@ -3,10 +3,11 @@ import { formatInput } from "@leaderlab/options";
 import type { NodeSettings } from "../folder/lab-manifest.ts";
 import { LabFolderError } from "../folder/lab-paths.ts";
 import { OptionError } from "../messages/lab-error.ts";
-import { conflict, invalid, notFound, unavailable } from "../messages/refusals.ts";
+import { conflict, invalid, notFound, unavailable, unknownNode } from "../messages/refusals.ts";
 import { findProblem, needNodes, type Precondition } from "./availability.ts";
 import { checkCloser, closeChannels, isLive, needClosers } from "./close-channels.ts";
 import { findNode, startPeer } from "./control-node.ts";
+import { usesBitcoind } from "./lab-bitcoind.ts";
 import type { LabNodes } from "./lab-nodes.ts";
 import type {
   ClosedChannel,
@@ -45,6 +46,7 @@ export class LabManager {
       checkPeerName(name, nodes.cluster.nodes.length > 0);
       if (layout.peers.includes(name)) throw conflict(`the lab already has a peer named ${name}`);
       if (layout.peers.length >= maxPeers) throw conflict(`a lab has at most ${maxPeers} peers`);
+      nodes.deps.bitcoind.require(`add ${name}`);
       const slot = await layout.findFreeSlot(name);
       if (slot === undefined) {
         throw conflict(
@@ -123,6 +125,9 @@ export class LabManager {
     const change = async () => {
       const { layout, logs } = deps;
       const { name, before, after } = planned ?? plan();
+      // Without bitcoind, the node would stop, and then fail to start with either settings.
+      if (usesBitcoind(deps.options, before.slot !== undefined))
+        deps.bitcoind.require(`restart ${name}`);
       try {
         await this.#restart(after);
       } catch (error) {
@@ -207,8 +212,10 @@ export class LabManager {
     const ownName = findNode(this.#nodes.cluster, name)?.name;
     const node = all.find((each) => each.name === ownName);
     if (node !== undefined) return node;
-    const names = all.map((each) => each.name).join(", ");
-    throw notFound(`there is no node ${formatInput(name)}, only ${names}`);
+    throw unknownNode(
+      name,
+      all.map((each) => each.name),
+    );
   }
 
   async #change<T>(

@@ -30,7 +30,7 @@ import { createFixedRandom } from "../options/fixed-random.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
 import type { StoredLab } from "../storage/stored-lab.ts";
 import { startPeer } from "./control-node.ts";
-import type { LabBitcoind } from "./lab-bitcoind.ts";
+import { type LabBitcoind, usesBitcoind } from "./lab-bitcoind.ts";
 import type { LabLayout } from "./lab-layout.ts";
 import type { LabLifecycle } from "./lab-lifecycle.ts";
 import type { NodeDetails } from "./lab-status.ts";
@@ -70,8 +70,7 @@ export function getHostOptions(deps: LabNodesDeps, name: string, index: number):
   // A peer that is added again must not get the key of the removed one, whose channels remain.
   const predecessor = layout.removedPeers.findLast((peer) => peer.name === name)?.pubkey ?? "";
   const fixedRandom = createFixedRandom(options.seed, isPeer ? name + predecessor : clusterName);
-  // Peers stand for other parties, who have their own backends, unless the lab has nothing else.
-  const chainBackend = isPeer && options.nodes > 0 ? undefined : deps.bitcoind;
+  const chainBackend = usesBitcoind(options, isPeer) ? deps.bitcoind : undefined;
   const onMacaroonsChanged = (isRevocation: boolean) => deps.onMacaroonsChanged(name, isRevocation);
   return {
     folder: join(paths.nodes, name),

@@ -31,8 +31,7 @@ export function createLabCounterparty(
     timeoutClock,
     addPeer,
     nodes: () => clusterDeps.nodes().map((node) => attachToLab(node, nodes)),
-    findObstacle: () =>
-      findAnyObstacle(cluster) ?? diagnose().problem ?? nodes.deps.bitcoind.obstacle,
+    findObstacle: () => findAnyObstacle(cluster) ?? diagnose().problem,
     finish: (work, operation = "") => finishOperation(work, operation, lifecycle),
     waitForNodes: (isReady, signal) =>
       lifecycle.waits.require("pay", async () => diagnose().isReady && (await isReady()), {

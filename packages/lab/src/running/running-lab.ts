@@ -8,20 +8,13 @@ import {
   type NetworkStatus,
   parseChannelOrder,
 } from "@leaderlab/lnd-sim";
-import {
-  checkOptions,
-  formatInput,
-  invalidType,
-  is,
-  type OptionTable,
-  quoteInput,
-} from "@leaderlab/options";
+import { checkOptions, invalidType, is, type OptionTable, quoteInput } from "@leaderlab/options";
 import { toEnvironment } from "../folder/env-file.ts";
 import type { BitcoindInfo, LabInfo } from "../folder/lab-info.ts";
-import { notFound } from "../messages/refusals.ts";
+import { notFound, unknownNode } from "../messages/refusals.ts";
 import { controlProcess, findNode, type NodeAction } from "../nodes/control-node.ts";
 import { describeLabNetwork } from "../nodes/describe-lab-network.ts";
-import { bitcoindName } from "../nodes/lab-bitcoind.ts";
+import { bitcoindName, usesBitcoind } from "../nodes/lab-bitcoind.ts";
 import type { LabLifecycle } from "../nodes/lab-lifecycle.ts";
 import type { LabManager } from "../nodes/lab-manager.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
@@ -82,7 +75,11 @@ export class RunningLab implements LaunchedLab {
     this.#points = points;
     this.sweeps = new LabSweeps(nodes, points, deps.realClock);
     const counterparty = createLabCounterparty(nodes, deps.realClock, (name) => this.addPeer(name));
-    this.counterparty = { ...counterparty, pay: points.wrapPay(counterparty.pay) };
+    const pay: Counterparty["pay"] = async (...args) => {
+      if (usesBitcoind(this.settings, true)) nodes.deps.bitcoind.require("pay");
+      return counterparty.pay(...args);
+    };
+    this.counterparty = { ...counterparty, pay: points.wrapPay(pay) };
   }
 
   /** The leader, or else the first node or peer. */
@@ -157,9 +154,7 @@ export class RunningLab implements LaunchedLab {
     const servers =
       cluster.etcdEndpoints.length === 0 ? [] : [{ name: "etcd" }, ...cluster.etcd.members];
     const names = [...cluster.nodes, ...nodes.peers, ...servers].map((each) => each.name);
-    if (!names.includes(name)) {
-      throw notFound(`there is no node ${formatInput(name)}, only ${names.join(", ")}`);
-    }
+    if (!names.includes(name)) throw unknownNode(name, names);
     return createLabProcess(name, (action) => controlProcess(this.lifecycle, name, action));
   }
 

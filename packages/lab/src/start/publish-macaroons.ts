@@ -12,11 +12,15 @@ export async function publishMacaroons(
   { cluster, deps, lifecycle }: LabNodes,
   revoker: string | undefined,
 ): Promise<void> {
-  const getFiles = (name: string) => new NodeFiles(join(deps.paths.nodes, name), undefined);
-  const names = cluster.nodes.map(({ name }) => name);
+  const getFiles = (name: string) =>
+    new NodeFiles(join(deps.paths.nodes, name), deps.stored?.store);
   try {
-    if (revoker !== undefined && names.includes(revoker))
-      for (const name of names) getFiles(name).followRevocation(getFiles(revoker));
+    if (revoker !== undefined && cluster.nodes.some(({ name }) => name === revoker)) {
+      for (const node of cluster.nodes) {
+        getFiles(node.name).followRevocation(getFiles(revoker));
+        node.forgetMacaroon();
+      }
+    }
     await manager.onChange();
   } catch (error) {
     lifecycle.warn(`.env may have an outdated macaroon: ${(error as Error).message}`);

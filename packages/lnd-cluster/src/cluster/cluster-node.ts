@@ -151,10 +151,7 @@ export class ClusterNode extends ConnectableNode {
     return this.#lnd?.candidacy?.revision ?? 0;
   }
 
-  /**
-   * The lease's remaining TTL in milliseconds, as the node sees it. It keeps counting down after a
-   * kill.
-   */
+  /** The lease's remaining TTL in milliseconds, as the node sees it. It counts down after a kill too. */
   get leaseRemainingMs(): number | undefined {
     const candidacy = this.#lnd?.candidacy;
     if (candidacy?.deadlineMs === undefined) return undefined;
@@ -255,7 +252,7 @@ export class ClusterNode extends ConnectableNode {
     if (host.wipe === undefined) throw new NodeStateError(`${this.name} cannot be wiped here`);
     if (this.isUp) await this.kill();
     await host.wipe();
-    this.lastMacaroon = undefined;
+    this.forgetMacaroon();
     timeline.append({ kind: "wiped", process: this.name });
   }
 

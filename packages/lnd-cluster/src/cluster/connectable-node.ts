@@ -21,6 +21,11 @@ export abstract class ConnectableNode {
   /** The admin macaroon of the last process that served. A stateless node has it in no file. */
   protected lastMacaroon: Buffer | undefined;
 
+  /** @internal Forgets the macaroon of the last process, because it may no longer be valid. */
+  forgetMacaroon(): void {
+    this.lastMacaroon = undefined;
+  }
+
   /** Lets a held node continue. */
   release(): void {
     this.override({ holdIn: null });
