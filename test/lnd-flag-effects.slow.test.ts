@@ -37,6 +37,7 @@ const samples: Readonly<Record<string, readonly [value: string, ...otherFlags: s
   "bitcoin.node": ["neutrino"],
   "coin-selection-strategy": ["random"],
   "db.backend": ["sqlite"],
+  "healthcheck.chainbackend.interval": ["2m"],
   "db.use-native-sql": ["", "--db.backend=postgres", "--db.postgres.dsn=postgres://db"],
 };
 

@@ -30,6 +30,7 @@ import { checkEtcd } from "./start/check-etcd.ts";
 import { explainListenError } from "./start/listen-error.ts";
 import { startNodes } from "./start/start-nodes.ts";
 import { openStoredLab, type StoredLab } from "./storage/stored-lab.ts";
+import { listNames } from "./storage/stored-options.ts";
 
 /** What a front end, such as `startLab` or `leaderlab up`, gives a lab besides its options. */
 export interface LaunchContext {
@@ -146,7 +147,7 @@ function planNetwork(requested: LabSettings, folder: string): LabSettings {
     network: { ...buildNetworkPlan(plan, nodes, isEmpty), file: undefined },
   };
   checkLndFlags(settings, folder);
-  checkOwnPorts(settings.ownPorts, nodes, settings.network.peers);
+  checkOwnPorts(settings.ownPorts, listNames({ nodes, peers: settings.network.peers }));
   return settings;
 }
 

@@ -8,7 +8,7 @@ import { listCertificateFlags } from "../options/listen-hosts.ts";
 import { checkLndFlags, withExternalIp } from "../options/lnd-flags.ts";
 import { findOwnPort, type PortOption } from "../options/own-ports.ts";
 import type { StoredLab } from "../storage/stored-lab.ts";
-import { listPortRanges } from "../storage/stored-options.ts";
+import { listNames, listPortRanges } from "../storage/stored-options.ts";
 import type { NodeDetails } from "./lab-status.ts";
 import { listOwnFlags } from "./node-settings.ts";
 
@@ -104,10 +104,7 @@ export class LabLayout {
   /** A stored lab moves its default ports out of the way, but other labs would fail to listen. */
   #checkPorts(): void {
     const { nodes, ownPorts } = this.#options;
-    const names = [
-      ...Array.from({ length: nodes }, (_, index) => toNodeName(index)),
-      ...this.peers,
-    ];
+    const names = listNames({ nodes, peers: this.peers });
     for (const { option, node, port } of this.#stored ? [] : ownPorts) {
       const other = names.find(
         (name, index) => name !== node && Object.values(this.getPorts(name, index)).includes(port),

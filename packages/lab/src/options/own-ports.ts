@@ -1,4 +1,3 @@
-import { toNodeName } from "@leaderlab/lnd-cluster";
 import { formatInput } from "@leaderlab/options";
 import { OptionError } from "../messages/lab-error.ts";
 import type { LabOptions } from "./lab-options.ts";
@@ -42,8 +41,7 @@ export const findOwnPort = (ports: readonly OwnPort[], option: PortOption, node:
   ports.find((item) => item.option === option && item.node === node)?.port;
 
 /** Throws an OptionError if a port belongs to none of the lab's nodes and peers. */
-export function checkOwnPorts(ports: readonly OwnPort[], nodes: number, peers: readonly string[]) {
-  const names = [...Array.from({ length: nodes }, (_, index) => toNodeName(index)), ...peers];
+export function checkOwnPorts(ports: readonly OwnPort[], names: readonly string[]): void {
   const stray = ports.find(({ node }) => !names.includes(node));
   if (stray === undefined) return;
   throw new OptionError(

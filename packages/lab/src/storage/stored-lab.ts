@@ -1,6 +1,5 @@
 import { join } from "node:path";
 import type { Clock, Timer } from "@leaderlab/clock";
-import { toNodeName } from "@leaderlab/lnd-cluster";
 import { clusterName, DatabaseError, type LabStore } from "@leaderlab/lnd-sim";
 import { findFileProblem, toFolderError } from "../folder/folder-problem.ts";
 import { LabFolder } from "../folder/lab-folder.ts";
@@ -20,7 +19,7 @@ import {
   openStore,
   type StoredLabDeps,
 } from "./open-lab-database.ts";
-import { listPortRanges, mergeStoredOptions, withPorts } from "./stored-options.ts";
+import { listNames, listPortRanges, mergeStoredOptions, withPorts } from "./stored-options.ts";
 
 /** How often a running lab checks that its folder is still there. */
 const watchIntervalMs = 1000;
@@ -232,11 +231,6 @@ class OpenLab implements StoredLab {
   #getFiles(name: string): NodeFiles {
     return new NodeFiles(join(this.paths.nodes, name), this.store);
   }
-}
-
-/** Lists the folders under `nodes/` that belong to a lab. */
-function listNames({ nodes, peers }: Pick<LabManifest, "nodes" | "peers">): readonly string[] {
-  return [...Array.from({ length: nodes }, (_, index) => toNodeName(index)), ...peers];
 }
 
 /**

@@ -56,7 +56,8 @@ export function mergeStoredOptions(
     ? buildNetworkPlan(requested.network, nodes, isEmpty, stored?.peers)
     : undefined;
   const { peers, channels } = stored ?? plan ?? getDefaultNetwork(requested);
-  checkOwnPorts(requested.ownPorts, nodes, [...new Set([...peers, ...(plan?.peers ?? [])])]);
+  const allPeers = [...new Set([...peers, ...(plan?.peers ?? [])])];
+  checkOwnPorts(requested.ownPorts, listNames({ nodes, peers: allPeers }));
   const current = {
     ...given,
     ...(plan?.mineEveryMs !== undefined && { mineEvery: plan.mineEveryMs }),
@@ -152,6 +153,14 @@ function rejectClusterOptions(settings: LabSettings): void {
     (spell) =>
       `${spell(name)} needs a cluster, and this lab has neither etcd nor an election. Leave it out, or create the lab with ${spell("nodes", 2)} or more.`,
   );
+}
+
+/** Lists the names of a lab's nodes and then of its peers, which are also the folders under `nodes/`. */
+export function listNames({
+  nodes,
+  peers,
+}: Pick<LabManifest, "nodes" | "peers">): readonly string[] {
+  return [...countTo(nodes).map(toNodeName), ...peers];
 }
 
 /** Lists the ports that a lab needs. */
