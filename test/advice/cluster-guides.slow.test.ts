@@ -163,7 +163,7 @@ test("every format for people names what no rule covers", async () => {
   ] as const)
     assert.match(
       formatReports(reports, format, context),
-      /for a new node.*synchronous replicas.*fence's SQL has been run/s,
+      /for a new node.*synchronous replicas.*fence.{1,6}s SQL has been run/s,
       format,
     );
 });

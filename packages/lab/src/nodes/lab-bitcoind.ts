@@ -1,7 +1,7 @@
 import { EventEmitter, once } from "node:events";
 import type { BitcoindOptions, BitcoindServer } from "@leaderlab/bitcoind";
 import type { Random } from "@leaderlab/clock";
-import type { HostEnvironment, LightningNetwork } from "@leaderlab/lnd-sim";
+import type { LightningNetwork } from "@leaderlab/lnd-sim";
 import { type BitcoindInfo, defaultBitcoind } from "../folder/lab-info.ts";
 import { conflict, unavailable } from "../messages/refusals.ts";
 import { createFixedRandom } from "../options/fixed-random.ts";
@@ -16,10 +16,8 @@ export const usesBitcoind = ({ nodes }: LabSettings, isPeer: boolean) => !isPeer
 
 const passwordKey = "password";
 
-type ChainBackendLink = NonNullable<HostEnvironment["chainBackend"]>;
-
 /** A lab's bitcoind: the JSON-RPC server for its chain, and the chain backend of its nodes. */
-export class LabBitcoind implements ChainBackendLink {
+export class LabBitcoind {
   /** Null until it is served. */
   info: BitcoindInfo | null = null;
   isDown = false;

@@ -46,6 +46,7 @@ export interface MacaroonServiceDeps {
   readonly clock: Pick<Clock, "unixNow">;
   readonly random: Random;
   readonly middleware: Pick<MiddlewareChain, "findHandler">;
+  /** @internal */
   readonly machine: Pick<HostEnvironment, "files" | "fixedRandom" | "onMacaroonsChanged">;
 }
 
