@@ -66,7 +66,12 @@ export async function buildSite({
   const buildingReader = build({
     ...shared,
     stdin: {
-      contents: ["src/lessons/lesson.ts", "src/course/share-pages.ts", "web/prerender.tsx"]
+      contents: [
+        "src/lessons/lesson.ts",
+        "src/course/share-pages.ts",
+        "src/course/deployment.ts",
+        "web/prerender.tsx",
+      ]
         .map((file) => `export * from "./${file}";`)
         .join(""),
       resolveDir: page,
@@ -96,9 +101,25 @@ export async function buildSite({
       path: join(site, name),
       contents,
     })),
+    ...(hasManual ? [] : reader.deploymentGuides.map(readGuide)).map(({ name, contents }) => ({
+      path: join(site, name),
+      contents,
+    })),
     { path: join(site, "LICENSES.txt"), contents: collectLicenses(page, metafiles) },
     { path: join(site, "lessons.json"), contents: JSON.stringify(course) },
   ]);
+}
+
+/**
+ * Returns a guide as plain text, for a site without the manual. The byte order mark tells browsers
+ * its encoding, whichever server sends it.
+ * @param {{ name: string }} guide
+ */
+function readGuide({ name }) {
+  const text = readFileSync(join(root, "docs", "guides", `${name}.md`), "utf8");
+  const note =
+    "This is one page of leaderlab's manual. Its links refer to the files in the package's docs/guides folder.";
+  return { name: `${name}.txt`, contents: `\uFEFF${note}\n\n${text}` };
 }
 
 /**

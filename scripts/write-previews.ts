@@ -46,7 +46,7 @@ function renderCourseCard(): string {
   return renderCard(
     "How clusters fail, <span>in 15 minutes.</span>",
     drawing,
-    "<b>Guess what happens, then watch it play out in your browser.</b>Seven short lessons on leases, split brain, quorum and a real lnd incident.",
+    "<b>Guess what happens, then watch it play out in your browser.</b>Seven short lessons that build one lnd cluster, a failure at a time.",
   );
 }
 

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { ruleTable } from "@leaderlab/check/rules";
 import { listProfileOptions, profiles, recommendedProbe } from "@leaderlab/lnd-timing";
+import { deployment } from "../../apps/page/src/course/deployment.ts";
 import { answerProbe, describeConflict } from "../../apps/page/src/your-cluster/answers.ts";
 import { exampleForm } from "../../apps/page/src/your-cluster/cluster-link.ts";
 import { judgeProbe } from "../../apps/page/src/your-cluster/judge-probe.ts";
@@ -49,6 +50,7 @@ test("each recommended readiness probe works in lnd's image, and raises no findi
   const commands = [
     ...findAll(advice, /(timeout \d+ lncli state \| grep[^.]*)\./g),
     ...findAll(lessons, /solution: \{ readiness: "(.*)" \}/g),
+    deployment.probe,
     ...findAll(guides, /(?:^|')((?:timeout|curl) .*state \|.* SERVER_ACTIVE)/gm),
     ...findAll([fenced, unfenced], /(timeout .*SERVER_ACTIVE.*)/g),
   ];
@@ -91,6 +93,14 @@ test("the generated manifests and the example for two hosts need no change", asy
     await assertSettingsAgree("lnd.yaml", manifest);
   }
   await assertSettingsAgree("lnd.conf", twoHosts["lnd-1/lnd.conf"] ?? "", "--handover");
+});
+
+test("the command at the end of the course generates a sound cluster with the settings that it shows", async () => {
+  const [, args = ""] = /leaderlab (.*) > /.exec(deployment.command) ?? [];
+  const manifest = run(...args.split(" "));
+  for (const line of [...deployment.options, "WATCHDOG_LEASE_FILE"])
+    assert.ok(manifest.includes(line), line);
+  assert.deepEqual((await checkStrictly({ "lnd.yaml": manifest })).lines, []);
 });
 
 test("fix writes the profile, under the right headings, and nothing else is then advised", async () => {

@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import { afterEach, describe, test } from "node:test";
 import type { Locator, Page } from "playwright-core";
+import { coreQuestions } from "../../apps/page/src/course/curriculum.ts";
+import { deployment, deploymentGuides } from "../../apps/page/src/course/deployment.ts";
 import { assertAccessible, drawn, inEveryLook } from "../harness/every-look.ts";
+import { findLayoutProblems } from "../harness/legibility.ts";
 import {
   announced,
   atMoment,
@@ -16,12 +19,12 @@ import { needs, parts } from "../harness/required-part.ts";
 
 /** Each question of the core path with a guess, of which the second and the fourth are wrong. */
 const guesses = [
-  ["How long are payments down?", 75, "Right"],
-  ["How much does the supplier get", "5,000 sat", "The answer"],
+  ["How many requests fail", "Two out of three", "Right"],
+  ["How long are payments down?", 20, "It took"],
   ["What stops lnd-1?", "It asks etcd", "Right"],
-  ["How many requests fail", "All of them", "The answer: Two out of three"],
-  ["lnd-2 starts on the same database", "Both serve", "Right"],
-  ["How many leaders do you get?", "Three", "Right"],
+  ["lnd-2 starts on the same database", "It finds the database locked", "The answer: Both serve"],
+  ["What is the risk?", "The channel is lost", "Right"],
+  ["How much does the supplier get", "10,000 sat", "Right"],
 ] as const;
 
 const screens = [laptop, shortLaptop, phone] as const;
@@ -93,8 +96,7 @@ function testVerdicts(site: Site): void {
     const current = page.locator(".moments [aria-current]");
     assert.match((await current.textContent()) ?? "", /^7\+138\.9 s/);
     await page.getByText("in 7 of 10 runs").waitFor();
-    await button(page, "Share this result").waitFor();
-    assert.equal(await page.evaluate("localStorage.length"), 0, "the question is still open");
+    assert.equal(await button(page, "Share this result").count(), 0, "others can't open 127.0.0.1");
     await inEveryLook(page, async (name) => {
       assert.equal(await keyless.count(), 2, name);
       assert.ok(await isOnScreen(page.getByText("Confirmed on real lnd").first()), name);
@@ -108,6 +110,13 @@ function testVerdicts(site: Site): void {
     await drawn(page);
     await page.locator(".moments button", { hasText: "all three act as leader" }).click();
     await keyless.nth(1).waitFor();
+  });
+
+  test("a link to a result does not use up the guess at a question of the core path", async () => {
+    const page = await site.visit("#result=frozen");
+    await announced(page, "The answer");
+    assert.doesNotMatch(await page.evaluate("JSON.stringify({ ...localStorage })"), /frozen/);
+    await page.evaluate("localStorage.clear()");
   });
 
   test("the phone's diagram lists members in order, and shows notes and wallet states", async () => {
@@ -160,18 +169,8 @@ async function playQuestion(
   player: Look,
   [question, guess, verdict]: (typeof guesses)[number],
 ): Promise<void> {
-  // The main button of the previous verdict leads to its fix.
-  if (await page.locator("[data-part=result]").isVisible()) {
-    await page.locator("[data-part=next-step]", { hasText: "Now fix it" }).click();
-    await button(page, "Show a solution").click();
-    await announced(page, "Solved.");
-    await onEveryScreen(page, laptop, async ({ name }) =>
-      assert.ok(await isAboveButtons(page.locator(".rerun-comparison")), `${name}: the bars`),
-    );
-  }
   await button(page, "Next lesson").click();
   await announced(page, question);
-  assert.doesNotMatch(page.url(), /three/);
   assert.doesNotMatch(await page.locator("main:visible").innerText(), /Leader check/);
   await onEveryScreen(page, player, async ({ name }) => {
     for (const choice of await page.locator(".choice").all())
@@ -188,35 +187,77 @@ async function playQuestion(
   });
 }
 
+/** Takes the solution of the lesson whose verdict is shown. It adds the path's next part. */
+async function solve(page: Page, partCount: number): Promise<void> {
+  await page.locator("[data-part=next-step]", { hasText: "Now fix it" }).click();
+  await button(page, "Show a solution").click();
+  await announced(page, "Solved.");
+  assert.equal(await page.locator(".parts-so-far .cluster-part").count(), partCount);
+  const text = await page.locator(".step-text").innerText();
+  for (const { part } of coreQuestions.slice(partCount).filter(({ part }) => !part.includes(" ")))
+    assert.doesNotMatch(text, new RegExp(part, "i"), "a later lesson introduces it");
+  await onEveryScreen(page, laptop, async ({ name }) =>
+    assert.ok(await isAboveButtons(page.locator(".verdicts")), `${name}: the goals`),
+  );
+}
+
+async function checkEnding(page: Page): Promise<void> {
+  await announced(page, "What to deploy");
+  const text = await page.locator("main").innerText();
+  for (const expected of [
+    ...coreQuestions.map(({ why }) => why),
+    ...deployment.options,
+    deployment.probe,
+    deployment.command,
+    "never run in production",
+    "Postgres crashes or restarts",
+    "You predicted 4 of 6",
+  ])
+    assert.ok(text.includes(expected), expected);
+  assert.doesNotMatch(text, /share|127\.0\.0\.1/i);
+  assert.ok(await isOnScreen(page.getByRole("region", { name: "What it doesn't survive" })));
+  await inEveryLook(page, async (name) => {
+    assert.ok(await isOnScreen(page.getByRole("img", { name: "A proxy probes" })), name);
+    assert.deepEqual(await findLayoutProblems(page), [], name);
+  });
+  assert.equal(await copyWith(page, "Copy the command"), deployment.command);
+  for (const { title } of deploymentGuides) {
+    const href = (await page.getByRole("link", { name: title }).getAttribute("href")) ?? "";
+    assert.ok((await (await fetch(new URL(href, page.url()))).text()).includes(`# ${title}`), href);
+  }
+}
+
+/** Returns the link to a score that the page offers once it has a public address. */
+async function shareScore(page: Page): Promise<string> {
+  const local = new URL(page.url());
+  const progress = await page.evaluate("JSON.stringify({ ...localStorage })");
+  await page.route("https://course.example/**", async (route) => {
+    const url = new URL(new URL(route.request().url()).pathname, local).href;
+    await route.fulfill({ response: await route.fetch({ url }) });
+  });
+  await page.goto(`https://course.example${local.pathname}#lesson=basics`);
+  await page.evaluate(`Object.assign(localStorage, ${progress}); location.hash = "lessons"`);
+  const link = await copyWith(page, "Copy link to share");
+  await page.goto(local.href);
+  await page.unrouteAll({ behavior: "ignoreErrors" });
+  return new URL(new URL(link).pathname, local).href;
+}
+
 function testCorePath(site: Site): void {
-  test("the core path leads from lesson 0 to a recap and a score, whose link opens the path for a friend", async (t) => {
+  test("the core path leads from lesson 0 to what to deploy, and a score's link opens the path for a friend", async (t) => {
     const page = await site.visit("#lessons");
     await t.test("lesson 0", () => playBasics(page));
     for (const [index, row] of guesses.entries()) {
       const player = screens[index % screens.length] ?? laptop;
-      await t.test(`${row[0]} (${player.name})`, () => playQuestion(page, player, row));
+      await t.test(`${row[0]} (${player.name})`, async () => {
+        await playQuestion(page, player, row);
+        await solve(page, index + 1);
+      });
     }
-    await page.setViewportSize({ width: 1280, height: 800 });
-    await drawn(page);
-    assert.ok(await isOnScreen(page.locator('[data-lane="lnd-3"]')), "the finale fits");
-    await page.setViewportSize(laptop.viewport);
-    await page.locator("[data-part=next-step]", { hasText: "Now fix it" }).click();
-    await button(page, "Show a solution").click();
-    await announced(page, "Solved.");
-    await page.getByText("killed by a watchdog").waitFor();
-    assert.equal(await page.locator("[data-look=keyless]").count(), 0);
-    await button(page, "See the recap").click();
-    await announced(page, "4 of 6 outcomes predicted correctly");
-    const recap = page.getByRole("region", { name: "Recap" }).getByRole("listitem");
-    assert.equal(await recap.count(), guesses.length);
-    await recap.getByRole("link", { name: /missed: Wednesday.*An HTTP health check/ }).waitFor();
-    await recap.getByText("Keep etcd for the election.").waitFor();
-    await onEveryScreen(page, laptop, async ({ name, isPhone }) =>
-      assert.ok(isPhone || (await isOnScreen(recap.last())), name),
-    );
-    await inEveryLook(page);
+    await button(page, "See what to deploy").click();
+    await checkEnding(page);
 
-    const link = await copyWith(page, "Copy link to share");
+    const link = await shareScore(page);
     assert.match(link, /\/score-101011\.html$/);
     const html = await (await fetch(link)).text();
     assert.match(html, /og:title" content="How clusters fail: I got 4 of 6/);
@@ -225,10 +266,11 @@ function testCorePath(site: Site): void {
 
     // Only the first guess counts, so answering again does not change the score.
     await page.getByRole("link", { name: "Retry the ones you missed" }).click();
-    await button(page, "10,000 sat").click();
+    await page.getByLabel("Your guess in seconds").fill("75");
+    await button(page, "See what happens").click();
     await skipToAnswer(page);
     await button(page, "Skip the fix").click();
-    await announced(page, "4 of 6");
+    await page.getByText("You predicted 4 of 6").waitFor();
 
     await page.evaluate("localStorage.clear()");
     await page.goto(link, { waitUntil: "commit" });
@@ -268,7 +310,19 @@ function testEarlierVersions(site: Site): void {
     });
     await page.getByText("You got 5 of 6 on the earlier core path").waitFor();
     await page.getByRole("link", { name: /A network partition.*guessed right/ }).waitFor();
-    await page.getByRole("link", { name: "Continue: A retried payment" }).waitFor();
+    await page.getByRole("link", { name: "Continue: An HTTP health check" }).waitFor();
+
+    const in080 = [
+      "crash-or-goodbye",
+      "pay-again",
+      "two-leaders",
+      "proxy-lies",
+      "postgres-has-no-lock",
+      "three-leaders",
+    ];
+    await store({ "leaderlab-first-guesses": in080.map((name) => [name, true]) });
+    await page.getByText("You got 6 of 6 on the earlier core path").waitFor();
+    await page.getByRole("link", { name: "Continue: A frozen leader wakes up" }).waitFor();
 
     const in050 = [...right.slice(0, 3), "pay-again", "etcd-away", "three-leaders"];
     await store({ "leaderlab-first-guesses": in050.map((name) => [name, true]) });

@@ -129,8 +129,9 @@ describeInLooks("learning on the page", (look) => {
       await page
         .getByLabel("Lines of your lnd.conf")
         .fill(
-          "cluster.leader-session-ttl=120\r\n[healthcheck]\r\nhealthcheck.leader.interval=10s\r\n",
+          "cluster.leader-session-ttl=30\r\n[healthcheck]\r\nhealthcheck.leader.interval=10s\r\n",
         );
+      await button(page, "a watchdog").click();
       await button(page, "Run again").click();
       await announced(page, "Solved.");
       assert.equal(await readProgress(page), "{}", "the question on the core path is still open");
@@ -166,23 +167,23 @@ describeInLooks("learning on the page", (look) => {
     await assertStepFits(page, "Now fix it");
     await button(page, "Now fix it").click();
     if (!look.isPhone) {
-      await button(page, "20s").click();
+      await button(page, "180s").click();
       await button(page, "Run again").click();
       await announced(page, "Not yet.");
-      await page.getByText(/at most 10\ss \(down for \d+\.\d s\)/).waitFor();
+      await page.getByText(/at most 50\ss \(down for 2 min/).waitFor();
       await checkStep(page, look, "Run again");
     }
-    await button(page, "the handover").click();
+    await button(page, "45s").click();
     await button(page, "Run again").click();
     await announced(page, "Solved.");
     assert.match(
       await page.locator(".rerun-comparison").innerText(),
-      /Your task: only lnd crashes\s+Downtime: 7\d\.\d s → \d\.\d s.*For comparison: a power loss\s+Downtime: 7\d\.\d s → \d\d\.\d s/s,
+      /Downtime: 7\d\.\d s → 4\d\.\d s/,
     );
     assert.match(await readProgress(page), /solved-lessons.*crash-or-goodbye/);
-    await checkStep(page, look, "Next lesson: A retried payment");
+    await checkStep(page, look, "Next lesson: A network partition");
     await button(page, "Next lesson").click();
-    await announced(page, "How much does the supplier get");
+    await announced(page, "What stops lnd-1?");
   });
 
   onLaptop(

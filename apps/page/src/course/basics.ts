@@ -37,7 +37,7 @@ export const basicsSteps: readonly BasicsStep[] = [
   },
   {
     title: "That was a failover",
-    text: `It cost ${basicsDowntimeSeconds} s of downtime. Your shop adds lnd-3 and goes live with lnd's default settings. Then comes a bad week: can you predict each failure?`,
+    text: `It cost ${basicsDowntimeSeconds} s of downtime. Your shop adds lnd-3 and goes live with lnd's default settings. Each day of the coming week breaks this cluster in a new way, and you add one part to fix it.`,
     action: "Next lesson",
   },
 ];

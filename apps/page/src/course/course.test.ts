@@ -75,7 +75,7 @@ test("a shared link to a merged lesson keeps its page, with the preview of its s
   assert.equal(listPreviews([lesson]).get("lesson=wrong-second")?.title, "A timeout");
 });
 
-test("the link to the last question does not name its answer, and has a preview page", () => {
+test("the link to the etcd outage does not name its answer, and has a preview page", () => {
   const lesson = { lesson: "three-leaders", title: "An outage", question: { ask: "How many?" } };
   const hash = lessonHash(lesson.lesson);
   assert.doesNotMatch(hash, /three/);

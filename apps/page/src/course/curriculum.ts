@@ -1,3 +1,4 @@
+import { profiles } from "@leaderlab/lnd-timing";
 import { openingLesson } from "./opening-lesson.ts";
 
 /** The topics under which lessons are listed, in order. */
@@ -17,50 +18,59 @@ export type Topic = keyof typeof topics;
 export const basicsLesson = { lesson: "basics", title: "Leader election in one minute" } as const;
 
 /**
- * The questions of the core path, which follow lesson 0 and tell the story of one week. Their order
- * is that of a score's digits. `advice` is the lesson's line in the recap.
+ * The questions of the core path, which follow lesson 0. Each lesson starts from the cluster that
+ * the previous one left, and its fix adds `part`, for the reason in `why`. Their order is that of a
+ * score's digits.
  */
 export const coreQuestions = [
   {
-    lesson: "crash-or-goodbye",
+    lesson: "proxy-lies",
     day: "Monday",
-    concept: "Leases",
-    advice: "With the fence, the watchdog's handover can revoke a dead lnd's lease.",
+    part: "Readiness probe",
+    why: "It passes only SERVER_ACTIVE, so customers reach the leader and never a standby.",
   },
   {
-    lesson: "pay-again",
-    day: "Monday",
-    concept: "Retries",
-    advice: "Store the invoice first, and retry with the same one.",
+    lesson: "crash-or-goodbye",
+    day: "Tuesday",
+    part: `${profiles.withHandover.ttlSeconds} s lease`,
+    why: "When the leader's machine is lost, payments resume in about a minute.",
   },
   {
     lesson: "two-leaders",
-    day: "Tuesday",
-    concept: "Split brain",
-    advice: "Let the watchdog kill a cut-off leader. A longer lease is not enough.",
-  },
-  {
-    lesson: "proxy-lies",
     day: "Wednesday",
-    concept: "Probes",
-    advice: "Pass only SERVER_ACTIVE.",
+    part: "Watchdog",
+    why: "It kills a leader that is cut off from etcd, before a second one is elected.",
   },
   {
     lesson: "postgres-has-no-lock",
     day: "Thursday",
-    concept: "Databases",
-    advice: "Keep etcd for the election.",
+    part: "Postgres, beside etcd",
+    why: "Postgres holds the data, because it can be fenced. Only etcd can elect the leader.",
   },
   {
-    lesson: "three-leaders",
+    lesson: "frozen",
     day: "Friday",
-    concept: "Sessions",
-    advice: "Run lnd under the watchdog.",
+    part: "Fence",
+    why: "Postgres serves only the newest leader, so one that wakes up can't overwrite a channel.",
+  },
+  {
+    lesson: "pay-again",
+    day: "Saturday",
+    part: "Handover",
+    why: "When only lnd crashes or stops, its watchdog ends the lease, so nobody waits for it.",
   },
 ] as const;
 
 /** The core paths of earlier versions, newest first. Stored progress may have a score for them. */
 export const formerCorePaths: readonly (readonly string[])[] = [
+  [
+    "crash-or-goodbye",
+    "pay-again",
+    "two-leaders",
+    "proxy-lies",
+    "postgres-has-no-lock",
+    "three-leaders",
+  ],
   ["crash-or-goodbye", "pay-again", "two-leaders", "half-are-left", "etcd-away", "three-leaders"],
   ["crash-or-goodbye", "two-leaders", "half-are-left", "timed-out", "which-price", "late-write"],
 ];
@@ -80,7 +90,7 @@ export const mergedLessons: ReadonlyMap<string, string> = new Map([
   ["wrong-second", "timed-out"],
 ]);
 
-/** The names that links use for lessons of the core path whose own name would be the answer. */
+/** The names that links use for lessons whose own name would be the answer. */
 const neutralNames: ReadonlyMap<string, string> = new Map([["three-leaders", "bad-timing"]]);
 
 /** Returns the lesson that a name in a link or in stored progress refers to. */

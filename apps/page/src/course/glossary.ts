@@ -48,6 +48,11 @@ export const glossary: readonly Term[] = [
   etcdLeader,
   term("failover", "failover", "The switch from a failed leader to a standby."),
   term(
+    "fence",
+    "fence",
+    "A set of rules in Postgres that lets only the newest leader use the database.",
+  ),
+  term(
     "fencing",
     "fencing",
     "Keeping a former leader from writing, by killing it or by having the store reject its writes.",
@@ -66,6 +71,11 @@ export const glossary: readonly Term[] = [
     "force close",
     "force close[ds]?",
     "One side ends a channel on the blockchain by itself, which costs fees and can lock funds up for days.",
+  ),
+  term(
+    "handover",
+    "handover",
+    "The watchdog ends its node's lease as soon as lnd has exited, so that a standby need not wait.",
   ),
   term(
     "invoice",

@@ -20,7 +20,7 @@ export interface Preview {
 export const sitePreview: Preview = {
   title: "How clusters fail, in 15 minutes",
   description:
-    "Seven short lessons on leases, split brain, quorum and a real lnd incident. Guess what happens, then watch a simulated cluster play it out in your browser.",
+    "Seven short lessons that build one lnd cluster. Guess how it fails, watch that play out in your browser, and add the part that fixes it.",
   image: "course.png",
   imageAlt: "How clusters fail, in 15 minutes. Two servers both act as the leader of one wallet.",
 };

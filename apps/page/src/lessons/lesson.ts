@@ -120,15 +120,10 @@ const taskSchema = z.strictObject({
     .record(z.string(), z.union([z.string(), z.int()]))
     .describe("choices that meet every goal, checked by tests"),
   cost: z.string().min(1).exactOptional().describe("the trade-off of the solution"),
-  incident: z
-    .string()
-    .min(1)
+  hidesBars: z
+    .boolean()
     .exactOptional()
-    .describe("the title of the bars that compare a rerun"),
-  contrast: z
-    .strictObject({ incident: z.string().min(1), steps: scenarioSchema.shape.steps })
-    .exactOptional()
-    .describe("a second incident on which the reader's settings are compared"),
+    .describe("leaves out the bars of downtime and split brain, if neither is the point"),
 });
 
 const partPattern = new RegExp(`^[\\w-]+(\\.(${partNames.join("|")}))?$`);

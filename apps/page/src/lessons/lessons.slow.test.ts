@@ -108,26 +108,50 @@ for (const [file, text] of files.filter(([name]) => name.endsWith(".md"))) {
       "the repaired run ends with a cluster that serves",
     );
     const isAboutTimes = Object.keys(task.solution).some((path) => /^(ttl|healthCheck)/.test(path));
-    if (isAboutTimes) assert.deepEqual(await rulesAgainst(changed), []);
+    // The core path's cluster is unsafe until its last lesson, which core-path.test.ts checks.
+    if (isAboutTimes && !corePath.includes(lesson.lesson))
+      assert.deepEqual(await rulesAgainst(changed), []);
   });
 }
 
-test("frozen: no choice of timings saves the channel", async () => {
-  const lesson = readLesson(readFileSync(`${folder}03-frozen.md`, "utf8"), "frozen");
+/** Runs a lesson with each combination of its choices of lease and leader check, and no safeguard. */
+async function runWithEveryTiming(file: string) {
+  const lesson = readLesson(readFileSync(`${folder}${file}`, "utf8"), file);
   const listChoices = (path: string) => {
     const change = lesson.task.change[path];
-    assert.ok(change !== undefined && "choices" in change, path);
-    return change.choices.map((choice) => readChoice(choice).says);
+    if (change === undefined || !("choices" in change)) return [{}];
+    return change.choices.map((choice) => ({ [path]: readChoice(choice).says }));
   };
+  const results = [];
   for (const ttl of listChoices("ttl")) {
     for (const interval of listChoices("healthCheck.interval")) {
-      const scenario = changeScenario(lesson, { ttl, "healthCheck.interval": interval });
-      const { events } = await run(scenario, lesson.seed);
-      const kinds: string[] = events.map(({ kind }) => kind);
-      // The drawing recognizes the late write by these events.
-      for (const kind of ["deposedWrite", "channelClosed"])
-        assert.ok(kinds.includes(kind), `${kind} with ${ttl}, ${interval}`);
+      const chosen = { ...ttl, ...interval };
+      const scenario = changeScenario(lesson, chosen);
+      const played = await run(scenario, lesson.seed);
+      const goals = await judgeTask(lesson.task, played, scenario);
+      results.push({ name: `${file} with ${Object.values(chosen)}`, events: played.events, goals });
     }
+  }
+  assert.ok(results.length > 1);
+  return results;
+}
+
+test("no choice of timings solves a partition, which takes the watchdog", async () => {
+  for (const file of ["02-two-leaders.md", "11-its-etcd-answers.md"]) {
+    for (const { name, goals } of await runWithEveryTiming(file))
+      assert.ok(
+        goals.some(({ problem }) => problem !== undefined),
+        name,
+      );
+  }
+});
+
+test("frozen: no choice of timings saves the channel", async () => {
+  for (const { name, events } of await runWithEveryTiming("03-frozen.md")) {
+    const kinds: string[] = events.map(({ kind }) => kind);
+    // The drawing recognizes the late write by these events.
+    for (const kind of ["deposedWrite", "channelClosed"])
+      assert.ok(kinds.includes(kind), `${kind} in ${name}`);
   }
 });
 
@@ -143,7 +167,7 @@ test("the core path, merged lessons and links name only lessons that exist", () 
 
 test("an invalid lesson reports where the error is", () => {
   const text = readFileSync(`${folder}02-two-leaders.md`, "utf8");
-  const wrong = text.replace("ttl: 60s", "ttl: soon");
+  const wrong = text.replace("ttl: 45s", "ttl: soon");
   assert.throws(
     () => readLesson(wrong, "mine.md"),
     /^ScenarioError: mine\.md:9:8: scenario\.ttl: /,

@@ -1,6 +1,6 @@
 import type { ScenarioRun } from "@leaderlab/experiments/memory";
 import { applyCustomSettings } from "../lessons/custom-settings.ts";
-import { changeScenario, type Lesson, type LessonScenario } from "../lessons/lesson.ts";
+import { changeScenario } from "../lessons/lesson.ts";
 import { findAnswer, isQuestionEvent } from "../simulation/find-answer.ts";
 import { judgeTask } from "../simulation/judge-task.ts";
 import type { RunHandle } from "../simulation/run-handle.ts";
@@ -71,12 +71,11 @@ export class Simulation {
           if (probe !== undefined && (await usesUnknownProgram(probe)))
             throw new Error(unknownProgramMessage);
         }
-        const { run, harm } = await this.#play(scenario, seed);
-        const isRerun = Object.keys(chosen).length > 0;
+        const run = await startLessonRun({ scenario, seed, steps: [] }, this.#recordings);
+        await run.runToEnd(lessonLimitMs);
         return {
           ...this.#buildUpdate(run, 0),
-          harm,
-          contrast: isRerun ? await this.#playContrast(lesson, scenario, seed) : undefined,
+          harm: measureHarm(run.events, run.nowMs, { isFenced: scenario.fence === true }),
           ...(run.trace && { trace: run.trace }),
           ...(!scenario.startsNodes && { etcdTrace: run.etcdTrace ?? [] }),
           ...(!scenario.recording && { safeguards: getSafeguards(scenario) }),
@@ -93,20 +92,6 @@ export class Simulation {
         };
       }
     }
-  }
-
-  async #play(scenario: LessonScenario, seed: number) {
-    const run = await startLessonRun({ scenario, seed, steps: [] }, this.#recordings);
-    await run.runToEnd(lessonLimitMs);
-    return { run, harm: measureHarm(run.events, run.nowMs, { isFenced: scenario.fence === true }) };
-  }
-
-  async #playContrast({ scenario, task }: Lesson, changed: LessonScenario, seed: number) {
-    if (task.contrast === undefined) return undefined;
-    const { steps } = task.contrast;
-    const before = await this.#play({ ...scenario, steps }, seed);
-    const after = await this.#play({ ...changed, steps }, seed);
-    return [before.harm, after.harm] as const;
   }
 
   async #runTo(run: ScenarioRun, untilMs: number): Promise<RunUpdate> {

@@ -63,8 +63,6 @@ export interface LessonResult extends RunUpdate {
   readonly etcdTrace?: readonly EtcdSample[];
   readonly safeguards?: Safeguards;
   readonly harm: Harm;
-  /** The harm of the task's second incident, with the original settings and with the reader's. */
-  readonly contrast: readonly [Harm, Harm] | undefined;
   readonly pass: readonly ExpectationResult[];
   /** The lesson's readiness probe, if it has one, and the states in which it passes. */
   readonly probe: { readonly command: string; readonly readyIn: readonly string[] } | undefined;

@@ -12,11 +12,11 @@ import { LoadingScreen, Screen } from "../screens/screen.tsx";
 import { useLoading } from "../screens/use-loading.ts";
 import { useShortcuts } from "../screens/use-shortcuts.ts";
 import { classes } from "../ui/classes.ts";
+import { focusOnMount } from "../ui/focus-on-mount.ts";
 import type { Course } from "./course.ts";
-import type { LessonProgress } from "./lesson-progress.ts";
-import { Recap } from "./recap.tsx";
-import { ScoreCard } from "./score-card.tsx";
+import { ScoreLine } from "./score-line.tsx";
 import { LessonList, TopicList } from "./topic-list.tsx";
+import { WhatToDeploy } from "./what-to-deploy.tsx";
 
 /** With a minute for lesson 0, the core path comes to the length that its name promises. */
 const minutesPerQuestion = 2.3;
@@ -27,7 +27,7 @@ interface CourseProps {
   readonly friendsScore: Score | undefined;
 }
 
-/** The course's home: the core path or its recap, and the topics. */
+/** The course's home: the core path or the cluster that it built, and the topics. */
 export function CourseScreen({ course, friendsScore }: CourseProps) {
   const { isLoading } = useLoading(() => course.load());
   if (isLoading) return <LoadingScreen name="Lessons" />;
@@ -36,7 +36,7 @@ export function CourseScreen({ course, friendsScore }: CourseProps) {
   return (
     <Screen name="Lessons" layout="list" title={sitePreview.title}>
       <main class="solo">
-        <div class={classes("course", score && "complete")}>
+        <div class="course">
           <CourseHeader course={course} friendsScore={friendsScore} />
           <div>
             {dueLessons.length > 0 && (
@@ -48,7 +48,10 @@ export function CourseScreen({ course, friendsScore }: CourseProps) {
               </section>
             )}
             {score ? (
-              <Recap course={course} score={score} />
+              <>
+                <WhatToDeploy course={course} />
+                <ScoreLine score={score} />
+              </>
             ) : (
               <ol class="path" aria-label="Core path">
                 {corePath.map((name) => (
@@ -57,7 +60,6 @@ export function CourseScreen({ course, friendsScore }: CourseProps) {
               </ol>
             )}
           </div>
-          {score && <ScoreCard score={score} />}
           <TopicList course={course} />
         </div>
       </main>
@@ -66,7 +68,7 @@ export function CourseScreen({ course, friendsScore }: CourseProps) {
 }
 
 function CourseHeader({ course, friendsScore }: CourseProps) {
-  const { finished } = course.progress;
+  const { finished, score } = course.progress;
   const next = nextOnPath(finished);
   useShortcuts({ N: () => next && location.assign(`#${lessonHash(next)}`) });
   const doneCount = corePath.filter((name) => finished.has(name)).length;
@@ -79,8 +81,7 @@ function CourseHeader({ course, friendsScore }: CourseProps) {
         {friendsScore && (
           <p class="takeaway friend">A friend got {describeScore(friendsScore)}. Your turn.</p>
         )}
-        <h1>{sitePreview.title}</h1>
-        <p class="quiet">{describePath(course.progress)}</p>
+        {score ? <DeployHeading /> : <PathHeading formerScore={course.progress.formerScore} />}
       </div>
       {next && (
         <p class="ways">
@@ -97,16 +98,36 @@ function CourseHeader({ course, friendsScore }: CourseProps) {
   );
 }
 
-function describePath({ score, formerScore }: LessonProgress): string {
-  if (score) return "Your shop's week in review: what went wrong, and what to do about it.";
-  if (formerScore)
-    return `You got ${describeScore(formerScore)} on the earlier core path. It now has new questions.`;
-  return "Your shop's three payment servers have a bad week. Guess what happens, then watch why.";
+function DeployHeading() {
+  return (
+    <>
+      <h1 ref={focusOnMount} tabIndex={-1}>
+        What to deploy
+      </h1>
+      <p>
+        This is the cluster that you built. We have tested it on real lnd, but{" "}
+        <strong>it has never run in production</strong>, so rehearse on a test network first.
+      </p>
+    </>
+  );
+}
+
+function PathHeading({ formerScore }: { formerScore: Score | undefined }) {
+  return (
+    <>
+      <h1>{sitePreview.title}</h1>
+      <p class="quiet">
+        {formerScore
+          ? `You got ${describeScore(formerScore)} on the earlier core path. It now builds one cluster, and ends with what to deploy.`
+          : "Your shop's payment servers have a bad week. Fix one failure a day, and end with a cluster to deploy."}
+      </p>
+    </>
+  );
 }
 
 function PathStop({ course, name }: { course: Course; name: string }) {
   const { finished, firstGuesses } = course.progress;
-  // The stop names the day and not the concept, which would hint at the answer.
+  // The stop names the day and not the part, which would hint at the answer.
   const day = coreQuestions.find(({ lesson }) => lesson === name)?.day;
   const isDone = finished.has(name);
   const isNext = name === nextOnPath(finished);

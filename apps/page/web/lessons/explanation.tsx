@@ -6,7 +6,7 @@ import {
   reportFileName,
 } from "../../src/course/real-runs.ts";
 import { previewPageName } from "../../src/course/share-pages.ts";
-import { shareLink } from "../screens/share-link.ts";
+import { isLoopback, shareLink } from "../screens/share-link.ts";
 import { FeedbackButton } from "../ui/feedback-button.tsx";
 import type { LessonSession } from "./lesson-session.ts";
 import { Prose, Unbroken } from "./prose.tsx";
@@ -71,7 +71,7 @@ export function Why({ session }: { session: LessonSession }) {
           </p>
         </div>
       )}
-      {previewPageName(hash) && (
+      {previewPageName(hash) && !isLoopback && (
         <FeedbackButton run={() => shareLink(hash, idea)}>Share this result</FeedbackButton>
       )}
     </>

@@ -3,6 +3,7 @@ import { corePath, lessonHash, nextOnPath } from "../../src/course/curriculum.ts
 import { Button } from "../ui/button.tsx";
 import { HarmBars } from "../ui/harm-bars.tsx";
 import { ProbeTable, Takeaway, verdictSections, Why } from "./explanation.tsx";
+import { PartsSoFar } from "./finished-cluster.tsx";
 import type { LessonSession } from "./lesson-session.ts";
 import { Prose, Unbroken } from "./prose.tsx";
 import { QuestionStep } from "./question-steps.tsx";
@@ -37,7 +38,7 @@ export function LessonStep({ session }: { session: LessonSession }) {
   );
 }
 
-/** Leads along the core path and then to the recap, or else through the lesson's topic. */
+/** Leads along the core path and then to its ending, or else through the lesson's topic. */
 function nextLessonButton({ lesson, course }: LessonSession): StepButton {
   const isOnPath = corePath.includes(lesson.lesson);
   const siblings = course.lessonsOn(lesson.topic);
@@ -46,7 +47,7 @@ function nextLessonButton({ lesson, course }: LessonSession): StepButton {
     : siblings[siblings.indexOf(lesson) + 1]?.lesson;
   if (next === undefined) {
     return {
-      caption: isOnPath && course.progress.score ? "See the recap" : "All lessons",
+      caption: isOnPath && course.progress.score ? "See what to deploy" : "All lessons",
       onClick: () => location.assign("#lessons"),
     };
   }
@@ -99,16 +100,12 @@ const rerunLabels = ["before", "after"] as const;
 
 /** Compares the reader's run with the first, unless neither has downtime or split brain. */
 function RerunComparison({ session: { lesson, run, displayedRun } }: { session: LessonSession }) {
-  if (run === undefined || displayedRun === undefined) return null;
+  if (run === undefined || displayedRun === undefined || lesson.task.hidesBars) return null;
   const harms = [run.harm, displayedRun.harm] as const;
   if (harms.every(({ downtime, splitBrain }) => downtime.ms + splitBrain.ms === 0)) return null;
-  const { incident, contrast } = lesson.task;
   return (
     <div class="rerun-comparison">
-      <HarmBars title={incident} labels={rerunLabels} harms={harms} />
-      {displayedRun.contrast && (
-        <HarmBars title={contrast?.incident} labels={rerunLabels} harms={displayedRun.contrast} />
-      )}
+      <HarmBars labels={rerunLabels} harms={harms} />
     </div>
   );
 }
@@ -130,12 +127,9 @@ function RerunStep({ session, lanes }: LessonStepProps) {
 
 /** The final step. Advice and commands appear only here, because they give away the fix. */
 function SolvedStep({ session, lanes }: LessonStepProps) {
-  const { lesson, displayedRun, text } = session;
-  const layout = useStepLayout();
-  const advice =
-    layout === "strip" ? [] : text.sections.filter(({ title }) => !verdictSections.includes(title));
-  const Heading = layout === "phone" ? "h2" : "h3";
+  const { lesson, displayedRun } = session;
   const { cost } = lesson.task;
+  const isOnPath = corePath.includes(lesson.lesson);
   return (
     <Step
       heading={<strong class="right">Solved.</strong>}
@@ -144,25 +138,45 @@ function SolvedStep({ session, lanes }: LessonStepProps) {
     >
       <ChosenSettings session={session} />
       <RerunComparison session={session} />
+      <Goals results={displayedRun?.pass ?? []} />
       {cost && (
         <p class="problem cost">
           <strong>Trade-off: </strong>
           <Unbroken text={cost} />
         </p>
       )}
-      <Goals results={displayedRun?.pass ?? []} />
+      {isOnPath && <PartsSoFar lesson={lesson.lesson} />}
       {lanes}
-      <div class="takeaway">
-        <p class="idea">
-          <Unbroken text={lesson.idea} />
-        </p>
-      </div>
-      {advice.map(({ title, blocks }) => (
+      {!isOnPath && (
+        <div class="takeaway">
+          <p class="idea">
+            <Unbroken text={lesson.idea} />
+          </p>
+        </div>
+      )}
+      <Advice session={session} isFolded={isOnPath} />
+    </Step>
+  );
+}
+
+/** The text after the fix. The core path folds it, because it uses terms of later lessons. */
+function Advice({ session, isFolded }: { session: LessonSession; isFolded: boolean }) {
+  const layout = useStepLayout();
+  if (layout === "strip") return null;
+  const Heading = layout === "phone" ? "h2" : "h3";
+  return session.text.sections
+    .filter(({ title }) => !verdictSections.includes(title))
+    .map(({ title, blocks }) =>
+      isFolded ? (
+        <details key={title} class="advice">
+          <summary>{title}</summary>
+          <Prose blocks={blocks} />
+        </details>
+      ) : (
         <Fragment key={title}>
           <Heading class="section">{title}</Heading>
           <Prose blocks={blocks} />
         </Fragment>
-      ))}
-    </Step>
-  );
+      ),
+    );
 }

@@ -1,0 +1,38 @@
+import { listProfileOptions, profiles, recommendedProbe } from "@leaderlab/lnd-timing";
+import { program } from "@leaderlab/options";
+
+/** The settings of the cluster that the core path builds, and the command that generates it. */
+export const deployment = {
+  options: listProfileOptions(profiles.withHandover),
+  probe: recommendedProbe.command,
+  command: `${program} generate kubernetes --fence --bitcoin-network signet > lnd.yaml`,
+} as const;
+
+/** The guides that install that cluster. `name` is that of a file in docs/guides. */
+export const deploymentGuides = [
+  { name: "kubernetes", title: "Run a cluster on Kubernetes" },
+  { name: "one-node-to-cluster", title: "Turn your node into a cluster" },
+] as const;
+
+/** What that cluster does not survive, from docs/guides/operations.md and docs/evidence.md. */
+export const deploymentLimits = [
+  {
+    cause: "Postgres crashes or restarts.",
+    effect:
+      "During payments, that can close a channel. Promoting a replica that lags can lose its funds.",
+  },
+  {
+    cause: "etcd is down for more than about 20 s.",
+    effect: "The watchdogs can kill healthy nodes, and nobody serves until etcd is back.",
+  },
+  {
+    cause: "The leader keeps its lease, but can't work.",
+    effect:
+      "Without its bitcoind or its Postgres login, it stays the leader for minutes, or for good. Set up alerts for that.",
+  },
+  {
+    cause: "A payment is under way during a failover.",
+    effect:
+      "It can stay stuck until you resolve it by hand. Your app must retry with the same invoice.",
+  },
+] as const;

@@ -1,0 +1,81 @@
+import { coreQuestions, lessonHash } from "../../src/course/curriculum.ts";
+import { deployment, deploymentGuides, deploymentLimits } from "../../src/course/deployment.ts";
+import { hasManual } from "../screens/host.ts";
+import { CopyButton } from "../ui/copy-button.tsx";
+import type { Course } from "./course.ts";
+import { FinishedCluster } from "./finished-cluster.tsx";
+
+/** The end of the core path: its cluster, why each part is there, how to get it, and its limits. */
+export function WhatToDeploy({ course }: { course: Course }) {
+  return (
+    <div class="deploy">
+      <section aria-label="The cluster and its parts">
+        <FinishedCluster />
+        <ol class="parts">
+          {coreQuestions.map(({ lesson, part, why }, index) => (
+            <li key={lesson}>
+              <span class="part-number">{index + 1}</span>
+              <p>
+                <a href={`#${lessonHash(lesson)}`} title={`Lesson: ${course.titleOf(lesson)}`}>
+                  {part}
+                </a>
+                {`. ${why}`}
+              </p>
+            </li>
+          ))}
+        </ol>
+      </section>
+      <div>
+        <Setup />
+        <section class="limits" aria-labelledby="limits">
+          <h2 id="limits">What it doesn't survive</h2>
+          <ul>
+            {deploymentLimits.map(({ cause, effect }) => (
+              <li key={cause}>
+                <strong>{cause}</strong> {effect}
+              </li>
+            ))}
+          </ul>
+        </section>
+      </div>
+    </div>
+  );
+}
+
+function Setup() {
+  return (
+    <section aria-labelledby="setup">
+      <h2 id="setup">Set it up</h2>
+      <Snippet name="the command" text={deployment.command}>
+        This command writes it for Kubernetes. You provide etcd, Postgres and bitcoind.
+      </Snippet>
+      <Snippet name="the settings" text={deployment.options.join("\n")}>
+        Its lease and its leader check, which are safe only with all six parts:
+      </Snippet>
+      <Snippet name="the probe" text={deployment.probe}>
+        Its readiness probe, in short:
+      </Snippet>
+      <p class="guides">
+        <span>Guides:</span>
+        {deploymentGuides.map(({ name, title }) => (
+          // Without the manual, the site has these guides as plain text.
+          <a key={name} href={hasManual ? `manual/guides/${name}.html` : `${name}.txt`}>
+            {title}
+          </a>
+        ))}
+      </p>
+    </section>
+  );
+}
+
+function Snippet({ name, text, children }: { name: string; text: string; children: string }) {
+  return (
+    <div class="snippet-row">
+      <p>{children}</p>
+      <pre>{text}</pre>
+      <CopyButton text={text}>
+        Copy<span class="unseen"> {name}</span>
+      </CopyButton>
+    </div>
+  );
+}
