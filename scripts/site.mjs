@@ -101,25 +101,24 @@ export async function buildSite({
       path: join(site, name),
       contents,
     })),
-    ...(hasManual ? [] : reader.deploymentGuides.map(readGuide)).map(({ name, contents }) => ({
-      path: join(site, name),
-      contents,
-    })),
+    ...(hasManual ? [] : readGuides(reader.deploymentGuides, site)),
     { path: join(site, "LICENSES.txt"), contents: collectLicenses(page, metafiles) },
     { path: join(site, "lessons.json"), contents: JSON.stringify(course) },
   ]);
 }
 
 /**
- * Returns a guide as plain text, for a site without the manual. The byte order mark tells browsers
- * its encoding, whichever server sends it.
- * @param {{ name: string }} guide
+ * Returns the guides that the course links to as plain text, for a site without the manual. The byte
+ * order mark tells browsers their encoding, whichever server sends them.
+ * @param {readonly { name: string }[]} guides
+ * @param {string} site
  */
-function readGuide({ name }) {
-  const text = readFileSync(join(root, "docs", "guides", `${name}.md`), "utf8");
-  const note =
-    "This is one page of leaderlab's manual. Its links refer to the files in the package's docs/guides folder.";
-  return { name: `${name}.txt`, contents: `\uFEFF${note}\n\n${text}` };
+function readGuides(guides, site) {
+  const note = "This page of the manual links to other files in leaderlab's docs/guides folder.";
+  return guides.map(({ name }) => {
+    const text = readFileSync(join(root, "docs", "guides", `${name}.md`), "utf8");
+    return { path: join(site, `${name}.txt`), contents: `\uFEFF${note}\n\n${text}` };
+  });
 }
 
 /**

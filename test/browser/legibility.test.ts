@@ -4,7 +4,7 @@ import { formatReports } from "@leaderlab/check";
 import { writeReport } from "@leaderlab/experiments/comparison";
 import { writeTimeline } from "@leaderlab/lnd-cluster";
 import type { Page } from "playwright-core";
-import { coreQuestions } from "../../apps/page/src/course/curriculum.ts";
+import { corePath, coreQuestions } from "../../apps/page/src/course/curriculum.ts";
 import { raceRecording, raceScript } from "../../apps/page/src/testing/race.ts";
 import { buildTimeline } from "../../apps/page/src/testing/timelines.ts";
 import { brokenReport, sampleSource } from "../../packages/check/src/testing/sample-reports.ts";
@@ -183,6 +183,17 @@ describe("the lessons and Simulation", options, () => {
       await drawn(page);
       assert.ok(await isOnScreen(page.locator('[data-lane="lnd-3"]')), font);
     });
+  });
+
+  test("a laptop shows the lanes of every lesson on the core path", async () => {
+    for (const { lesson } of coreQuestions) {
+      const page = await site.visit(`#result=${lesson}`);
+      await page.setViewportSize({ width: 1280, height: 800 });
+      await page.getByText(`question ${corePath.indexOf(lesson)} of`).waitFor();
+      await announced(page, /The answer|It took/);
+      await drawn(page);
+      assert.ok(await isOnScreen(page.locator("[data-lane]").last()), lesson);
+    }
   });
 
   test("a split brain has a final length only once it has ended", async () => {

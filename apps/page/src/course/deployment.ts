@@ -19,7 +19,7 @@ export const deploymentLimits = [
   {
     cause: "Postgres crashes or restarts.",
     effect:
-      "During payments, that can close a channel. Promoting a replica that lags can lose its funds.",
+      "During payments, that can close a channel, so stop lnd before a restart. Promoting a replica that lags can lose funds.",
   },
   {
     cause: "etcd is down for more than about 20 s.",

@@ -47,16 +47,18 @@ function Setup() {
     <section aria-labelledby="setup">
       <h2 id="setup">Set it up</h2>
       <Snippet name="the command" text={deployment.command}>
-        This command writes it for Kubernetes. You provide etcd, Postgres and bitcoind.
+        This command writes all six parts for Kubernetes, on a test network. You provide etcd,
+        Postgres and the Bitcoin node bitcoind.
       </Snippet>
       <Snippet name="the settings" text={deployment.options.join("\n")}>
-        Its lease and its leader check, which are safe only with all six parts:
+        Its lease, and the leader check that backs up the watchdog. Don't use them without the other
+        parts.
       </Snippet>
       <Snippet name="the probe" text={deployment.probe}>
         Its readiness probe, in short:
       </Snippet>
       <p class="guides">
-        <span>Guides:</span>
+        <span>Step by step, from installing leaderlab:</span>
         {deploymentGuides.map(({ name, title }) => (
           // Without the manual, the site has these guides as plain text.
           <a key={name} href={hasManual ? `manual/guides/${name}.html` : `${name}.txt`}>

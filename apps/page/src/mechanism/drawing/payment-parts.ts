@@ -26,7 +26,8 @@ export function viewApp(input: DrawingInput): ServiceBox {
 
 /** Describes the app's request to a node. A node that has gone down is taken not to have answered. */
 export function viewPayment(name: string, input: DrawingInput): Part | undefined {
-  const payment = listPayments(input).findLast(({ from }) => from === name);
+  const payments = listPayments(input);
+  const payment = payments.findLast(({ from }) => from === name);
   if (payment === undefined) return undefined;
   const describe = (result: string, ...states: string[]) => ({
     shows: `${name}.request`,
@@ -36,7 +37,11 @@ export function viewPayment(name: string, input: DrawingInput): Part | undefined
   });
   if (isNodeDown(name, input)) return describe("no answer", "failed", "broken");
   if (payment.toMs === undefined || input.isGuessing) return describe("sent", "sent");
-  return payment.isSettled ? describe("paid", "succeeded") : describe("refused", "failed");
+  if (payment.isSettled) return describe("paid", "succeeded");
+  const wasPaid = payments.some(
+    ({ invoice, isSettled }) => isSettled && invoice === payment.invoice,
+  );
+  return wasPaid ? describe("already paid", "sent") : describe("refused", "failed");
 }
 
 /** Describes the record of payments that the nodes share, and what the payee has received. */

@@ -316,7 +316,7 @@ test("a retry shows the app's invoices and the record of payments, without lease
     retry("b"),
     /invoice A: no answer.*invoice B: paid.*invoice A: 5 sat.*invoice B: 5 sat.*got 10 sat/,
   );
-  assert.match(retry("a"), /invoice A: no answer.*invoice A: refused.*got 5 sat/);
+  assert.match(retry("a"), /invoice A: no answer.*invoice A: already paid.*got 5 sat/);
   assert.doesNotMatch(retry("b"), /lease|key/i);
   assert.doesNotMatch(retry("b", true), /\d sat/);
 });
