@@ -163,7 +163,7 @@ describeInLooks("learning on the page", (look) => {
     await button(page, look.isPhone ? "See what happens" : "▶ Play").click();
     await atMoment(page, 1);
     await checkStep(page, look, "Continue");
-    assert.match(await skipToAnswer(page), /You guessed 90 s\. Right/);
+    assert.match(await skipToAnswer(page), /You guessed 90 s\. Right, roughly: it took 72/);
     await assertStepFits(page, "Now fix it");
     await button(page, "Now fix it").click();
     if (!look.isPhone) {

@@ -32,7 +32,6 @@ export const deploymentLimits = [
   },
   {
     cause: "A payment is under way during a failover.",
-    effect:
-      "It can stay stuck until you resolve it by hand. Your app must retry with the same invoice.",
+    effect: "It can stay stuck until you resolve it by hand.",
   },
 ] as const;

@@ -22,7 +22,7 @@ export function Takeaway({ session: { lesson, run } }: { session: LessonSession 
         <Unbroken text={sum ? `${lesson.idea} ${sum}.` : lesson.idea} />
       </p>
       {layout === "phone" && lesson.evidence && (
-        <div class="confirmed">✓ {lesson.evidence.title}</div>
+        <div class="confirmed">{lesson.evidence.title}</div>
       )}
     </div>
   );
@@ -85,6 +85,7 @@ export function ProbeTable({ session }: { session: LessonSession }) {
   return (
     <table class="probe">
       <caption>
+        {session.phase === "repair" && "Last run: "}
         <code>{probe.command}</code>
       </caption>
       <tbody>

@@ -182,7 +182,9 @@ function Verdict({ session }: { session: QuestionSession }) {
   const answer = run?.answer;
   const isTime = typeof answer === "number";
   const answerText = isTime ? `It took ${formatDuration(answer)}.` : `The answer: ${answer}.`;
-  const correctText = isTime ? `Right: it took ${formatDuration(answer)}.` : "Right.";
+  const praise =
+    isTime && Math.abs(Number(guess) - answer) > answer / 10 ? "Right, roughly" : "Right";
+  const correctText = isTime ? `${praise}: it took ${formatDuration(answer)}.` : "Right.";
   return (
     <>
       {guess !== undefined && <Unbroken text={`${describeGuess(session, layout)} `} />}

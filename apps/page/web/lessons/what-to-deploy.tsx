@@ -24,6 +24,10 @@ export function WhatToDeploy({ course }: { course: Course }) {
             </li>
           ))}
         </ol>
+        <p>
+          <strong>One part is up to your app:</strong> it must retry a payment with the same
+          invoice, so that it never pays twice.
+        </p>
       </section>
       <div>
         <Setup />
@@ -47,15 +51,15 @@ function Setup() {
     <section aria-labelledby="setup">
       <h2 id="setup">Set it up</h2>
       <Snippet name="the command" text={deployment.command}>
-        This command writes all six parts for Kubernetes, on a test network. You provide etcd,
-        Postgres and the Bitcoin node bitcoind.
+        This command writes all six parts for Kubernetes, on the test network signet. You provide
+        etcd, Postgres and the Bitcoin node bitcoind.
       </Snippet>
       <Snippet name="the settings" text={deployment.options.join("\n")}>
-        Its lease, and the leader check that backs up the watchdog. Don't use them without the other
-        parts.
+        It sets the lease, and the leader check that backs up the watchdog. Don't use them without
+        the other parts.
       </Snippet>
       <Snippet name="the probe" text={deployment.probe}>
-        Its readiness probe, in short:
+        It includes this readiness probe, in a longer form:
       </Snippet>
       <p class="guides">
         <span>Step by step, from installing leaderlab:</span>
@@ -74,7 +78,14 @@ function Snippet({ name, text, children }: { name: string; text: string; childre
   return (
     <div class="snippet-row">
       <p>{children}</p>
-      <pre>{text}</pre>
+      <pre>
+        {/* A line break inside a flag would make it look like two. */}
+        {text.split(/(\s)/).map((word, index) => (
+          <span key={index} class={index % 2 === 0 ? "term" : undefined}>
+            {word}
+          </span>
+        ))}
+      </pre>
       <CopyButton text={text}>
         Copy<span class="unseen"> {name}</span>
       </CopyButton>
