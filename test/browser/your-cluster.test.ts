@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
-import { after, afterEach, before, test } from "node:test";
+import { after, afterEach, before, describe, test } from "node:test";
+import { timingCaveats } from "@leaderlab/lnd-timing";
 import type { Page } from "playwright-core";
 import { type BrowserPage, openPage } from "../harness/browser.ts";
 import { inEveryLook } from "../harness/every-look.ts";
@@ -38,8 +39,8 @@ describeInLooks("Your cluster", (look) => {
     await part("worst-run").waitFor({ timeout: 180_000 });
     assert.match(page.url(), /conf=cluster\.enable.*ttl%3D30&probe=/);
     assert.match(
-      await textOf(".sentence"),
-      /^No: it passes in RPC_ACTIVE.*\|Up to 33\.5 s after a crash.*\|Yes, for up to 107\.2 s in a partition/,
+      await textOf("[data-part=answer] .sentence"),
+      /^No\. .*it passes in RPC_ACTIVE.*\|Up to 33\.5 s after a crash.*\|Yes, for up to 107\.2 s in a partition/,
     );
     assert.equal(await textOf(".probe-states .bad"), "RPC_ACTIVE passes, wrongly");
     assert.match(
@@ -48,10 +49,7 @@ describeInLooks("Your cluster", (look) => {
     );
     await inEveryLook(page, () => page.locator("[data-part=worst-run] .cluster").waitFor());
 
-    assert.match(
-      await textOf("[data-part=lease]"),
-      /33\.5 s.*With channels.*12 s.*These settings conflict.*Recommended: a 45 s lease.*the fence/,
-    );
+    assert.match(await textOf("[data-part=lease]"), /12 s.*These settings conflict/);
     await page.getByRole("slider").fill("90");
     await page.getByText("These settings conflict").waitFor({ state: "detached" });
     assert.match(
@@ -62,5 +60,32 @@ describeInLooks("Your cluster", (look) => {
     await page.getByRole("link", { name: "Play this run" }).click();
     await page.getByRole("heading", { name: /lnd-[12] and lnd-[12]/ }).waitFor();
     assert.equal(await part("answer").count(), 0);
+  });
+
+  describe("with the tested settings for Postgres", () => {
+    before(async () => {
+      const conf = encodeURIComponent(
+        "db.backend=postgres\ncluster.enable-leader-election=1\ncluster.leader-session-ttl=45\nhealthcheck.leader.interval=20s",
+      );
+      await page.goto(`${site.url}#cluster&conf=${conf}`);
+      await part("worst-run").waitFor({ timeout: 180_000 });
+    });
+
+    test("it begins with the recommendation", async () => {
+      assert.match(
+        await page.locator("main > :first-child").innerText(),
+        /^Recommendation.*the fence.*Keep your settings, which are the tested ones.*ttl=180/s,
+      );
+    });
+
+    test("it gives each caveat once", async () => {
+      const text = await page.locator("main").innerText();
+      const counts = Object.values(timingCaveats).map((caveat) => text.split(caveat).length - 1);
+      assert.deepEqual(counts, [0, 1, 1]);
+    });
+
+    test("it does not compare the lease with itself", async () => {
+      assert.doesNotMatch(await part("lease").innerText(), /→/);
+    });
   });
 });

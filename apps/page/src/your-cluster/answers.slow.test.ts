@@ -6,44 +6,76 @@ import {
   answerProbe,
   answerSplitBrain,
   describeConflict,
+  selectStates,
   weighLease,
 } from "./answers.ts";
 import { type ClusterForm, exampleForm } from "./cluster-link.ts";
 import { judgeProbe } from "./judge-probe.ts";
 import { readForm } from "./read-form.ts";
 
-const format = ({ lead, rest, fix = "no fix" }: Answer) => `${lead}${rest} | ${fix}`;
+const format = ({ lead, rest, fix = "no fix" }: Answer) => `${lead}. ${rest} | ${fix}`;
 const read = async (changes: Partial<ClusterForm>) =>
   (await readForm({ ...exampleForm, probe: "", ...changes })).settings;
 
 for (const [probe, expected] of [
-  [exampleForm.probe, /^Yes: it passes only on a leader that serves\. \| no fix$/],
-  ["lncli state | grep -q ACTIVE", /^No: it passes in RPC_ACTIVE.*PROBE012.*only SERVER_ACTIVE/],
-  ["lncli getinfo", /^Yes, but .*PROBE010/],
+  [exampleForm.probe, /^Yes\. It passes only on a leader that serves\. \| no fix$/],
+  ["lncli state | grep -q ACTIVE", /^No\. Rule PROBE012 .*RPC_ACTIVE.*only SERVER_ACTIVE/],
+  ["lncli getinfo", /^Yes, with a caveat\. Rule PROBE010/],
   ["httpGet: { path: /v1/state, port: rest, scheme: HTTPS }", /^No, it sends clients to standbys/],
   ['{"readinessProbe": {"tcpSocket": {"port": 10009}}}', /^No, it sends clients to standbys/],
-  ["\uFEFF  readinessProbe:\r\n    httpGet: { path: /v1/state, port: 8080 }", /^No: /],
-  ["./my-probe", /^Unknown: .*leaderlab check/],
-  [" ", /^No: without a probe/],
+  ["\uFEFF  readinessProbe:\r\n    httpGet: { path: /v1/state, port: 8080 }", /^No\. /],
+  ["./my-probe", /^Unknown\. .*leaderlab check/],
+  [" ", /^No\. Without a probe/],
 ] as const) {
   test(`the answer for the probe ${JSON.stringify(probe)} is the verdict of \`check\``, async () => {
-    assert.match(format(answerProbe(await judgeProbe(probe))), expected);
+    const answer = answerProbe(await judgeProbe(probe));
+    assert.match(format(answer), expected);
+    assert.match(answer.rest, /^[A-Z].*\.$/);
   });
 }
+
+const toExec = (shell: string, script: string) =>
+  `exec: { command: ${JSON.stringify([shell, "-c", script])} }`;
+const curlProbe = toExec(
+  "sh",
+  "curl -fks --max-time 1 https://localhost:8080/v1/state | grep -q SERVER_ACTIVE",
+);
+
+test("a probe that cannot run in lnd's image fails in every state", async () => {
+  for (const probe of [
+    curlProbe,
+    toExec("dash", "set -o pipefail; timeout 1 lncli state | grep -q SERVER_ACTIVE"),
+  ]) {
+    const states = selectStates((await judgeProbe(probe)) ?? assert.fail());
+    assert.deepEqual(new Set(states.map(({ verdict }) => verdict)), new Set(["no"]), probe);
+    assert.deepEqual(
+      states.filter(({ isWrong }) => isWrong).map(({ state }) => state),
+      ["SERVER_ACTIVE"],
+    );
+  }
+});
+
+test("the fix for a missing program uses lncli as it says, and raises no finding", async () => {
+  const { fix = "" } = answerProbe(await judgeProbe(curlProbe));
+  const [, command = "", timeout] =
+    /^Use lncli.*?: (.*lncli.*)\. Set (timeoutSeconds: \d+)\.$/.exec(fix) ?? assert.fail(fix);
+  const fixed = answerProbe(await judgeProbe(`${toExec("sh", command)}\n${timeout}`));
+  assert.deepEqual([fixed.lead, fixed.fix], ["Yes", undefined]);
+});
 
 test("a failover has the bound that `timing` prints, plus the lag of the user's probe", async () => {
   const probe =
     "exec: { command: [sh, -c, lncli state | grep -q SERVER_ACTIVE] }\nperiodSeconds: 30";
-  assert.match(format(answerFailover(await read({ probe }))), /^Up to 93\.5 s .* up to 31 s until/);
+  assert.match(format(answerFailover(await read({ probe }))), /^Up to 93\.5 s .* up to 31 s/);
   assert.match(format(answerFailover(await read({ takeover: "600.2" }))), /^Up to 690\.7 s/);
 });
 
 test("the answer on split brain names the worse fault, and the safeguards that apply", async () => {
   for (const [conf, expected] of [
-    ["", /^Yes, for up to 67\.2 s in a partition.*the watchdog.*ttl=45 .*ttl=180 /],
-    ["db.backend=postgres", /^Yes, for up to 60\.1 s after a freeze.*watchdog.*fence/],
-    ["cluster.leader-session-ttl=9", /watchdog.*ttl=45 /],
-    ["healthcheck.leader.attempts=0", /^Yes, forever.*\| Set healthcheck\.leader\.attempts=1\.$/],
+    ["", /^Yes, for up to 67\.2 s in a partition.*the watchdog/],
+    ["db.backend=postgres", /^Yes, for up to 60\.1 s after a freeze.*watchdog/],
+    ["cluster.leader-session-ttl=9", /watchdog.* up to 0\.5 s/],
+    ["healthcheck.leader.attempts=0", /^Yes, forever.*\| Set healthcheck\.leader\.attempts=1\. /],
   ] as const) {
     assert.match(format(answerSplitBrain(await read({ conf }))), expected);
   }

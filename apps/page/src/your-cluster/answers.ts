@@ -5,7 +5,6 @@ import {
   minWatchdogTtlSeconds,
   noticeMs,
   noticesInTime,
-  profileAdvice,
   recommendedProbe,
   seconds,
   type TimingSettings,
@@ -18,11 +17,11 @@ import type { Harm } from "../view/harm.ts";
 import type { ProbeVerdict } from "./judge-probe.ts";
 import { findWorstFault, upperBoundMs } from "./worst-run.ts";
 
-/** The answer to one question: a sentence in two parts, and at most one fix. */
+/** The answer to one question, with at most one fix. */
 export interface Answer {
-  /** The first words, such as "No". */
+  /** The short answer, such as "No", without a full stop. */
   readonly lead: string;
-  /** The rest of the sentence, from its punctuation on. */
+  /** The explanation, in whole sentences. */
   readonly rest: string;
   readonly isProblem: boolean;
   /** What the figures leave out. */
@@ -30,26 +29,32 @@ export interface Answer {
   readonly fix?: string | undefined;
 }
 
+const missingProgramRule = "PROBE004";
+const missingPipefailRule = "PROBE003";
+
+/** `check` may advise wget to fit a short timeout. The page advises the probe that the course teaches. */
+const lncliAdvice = `Use lncli, which the image has: ${recommendedProbe.command}. Set timeoutSeconds: ${recommendedProbe.timings.timeoutMs / 1000}.`;
+
 /** Answers "Does your probe find the leader?" with the verdict of `check`. */
 export function answerProbe(probe: ProbeVerdict | undefined): Answer {
   if (probe === undefined) {
-    const rest = ": without a probe, clients are sent to every running node, standbys included.";
     return {
       lead: "No",
-      rest,
+      rest: "Without a probe, clients are sent to every running node, standbys included.",
       isProblem: true,
       fix: `Add a probe that runs ${recommendedProbe.command}.`,
     };
   }
-  const { outcome, finding, states } = probe;
-  const reason = finding && `${finding.message} (${finding.rule}).`;
-  const fix = finding?.advice;
+  const { outcome, finding } = probe;
+  const states = selectStates(probe);
+  const reason = finding && `Rule ${finding.rule} finds that ${finding.message}.`;
+  const fix = finding?.rule === missingProgramRule ? lncliAdvice : finding?.advice;
   if (outcome === "broken") {
     const passesOnStandby = states.some((row) => row.state === "WAITING_TO_START" && row.isWrong);
     const lead = passesOnStandby ? "No, it sends clients to standbys" : "No";
     return {
       lead,
-      rest: `: ${reason ?? "it is wrong in the marked states."}`,
+      rest: reason ?? "It is wrong in the marked states.",
       isProblem: true,
       fix,
     };
@@ -57,13 +62,14 @@ export function answerProbe(probe: ProbeVerdict | undefined): Answer {
   if (outcome === "could-not-run") {
     return {
       lead: "Unknown",
-      rest: ": this page could not run it against lnd, because it has only lncli, curl, common shell tools and lnd's default ports.",
+      rest: "This page could not run it against lnd, because it has only lncli, curl, common shell tools and lnd's default ports.",
       isProblem: true,
       fix: `Run “${program} check” on your deployment's files.`,
     };
   }
-  if (reason !== undefined) return { lead: "Yes", rest: `, but ${reason}`, isProblem: false, fix };
-  return { lead: "Yes", rest: ": it passes only on a leader that serves.", isProblem: false };
+  if (reason !== undefined)
+    return { lead: "Yes, with a caveat", rest: reason, isProblem: false, fix };
+  return { lead: "Yes", rest: "It passes only on a leader that serves.", isProblem: false };
 }
 
 /** Plain words for those of `check`'s states that are not lnd's own. */
@@ -77,10 +83,22 @@ const stateLabels: Readonly<Record<string, string>> = {
 };
 
 /** Returns the states to show: lnd's own, and any other in which the probe is wrong. */
-export function selectStates({ states }: ProbeVerdict) {
-  return states
+export function selectStates(probe: ProbeVerdict) {
+  return getStatesInImage(probe)
     .filter(({ state, isWrong }) => isWrong || lndStates.some((own) => own === state))
     .map((row) => ({ ...row, state: stateLabels[row.state] ?? row.state }));
+}
+
+/**
+ * Returns the probe's results in its container. `check` runs it in a shell that always has curl and
+ * pipefail, so those results do not apply if the container lacks one of them.
+ */
+function getStatesInImage({ finding, states }: ProbeVerdict): ProbeVerdict["states"] {
+  const rules: readonly string[] = [missingProgramRule, missingPipefailRule];
+  if (finding?.severity !== "error" || !rules.includes(finding.rule)) return states;
+  // A script that ignores the missing program's error has results that `check` does not report.
+  if (finding.message.includes("passes even when")) return [];
+  return states.map(({ state }) => ({ state, verdict: "no", isWrong: state === "SERVER_ACTIVE" }));
 }
 
 /** Answers "How long is a failover?" with the bounds of `timing`. */
@@ -91,8 +109,11 @@ export function answerFailover(settings: TimingSettings): Answer {
   const probeLag = seconds(upperBoundMs(settings, "outageSeen") - outageMs);
   return {
     lead: `Up to ${seconds(outageMs)} after a crash`,
-    rest: ` (${leaseEnd} until the lease expires, and ${takeover} to take over), and then up to ${probeLag} until a probe notices.${describeHandover(settings)}`,
-    caveat: settings.database === "postgres" ? timingCaveats.postgres : undefined,
+    rest: [
+      `The lease expires within ${leaseEnd}, and a standby takes over in ${takeover}.`,
+      `A probe then needs up to ${probeLag} to notice.`,
+      ...describeHandover(settings),
+    ].join(" "),
     isProblem: false,
   };
 }
@@ -103,44 +124,46 @@ function withHandover(settings: TimingSettings): TimingSettings | undefined {
   return hasHandover(guarded) && settings.ttlSeconds >= minWatchdogTtlSeconds ? guarded : undefined;
 }
 
-function describeHandover(settings: TimingSettings): string {
+function describeHandover(settings: TimingSettings): readonly string[] {
   const guarded = withHandover(settings);
-  if (guarded === undefined) return "";
+  if (guarded === undefined) return [];
   const afterExit = seconds(upperBoundMs(guarded, "outageAfterStop"));
   const afterLoss = seconds(upperBoundMs(guarded, "outageAfterCrash"));
-  return ` With the watchdog's handover and the fence, a planned stop or a crash of lnd costs up to ${afterExit}, and a lost machine ${afterLoss}.`;
+  return [
+    `With the watchdog's handover and the fence, a planned stop or a crash of lnd costs up to ${afterExit}, and a lost machine ${afterLoss}.`,
+  ];
 }
 
 /** Answers "Can two nodes lead at once, and what prevents that?" with the bounds of `timing`. */
 export function answerSplitBrain(settings: TimingSettings): Answer {
   const { broke, splitBrainMs } = findWorstFault(settings);
+  const caveat = timingCaveats[settings.database ?? "etcd"];
   if (splitBrainMs === Number.POSITIVE_INFINITY) {
     return {
       lead: "Yes, forever",
-      rest: ": with 0 attempts, a leader never checks whether it still leads.",
+      rest: "With 0 attempts, a leader never checks whether it still leads.",
       isProblem: true,
-      fix: "Set healthcheck.leader.attempts=1.",
+      caveat,
+      fix: `Set healthcheck.leader.attempts=1. ${describeSafeguards(settings)}`,
     };
   }
   const [when, cause] =
     broke === "cut"
-      ? ["in a partition", "a leader that is cut off from etcd is slow to notice, and slow to exit"]
+      ? [
+          "in a partition",
+          "A leader that is cut off from etcd is slow to notice, and slow to exit.",
+        ]
       : [
           "after a freeze or an etcd outage",
-          "a leader that has lost its key serves until its next leader check",
+          "A leader that has lost its key serves until its next leader check.",
         ];
   return {
     lead: `Yes, for up to ${seconds(splitBrainMs)} ${when}`,
-    rest: `: ${cause}.`,
+    rest: cause,
     isProblem: true,
-    caveat: getCaveat(settings),
+    caveat,
     fix: describeSafeguards(settings),
   };
-}
-
-/** Returns what `timing` says can prolong a split brain without the watchdog. */
-export function getCaveat({ database = "etcd" }: TimingSettings): string {
-  return timingCaveats[database];
 }
 
 function describeSafeguards(settings: TimingSettings): string {
@@ -152,10 +175,9 @@ function describeSafeguards(settings: TimingSettings): string {
   });
   const splitBrain = seconds(findWorstFault(guarded).splitBrainMs);
   return [
-    profileAdvice.withHandover,
-    `The watchdog kills a node that loses its key, so split brain then lasts up to ${splitBrain} after a freeze.`,
+    "Run lnd under the watchdog, which kills a node that loses its key.",
+    `In the recommended cluster, split brain then lasts up to ${splitBrain} after a freeze.`,
     timingCaveats.watchdog,
-    profileAdvice.withoutHandover,
   ].join(" ");
 }
 
@@ -188,6 +210,6 @@ export function describeConflict(settings: TimingSettings, ttlSeconds: number) {
     const text = `${subject} do not conflict: a leader notices within ${notice} that it has lost etcd.`;
     return { text, isProblem: false };
   }
-  const text = `${subject} conflict: the lease expires after ${ttlSeconds} s, but a leader may need ${notice} to notice. ${profileAdvice.withoutHandover}`;
+  const text = `${subject} conflict: the lease expires after ${ttlSeconds} s, but a leader may need ${notice} to notice.`;
   return { text, isProblem: true };
 }

@@ -1,10 +1,9 @@
 import { profiles, seconds, type TimingSettings } from "@leaderlab/lnd-timing";
 import { useState } from "preact/hooks";
-import { describeConflict, getCaveat, weighLease } from "../../src/your-cluster/answers.ts";
+import { describeConflict, weighLease } from "../../src/your-cluster/answers.ts";
 import { HarmBars } from "../ui/harm-bars.tsx";
 
 const minTtlSeconds = 2;
-const { withHandover, withoutHandover } = profiles;
 
 /** Shows what another lease would cost and what it would buy. */
 export function LeaseSlider({ settings }: { settings: TimingSettings }) {
@@ -32,15 +31,19 @@ export function LeaseSlider({ settings }: { settings: TimingSettings }) {
           onInput={({ currentTarget }) => setTtlSeconds(currentTarget.valueAsNumber)}
         />
         <datalist id="lease-marks">
-          <option value={withoutHandover.ttlSeconds} />
+          <option value={profiles.withoutHandover.ttlSeconds} />
         </datalist>
       </div>
-      <HarmBars
-        labels={[`your ${settings.ttlSeconds} s lease`, `${ttlSeconds} s lease`]}
-        harms={[own.harm, chosen.harm]}
-        headings={["Downtime after a crash", "Split brain in a partition"]}
-      />
-      <p>{getCaveat(settings)} No lease prevents split brain after a long freeze.</p>
+      {ttlSeconds === settings.ttlSeconds ? (
+        <p class="quiet">Move the slider to compare another lease with yours.</p>
+      ) : (
+        <HarmBars
+          labels={[`your ${settings.ttlSeconds} s lease`, `${ttlSeconds} s lease`]}
+          harms={[own.harm, chosen.harm]}
+          headings={["Downtime after a crash", "Split brain in a partition"]}
+        />
+      )}
+      <p>No lease prevents split brain after a long freeze.</p>
       <p data-part="safe-outage">
         With a {ttlSeconds} s lease, an etcd outage of under{" "}
         <strong>{seconds(chosen.safeOutageMs)}</strong> causes no split brain.
@@ -48,12 +51,6 @@ export function LeaseSlider({ settings }: { settings: TimingSettings }) {
           ` With your ${settings.ttlSeconds} s lease, that limit is ${seconds(own.safeOutageMs)}.`}
       </p>
       <p class={conflict.isProblem ? "bad" : "quiet"}>{conflict.text}</p>
-      <p class="quiet">
-        Recommended: a {withHandover.ttlSeconds} s lease and a leader check every{" "}
-        {withHandover.checkSeconds} s if you run the watchdog's handover and the fence. Otherwise,
-        use a {withoutHandover.ttlSeconds} s lease and a check every {withoutHandover.checkSeconds}{" "}
-        s.
-      </p>
     </section>
   );
 }

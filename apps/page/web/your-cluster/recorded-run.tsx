@@ -1,4 +1,3 @@
-import { timingCaveats } from "@leaderlab/lnd-timing";
 import { useMemo } from "preact/hooks";
 import { formatFigure } from "../../src/view/harm.ts";
 import { type RunLink, writeClusterLink } from "../../src/your-cluster/cluster-link.ts";
@@ -24,15 +23,7 @@ export function RecordedRunScreen({ link }: { link: RunLink }) {
 }
 
 /** The worst run, drawn at its worst moment, and what the watchdog makes of it. */
-export function WorstRun({
-  link,
-  run,
-  caveat,
-}: {
-  link: RunLink;
-  run: RecordedRun;
-  caveat: string;
-}) {
+export function WorstRun({ link, run }: { link: RunLink; run: RecordedRun }) {
   const player = useMemo(() => openAtWorstMoment(run), [run]);
   const fault = link.broke === "cut" ? "partitioned from etcd" : "frozen";
   const { harm, guardedHarm } = run;
@@ -47,9 +38,6 @@ export function WorstRun({
       {guardedHarm && (
         <HarmBars labels={["your settings", "with the watchdog"]} harms={[harm, guardedHarm]} />
       )}
-      <p class="quiet">
-        {caveat} {guardedHarm && timingCaveats.watchdog}
-      </p>
       <Diagram player={player} ttlMs={run.ttlMs} selected="" />
     </section>
   );

@@ -6,7 +6,6 @@ import {
   answerFailover,
   answerProbe,
   answerSplitBrain,
-  getCaveat,
   selectStates,
 } from "../../src/your-cluster/answers.ts";
 import { readClusterLink, writeClusterLink } from "../../src/your-cluster/cluster-link.ts";
@@ -18,13 +17,14 @@ import { FeedbackButton } from "../ui/feedback-button.tsx";
 import { useFields } from "../ui/use-fields.ts";
 import { useWindowEvent } from "../ui/use-window-event.ts";
 import { LeaseSlider } from "./lease-slider.tsx";
+import { Recommendation } from "./recommendation.tsx";
 import { WorstRun } from "./recorded-run.tsx";
 import { SettingsForm } from "./settings-form.tsx";
 import { useReview } from "./use-review.ts";
 
 const name = "Your cluster";
 
-/** "Your cluster": answers three questions about the user's lnd.conf and probe. */
+/** "Your cluster": recommends settings, and answers three questions about the user's lnd.conf and probe. */
 export function YourClusterScreen({ hash }: { hash: string }) {
   const [form, bind] = useFields(readClusterLink(hash));
   const [{ cluster, worst, refusal, error, isWorking }, review] = useReview();
@@ -54,6 +54,7 @@ export function YourClusterScreen({ hash }: { hash: string }) {
         <SettingsForm bind={bind} refusal={refusal} onSubmit={start} />
       </aside>
       <main ref={answers} class="stage answers">
+        <Recommendation settings={cluster?.settings} />
         {[error ?? [], cluster?.notes ?? []].flat().map((note) => (
           <p key={note} class="problem" role="alert">
             {note}
@@ -74,17 +75,13 @@ export function YourClusterScreen({ hash }: { hash: string }) {
           answer={cluster ? answerSplitBrain(cluster.settings) : pending}
         />
         {cluster && <LeaseSlider settings={cluster.settings} />}
-        {cluster && worst && <WorstRun {...worst} caveat={getCaveat(cluster.settings)} />}
+        {cluster && worst && <WorstRun {...worst} />}
         {cluster && (
           <p class="quiet">
             In a terminal, “{program} check” judges your probe, and “{program} timing” calculates
-            these times. The times assume{" "}
-            {cluster.settings.database === "postgres"
-              ? "a Postgres that stays reachable"
-              : "that lnd keeps its data in etcd"}
-            , and neither the watchdog nor the fence unless they say so.{" "}
-            <a href="#lesson=frozen">A lesson</a> shows the fence, and the manual's “Turn your node
-            into a cluster” installs both.
+            these times. They assume{" "}
+            {cluster.settings.database === "postgres" ? "Postgres" : "etcd"} as lnd's database, and
+            neither the watchdog nor the fence unless they say so.
           </p>
         )}
       </main>
@@ -108,8 +105,7 @@ function Question({ text, answer, children }: QuestionProps) {
       ) : (
         <>
           <p class="sentence">
-            <strong class={classes(answer.isProblem && "bad")}>{answer.lead}</strong>
-            {answer.rest}
+            <strong class={classes(answer.isProblem && "bad")}>{answer.lead}.</strong> {answer.rest}
             {answer.caveat && ` ${answer.caveat}`}
           </p>
           {children}

@@ -1,0 +1,38 @@
+import {
+  listProfileOptions,
+  type Profile,
+  profiles,
+  suggestProfile,
+  type TimingSettings,
+} from "@leaderlab/lnd-timing";
+
+/**
+ * The lines to put in lnd.conf, for a cluster with and without the watchdog's handover. A list is
+ * empty if the settings already are the tested ones.
+ */
+export type RecommendedOptions = Readonly<Record<keyof typeof profiles, readonly string[]>>;
+
+/**
+ * Recommends what `timing --handover` and `timing` do, because an lnd.conf does not show which of
+ * them applies. Without settings, it returns both profiles.
+ */
+export function recommendOptions(settings: TimingSettings | undefined): RecommendedOptions {
+  const { withHandover, withoutHandover } = profiles;
+  const guarded =
+    settings && ({ ...settings, database: "postgres", watchdog: true, handover: true } as const);
+  const options = listOptions(withHandover, guarded);
+  // The handover has been tested only on Postgres.
+  const needsPostgres = settings?.database !== "postgres";
+  return {
+    withHandover:
+      options.length === 0 && needsPostgres ? listProfileOptions(withHandover) : options,
+    withoutHandover: listOptions(withoutHandover, settings),
+  };
+}
+
+function listOptions(profile: Profile, settings: TimingSettings | undefined): readonly string[] {
+  const options = listProfileOptions(profile);
+  if (settings === undefined) return options;
+  const changes = suggestProfile(settings).changes.map((flag) => flag.replace(/^--/, ""));
+  return changes.length === 0 ? [] : [...new Set([...options, ...changes])];
+}

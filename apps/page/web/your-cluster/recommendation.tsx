@@ -1,0 +1,36 @@
+import type { TimingSettings } from "@leaderlab/lnd-timing";
+import { recommendOptions } from "../../src/your-cluster/recommend.ts";
+
+/** What to run and what to set. `settings` is undefined until a form has been reviewed. */
+export function Recommendation({ settings }: { settings: TimingSettings | undefined }) {
+  const { withHandover, withoutHandover } = recommendOptions(settings);
+  return (
+    <section class="answer recommendation" aria-live="polite">
+      <h2>Recommendation</h2>
+      <p class="sentence">
+        <strong>Run lnd on Postgres with the watchdog, its handover and the fence.</strong>
+      </p>
+      <dl class="profiles">
+        <ProfileOptions title="With the handover" options={withHandover} />
+        <ProfileOptions title="Without the handover" options={withoutHandover} />
+      </dl>
+      <p class="quiet">
+        <a href="#lesson=frozen">A lesson</a> shows the fence, and the manual's “Turn your node into
+        a cluster” installs it with the watchdog.
+      </p>
+    </section>
+  );
+}
+
+function ProfileOptions({ title, options }: { title: string; options: readonly string[] }) {
+  return (
+    <div>
+      <dt>{options.length === 0 ? title : `${title}, set`}</dt>
+      <dd>
+        {options.length === 0
+          ? "Keep your settings, which are the tested ones."
+          : options.map((option) => <code key={option}>{option}</code>)}
+      </dd>
+    </div>
+  );
+}
