@@ -66,7 +66,6 @@ describe("the Develop view", options, () => {
   };
   const button = (name: string | RegExp) => page.getByRole("button", { name, exact: true });
   const see = (text: string | RegExp) => page.getByText(text).first().waitFor();
-  /** Shows the connection details, which give way to the app's node after its first call. */
   const showDetails = async () => {
     if ((await button("Details").getAttribute("aria-expanded")) === "false") {
       await button("Details").click();
@@ -77,6 +76,7 @@ describe("the Develop view", options, () => {
 
   test("a lab with a folder opens on it, and the credentials that it copies are the node's", async () => {
     await see("Waiting for your app to connect.");
+    await showDetails();
     const macaroon = readFileSync(node.macaroonPath);
     assert.equal(await copy("Copy macaroon as hex"), macaroon.toString("hex"));
     assert.equal(
@@ -102,7 +102,7 @@ describe("the Develop view", options, () => {
     });
   });
 
-  test("after the app's first call, a new page shows its node instead of how to connect", async () => {
+  test("a new page shows the app's node, and how to connect on request", async () => {
     const { identity_pubkey } = await app("/v1/getinfo");
     await page.reload();
     await see("Your app’s node. Ready.");

@@ -30,13 +30,13 @@ test("the Develop view's snippets", { ...needs(parts.chromium), timeout: 600_000
   await using browser = await openPage(lab.info.apiUrl);
   const { page } = browser;
   const button = (name: string) => page.getByRole("button", { name, exact: true });
+  await button("Details").click();
   await button("read-only").click();
   await page.getByText("readonly.macaroon").first().waitFor();
   const env = await copyWithButton(page, "Copy .env");
   assert.ok(env.includes(`=${grpcHost}\n`) && env.includes(`=${restUrl}\n`), env);
   writeFileSync(join(folder.path, ".env"), env);
 
-  // The snippets give way to the app's node after its first call, so copy all before running any.
   const snippets = new Map<string, string>();
   for (const [language] of runners) {
     await button(language).click();

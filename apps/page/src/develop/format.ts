@@ -1,4 +1,5 @@
 import { formatSatoshis } from "@leaderlab/lnd-cluster/state";
+import type { Payment } from "@leaderlab/lnd-sim";
 
 const maxMemoLength = 48;
 
@@ -45,6 +46,14 @@ export function describeTerms({
 /** Formats a routing fee, as in `fee 1.04 sat`. */
 export function describeFee(feeMsat: number | null): string {
   return feeMsat ? `fee ${formatSatoshis(feeMsat / 1000)} sat` : "no fee";
+}
+
+/** Confirms a payment that the user has made on the page. */
+export function describePayment(payment: Payment): string {
+  const route = `${payment.from ?? "a customer"} → ${payment.to ?? "the payee"}`;
+  return payment.status === "held"
+    ? `Sent ${describeTerms(payment)}: ${route}. The payee is holding it.`
+    : `Paid ${describeTerms(payment)}: ${route}, ${describeFee(payment.feeMsat)}.`;
 }
 
 /** Turns a code such as `FAILURE_REASON_NO_ROUTE` into words. Other text stays as it is. */

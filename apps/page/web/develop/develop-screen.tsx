@@ -7,6 +7,7 @@ import { ActivityLists } from "./lists/activity-lists.tsx";
 import { type ConnectProps, defaultConnectSettings } from "./panel/connection.tsx";
 import { SidePanel } from "./panel/side-panel.tsx";
 import { usePanel } from "./panel/use-panel.ts";
+import { TestPayments } from "./test-payments.tsx";
 import { type Lab, LabContext, useLab, usePolledLab } from "./use-lab.ts";
 
 /** The live lab's Develop view: connect an app, change its network, and watch what it does. */
@@ -68,6 +69,7 @@ function Title({ lab }: { lab: Lab | undefined }) {
           </>
         )}
       </p>
+      {isOnline && lab.appConnection && <TestPayments />}
     </div>
   );
 }

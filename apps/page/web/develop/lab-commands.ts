@@ -1,6 +1,9 @@
-/** The requests that change the lab's network. Each resolves with a confirmation. */
+/** The requests that change the lab's network. Most resolve with a confirmation. */
 
 import { formatSatoshis } from "@leaderlab/lnd-cluster/state";
+import type { Payment } from "@leaderlab/lnd-sim";
+import type { Connections } from "../../src/develop/connection.ts";
+import { withDisplayNames } from "../../src/develop/display-names.ts";
 import type { ChannelView, NodeView } from "../../src/develop/network-view.ts";
 import { parseSatoshis } from "../../src/develop/parse-satoshis.ts";
 import { request } from "../runs/lab-api.ts";
@@ -26,6 +29,14 @@ export async function fund(to: string, amount: string, confirmed: boolean): Prom
   await request("chain/fund", { to, satoshis, confirmed });
   const next = confirmed ? ", and mined a block" : ". Mine a block to confirm it";
   return `Sent ${formatSatoshis(satoshis)} sat to ${to}${next}.`;
+}
+
+/** Pays an invoice. Without `from`, the lab chooses the payer. */
+export async function payInvoice(
+  order: { invoice: string; from: string | undefined; satoshis: number | undefined },
+  connections: Connections,
+): Promise<Payment> {
+  return withDisplayNames(await request<Payment>("invoices/pay", order), connections);
 }
 
 export async function openChannel(draft: ChannelDraft): Promise<string> {

@@ -1,11 +1,12 @@
-import type { Invoice, Payment } from "@leaderlab/lnd-sim";
+import type { Invoice } from "@leaderlab/lnd-sim";
 import { useCallback, useLayoutEffect, useState } from "preact/hooks";
 import { withDisplayNames } from "../../../src/develop/display-names.ts";
-import { describeFee, describeTerms } from "../../../src/develop/format.ts";
+import { describePayment } from "../../../src/develop/format.ts";
 import { parseSatoshis } from "../../../src/develop/parse-satoshis.ts";
 import { request } from "../../runs/lab-api.ts";
 import { useFields } from "../../ui/use-fields.ts";
 import { useLatest } from "../../ui/use-latest.ts";
+import { payInvoice } from "../lab-commands.ts";
 import { useLab } from "../use-lab.ts";
 
 /** Shorter text cannot be an invoice, so it is not decoded while the user types. */
@@ -40,13 +41,9 @@ export function usePayment(initialInvoice: string) {
       throw new RangeError("This invoice has no amount. Enter how much to pay.");
     setAttempt({ satoshis });
     const body = { invoice, from: from || undefined, satoshis };
-    const reply = await request<Payment>("invoices/pay", body).finally(decode);
-    const payment = withDisplayNames(reply, connections);
+    const payment = await payInvoice(body, connections).finally(decode);
     setAttempt({ preimage: payment.preimage });
-    const route = `${payment.from ?? "a customer"} → ${payment.to ?? "the payee"}`;
-    return payment.status === "held"
-      ? `Sent ${describeTerms(payment)}: ${route}. The payee is holding it.`
-      : `Paid ${describeTerms(payment)}: ${route}, ${describeFee(payment.feeMsat)}.`;
+    return describePayment(payment);
   };
   const expire = async () => {
     setAttempt({});

@@ -26,7 +26,7 @@ export type Panel = ReturnType<typeof usePanel>;
 
 /** The state of the side panel, which the graph and the lists also change. */
 export function usePanel() {
-  const { view, calls } = useLab();
+  const { view } = useLab();
   const isSheet = useWindowSize().width <= maxSheetWidth;
   const action = useLabAction();
   const [requested, setRequested] = useState<PanelRequest>({});
@@ -34,13 +34,11 @@ export function usePanel() {
     action.clear();
     setRequested({ content: "selection", selection: requested.selection, ...next });
   };
-  // Left alone, the panel shows how to connect until the app's first call.
-  const defaultContent = calls.length > 0 ? "selection" : "connection";
   return {
     action,
     isSheet,
     requested,
-    content: requested.content ?? (isSheet ? "nothing" : defaultContent),
+    content: requested.content ?? (isSheet ? "nothing" : "selection"),
     selection: resolveSelection(view, requested.selection),
     show,
     select: (selection: NetworkSelection) => show({ selection }),

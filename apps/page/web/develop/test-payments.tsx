@@ -1,0 +1,99 @@
+import type { Invoice } from "@leaderlab/lnd-sim";
+import { useRef, useState } from "preact/hooks";
+import { describePayment, describeTerms } from "../../src/develop/format.ts";
+import {
+  type PaymentPlan,
+  planIncomingPayment,
+  planOutgoingPayment,
+} from "../../src/develop/plan-payment.ts";
+import { ApiError, request } from "../runs/lab-api.ts";
+import { Button } from "../ui/button.tsx";
+import { ActionResult, useLabAction } from "./lab-action.tsx";
+import { payInvoice } from "./lab-commands.ts";
+import { type PaymentFix, suggestFix } from "./lists/suggest-fix.ts";
+import { useLab } from "./use-lab.ts";
+
+type Direction = "incoming" | "outgoing";
+
+/** The buttons that make a payment to or from the app's node in one click, and their result. */
+export function TestPayments() {
+  const { plans, result, fix, start, retry } = useTestPayments();
+  const { incoming, outgoing } = plans;
+  /** Gets the focus back from the retry button, which removes itself. */
+  const pressed = useRef<HTMLElement>(null);
+  const renderButton = (direction: Direction, caption: string, detail: string) => (
+    <Button
+      class="main"
+      aria-disabled={result.isBusy}
+      onClick={(event) => {
+        pressed.current = event.currentTarget;
+        // A payment can end between the two clicks of a double click.
+        if (event.detail <= 1) start(direction);
+      }}
+    >
+      {caption} <small>{detail}</small>
+    </Button>
+  );
+  const amount = (plan: PaymentPlan) => describeTerms({ ...plan, memo: "" });
+  const terms = incoming.invoice ? describeTerms(incoming) : `${amount(incoming)} from a peer`;
+  const payee = outgoing.to ?? "a new peer";
+  return (
+    <>
+      <div class="test-payments">
+        {renderButton("incoming", "Pay an invoice", terms)}
+        {renderButton("outgoing", "Send a test payment", `${amount(outgoing)} to ${payee}`)}
+      </div>
+      <div class="payment-result" data-part="payment-result">
+        <ActionResult action={result}>
+          {fix && (
+            <Button
+              onClick={() => {
+                pressed.current?.focus();
+                retry(fix);
+              }}
+            >
+              {fix.caption} and retry
+            </Button>
+          )}
+        </ActionResult>
+      </div>
+    </>
+  );
+}
+
+function useTestPayments() {
+  const lab = useLab();
+  const action = useLabAction();
+  const [attempt, setAttempt] = useState<PaymentPlan>();
+  const [refused, setRefused] = useState<Direction>();
+  const plans = { incoming: planIncomingPayment(lab), outgoing: planOutgoingPayment(lab) };
+  // A refusal is read from the current plan, so that it disappears with its cause.
+  const problem = refused && plans[refused].problem;
+  const result = problem ? { ...action, error: new ApiError(problem) } : action;
+
+  const pay = async (plan: PaymentPlan) => {
+    const { from, to, satoshis, memo, needsAmount } = plan;
+    const { invoice, payee } =
+      plan.invoice === undefined
+        ? await request<Invoice>("invoices", { payee: to, satoshis, memo })
+        : { invoice: plan.invoice, payee: to };
+    setAttempt({ ...plan, invoice, to: to ?? payee ?? undefined });
+    const order = { invoice, from, satoshis: needsAmount ? satoshis : undefined };
+    return describePayment(await payInvoice(order, lab.connections));
+  };
+  const start = (direction: Direction) => {
+    if (action.isBusy) return;
+    const plan = plans[direction];
+    setRefused(plan.problem === undefined ? undefined : direction);
+    if (plan.problem === undefined) void action.run(() => pay(plan));
+    else action.clear();
+  };
+  const retry = ({ path, body, from }: PaymentFix) =>
+    attempt &&
+    action.run(() => request(path, body).then(() => pay({ ...attempt, from: from || undefined })));
+  const fix =
+    action.error &&
+    attempt &&
+    suggestFix(action.error, { ...attempt, from: attempt.from ?? "" }, lab);
+  return { plans, result, fix, start, retry };
+}
