@@ -17,7 +17,7 @@ export const missingProgram: CheckRule = {
     "An exec probe runs inside the container. lnd's own image has lnd, lncli, bash, BusyBox and jq. It had curl from 0.12 to 0.20, and has wget instead since 0.21. A missing program makes the script exit with 127 in every state. Without a shell, the probe cannot start at all, and the kubelet discards its attempts.",
   advice: (probe) =>
     probe.picksLeader
-      ? `Use lncli, which the image has: ${probe.commands.ready}.`
+      ? `Use a program that the image has: ${probe.commands.ready}.`
       : adviseResponds(probe),
   example: {
     wrong: `curl -s -k ${stateUrl} | grep -q SERVER_ACTIVE`,
