@@ -105,7 +105,8 @@ function DeployHeading() {
         What to deploy
       </h1>
       <p>
-        This is the cluster that you built. We have tested it on real lnd, but{" "}
+        The cluster that you built survives the loss of a machine, but adds risks that one node
+        doesn't have. We have tested it on real lnd, but{" "}
         <strong>it has never run in production</strong>, so rehearse on a test network first.
       </p>
     </>
