@@ -86,3 +86,21 @@ test("a split brain under the watchdog comes with its caveat", needs(parts.chrom
   await page.getByRole("switch", { name: "Watchdog" }).click();
   assert.match(await page.locator(".harm").innerText(), /→ 0\.\d+ s.*A paused virtual machine/s);
 });
+
+test("a shorter downtime is not drawn as a failure", needs(parts.chromium), async () => {
+  await using lab = await startLab();
+  await using opened = await openPage(`${lab.webUrl}#ttl=60s&do=10s.kill.lnd-1`);
+  const { page } = opened;
+  await page.locator(".outage").waitFor();
+  const readAfterBar = async (ttl: string) => {
+    await page.getByLabel("Lease TTL").selectOption(ttl);
+    const row = page.locator(".harm-row + .harm-row", { hasText: `${Number.parseInt(ttl, 10)} s` });
+    await row.waitFor();
+    return page.evaluate(`{
+      const style = getComputedStyle(document.querySelector(".harm-row + .harm-row"));
+      ["--serve", "--bad"].find((name) => style.getPropertyValue(name) === style.getPropertyValue("--bar"));
+    }`);
+  };
+  assert.equal(await readAfterBar("6s"), "--serve");
+  assert.equal(await readAfterBar("90s"), "--bad");
+});

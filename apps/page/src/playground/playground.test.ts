@@ -174,3 +174,12 @@ test("a lease that the watchdog revokes is not told as an expiry", () => {
   assert.equal(title, "You killed lnd-1, so its watchdog revoked its lease and lnd-2 took over.");
   assert.equal(story?.steps[1]?.title, "Lease revoked");
 });
+
+test("a key that somebody else removes is not told as an effect of the fault", () => {
+  for (const removedBy of ["revokeLease", "deleteKey", "wipe"] as const) {
+    const removed = { kind: "leaseExpired", node, lease: node, removedBy } as const;
+    const { title, story } = tell([{ kind: "killed", node }, removed, elected("lnd-2"), serves]);
+    assert.doesNotMatch(title, /expired/);
+    assert.equal(story, undefined);
+  }
+});

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { readLink } from "../run-link.ts";
 import { startRun } from "../simulation/start-run.ts";
 import { buildTimeline } from "../testing/timelines.ts";
-import { formatFigure, measureHarm } from "./harm.ts";
+import { compareFigures, formatFigure, measureHarm } from "./harm.ts";
 
 async function measure(link: string, endMs: number): Promise<string> {
   const run = await startRun(readLink(link).spec);
@@ -34,4 +34,17 @@ test("without a client, the periods without a leader are added up", () => {
   assert.equal(format(60_000), "41.0 s in all");
   assert.equal(format(60_000, 5000), "40.0 s");
   assert.equal(format(30_000, 5000), "at least 20.0 s");
+});
+
+test("a change is better or worse only if the figures show it", () => {
+  const compare = (before: number, after: number) => compareFigures({ ms: before }, { ms: after });
+  assert.equal(compare(72_000, 4000), "better");
+  assert.equal(compare(Infinity, 4000), "better");
+  assert.equal(compare(4000, 72_000), "worse");
+  assert.equal(compare(0, 100), "worse");
+  assert.equal(compare(4000, Infinity), "worse");
+  assert.equal(compare(72_000, 74_000), "same");
+  assert.equal(compare(Infinity, Infinity), "same");
+  assert.equal(compareFigures({ ms: 72_000 }, { ms: 4000, bound: "lower" }), "same");
+  assert.equal(compareFigures({ ms: 4000, bound: "lower" }, { ms: 72_000 }), "same");
 });

@@ -66,6 +66,17 @@ export function listWindows(
   );
 }
 
+/** Runs that differ by less than this share differ by chance, such as the phase of a probe. */
+const tolerance = 0.05;
+
+/** Says how a figure changed. A lower bound cannot be shown to be shorter than anything. */
+export function compareFigures(before: HarmFigure, after: HarmFigure): "better" | "worse" | "same" {
+  const isShorter = (a: HarmFigure, b: HarmFigure) =>
+    a.bound !== "lower" && a.ms < b.ms * (1 - tolerance);
+  if (isShorter(after, before)) return "better";
+  return isShorter(before, after) ? "worse" : "same";
+}
+
 /** Formats a figure: `59.0 s`, `at least 42.0 s`, `up to 93.5 s`, `none` or `forever`. */
 export function formatFigure({ ms, bound, isSum }: HarmFigure): string {
   const measured = formatDuration(ms) + (isSum ? " in all" : "");

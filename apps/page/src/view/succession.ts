@@ -7,7 +7,7 @@ import {
   roleNames,
 } from "@leaderlab/lnd-cluster/state";
 import { etcdStatus } from "./etcd-status.ts";
-import { actsAsLeader, viewNodes } from "./node-view.ts";
+import { actsAsLeader, type DisplayedState, viewNodes } from "./node-view.ts";
 
 /** Says what threatens the next failover, if anything does. */
 export function describeThreat(state: ClusterState): string | undefined {
@@ -34,7 +34,7 @@ export function describeNextInLine(state: ClusterState): string {
 }
 
 /** Says which node leads next, or what a failover is waiting for. */
-export function describeSuccessor(state: ClusterState): string {
+export function describeSuccessor(state: DisplayedState): string {
   const threat = describeThreat(state);
   if (threat !== undefined) return threat;
   const [first] = state.queue;
@@ -44,8 +44,10 @@ export function describeSuccessor(state: ClusterState): string {
   if (!hasCandidate) return "No standby is running.";
   if (first === undefined) return emptyLine;
   const problem = describeOwnerProblem(first, state);
+  const isDown = state.nodes.some((node) => node.lease === first.lease && node.state === null);
+  const end = isDown && state.safeguards?.handover ? "is revoked or expires" : "expires";
   return problem
-    ? `${first.node}'s key stays first in line until its lease expires, although ${problem}.`
+    ? `${first.node}'s key stays first in line until its lease ${end}, although ${problem}.`
     : `${first.node} is first in line.`;
 }
 

@@ -39,7 +39,7 @@ interface DiagramProps
 export function Diagram(props: DiagramProps) {
   const { player, ttlMs, selected, onSelect, onAction, steps, labels, probeCommand } = props;
   const { parts, shows = {}, isGuessing = false, isAtMoment = false } = props;
-  const { state, cast, events, leaseExpiries, cursorMs: atMs } = player;
+  const { state, cast, leaseExpiries, cursorMs: atMs } = player;
   const controls: DiagramControls = {
     selected,
     onSelect,
@@ -49,7 +49,6 @@ export function Diagram(props: DiagramProps) {
   };
   const scene = cast?.scene?.(state, atMs);
   if (scene !== undefined) return <SceneDiagram scene={scene} state={state} controls={controls} />;
-  const end = countFirst(events, ({ seq }) => seq <= state.seq);
   const input: DrawingInput = {
     state,
     atMs,
@@ -57,7 +56,7 @@ export function Diagram(props: DiagramProps) {
     labels,
     isGuessing,
     probeCommand,
-    events: events.slice(Math.max(0, end - maxEvents), end),
+    events: selectEvents(player, state.seq),
     mechanism: player.mechanism?.at(atMs),
     leases: { ttlMs, expiries: leaseExpiries },
     zeroMs: player.anchor?.event.atMs ?? 0,
@@ -82,4 +81,14 @@ export function Diagram(props: DiagramProps) {
       )}
     </MomentContext>
   );
+}
+
+/** Returns the latest events up to `lastSeq`, after the older ones that say why a key is gone. */
+function selectEvents({ events, story }: Player, lastSeq: number) {
+  const end = countFirst(events, ({ seq }) => seq <= lastSeq);
+  const latest = events.slice(Math.max(0, end - maxEvents), end);
+  if (end <= maxEvents) return latest;
+  const firstSeq = latest[0]?.seq ?? 0;
+  const losses = story.filter(({ event }) => event.kind === "leaseExpired" && event.seq < firstSeq);
+  return [...losses.map(({ event }) => event), ...latest];
 }

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { formatFigure, type Harm, type HarmFigure } from "../../src/view/harm.ts";
+import { compareFigures, formatFigure, type Harm, type HarmFigure } from "../../src/view/harm.ts";
 
 type Pair<Item> = readonly [Item, Item];
 
@@ -30,11 +30,13 @@ export function HarmBars({ title, labels, harms, headings, children }: HarmBarsP
           {...shared}
           heading={headings?.[0] ?? (after.lacksClient ? "Time without a leader" : "Downtime")}
           figures={[before.downtime, after.downtime]}
+          change={compareFigures(before.downtime, after.downtime)}
         />
         <BarPair
           {...shared}
           heading={headings?.[1] ?? "Split brain"}
           figures={[before.splitBrain, after.splitBrain]}
+          change={compareSplitBrains(before, after)}
           suffixes={harms.map((harm) =>
             harm.isFenced && harm.splitBrain.ms > 0 ? " (fenced)" : "",
           )}
@@ -48,18 +50,27 @@ export function HarmBars({ title, labels, harms, headings, children }: HarmBarsP
   );
 }
 
+/** A fence makes a split brain harmless, however long it lasts. */
+function compareSplitBrains(before: Harm, after: Harm) {
+  const isFenceChanged = !before.isFenced !== !after.isFenced;
+  if (isFenceChanged && before.splitBrain.ms > 0 && after.splitBrain.ms > 0)
+    return after.isFenced ? "better" : "worse";
+  return compareFigures(before.splitBrain, after.splitBrain);
+}
+
 interface BarPairProps {
   readonly heading: string;
   readonly labels: Pair<string>;
   readonly figures: Pair<HarmFigure>;
+  readonly change: ReturnType<typeof compareFigures>;
   readonly suffixes?: readonly string[];
   readonly scaleMs: number;
 }
 
-function BarPair({ heading, labels, figures, suffixes = [], scaleMs }: BarPairProps) {
+function BarPair({ heading, labels, figures, change, suffixes = [], scaleMs }: BarPairProps) {
   const texts = figures.map((figure, index) => formatFigure(figure) + (suffixes[index] ?? ""));
   return (
-    <div class="harm-pair">
+    <div class="harm-pair" data-change={change}>
       <div class="harm-figures">
         <b>{heading}:</b>{" "}
         <span>

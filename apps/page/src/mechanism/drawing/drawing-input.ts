@@ -87,3 +87,9 @@ export function hasEtcd(name: string, { state, mechanism }: DrawingInput): boole
   const participant = mechanism?.participants.find((each) => each.name === name);
   return participant?.connection?.state !== "backoff" && reachesEtcd(state, name);
 }
+
+/** Returns the event in which the key of a lease was deleted. */
+export function findKeyLoss(lease: string | null, { events }: DrawingInput) {
+  const loss = events.findLast((event) => event.kind === "leaseExpired" && event.lease === lease);
+  return loss?.kind === "leaseExpired" ? loss : undefined;
+}

@@ -4,6 +4,7 @@ import { isSilent, type NodeView } from "../../view/node-view.ts";
 import type { LeaseView } from "../mechanism-view.ts";
 import {
   type DrawingInput,
+  findKeyLoss,
   formatLeft,
   fractionLeft,
   hasElection,
@@ -37,34 +38,28 @@ function withOwner(text: string, owner: string, { state }: DrawingInput): string
 
 function viewMissingKey({ node, view }: NodeFacts, input: DrawingInput): KeyPart {
   const { hasLostKey } = view;
+  const loss = hasLostKey ? findKeyLoss(node.lease, input) : undefined;
+  const [state, text] = leaseEnds[loss === undefined ? "unknown" : (loss.removedBy ?? "expiry")];
   return {
     shows: `${node.name}.key`,
     states: [hasLostKey ? "deleted" : "none"],
     text: hasLostKey ? withOwner("Key deleted", node.name, input) : "No key",
-    isProblem: hasLostKey,
+    // The handover deletes the key on purpose, to shorten the downtime.
+    isProblem: hasLostKey && loss?.removedBy !== "watchdog",
     place: undefined,
-    lease: {
-      shows: `${node.name}.lease`,
-      states: [hasLostKey ? "expired" : "none"],
-      text: hasLostKey ? describeLostLease(node.lease, input) : "",
-    },
+    lease: { shows: `${node.name}.lease`, states: [state], text },
   };
 }
 
 /** A key that was deleted directly leaves its lease alive, so there is nothing to say about that. */
-const removalTexts = {
-  watchdog: "lease revoked",
-  revokeLease: "lease revoked",
-  wipe: "etcd was wiped",
-  deleteKey: "",
-};
-
-function describeLostLease(lease: string | null, { events }: DrawingInput): string {
-  const loss = events.findLast((event) => event.kind === "leaseExpired" && event.lease === lease);
-  return loss?.kind === "leaseExpired" && loss.removedBy
-    ? removalTexts[loss.removedBy]
-    : "lease expired";
-}
+const leaseEnds = {
+  expiry: ["expired", "lease expired"],
+  watchdog: ["revoked", "lease revoked"],
+  revokeLease: ["revoked", "lease revoked"],
+  wipe: ["wiped", "etcd was wiped"],
+  deleteKey: ["none", ""],
+  unknown: ["none", ""],
+} as const;
 
 function viewKey(key: KeyState, { node, view }: NodeFacts, input: DrawingInput): KeyPart {
   const isStale = key.lease !== node.lease || view.appearance === "dead";
