@@ -21,6 +21,7 @@ import { type LinkView, viewLink } from "./link-parts.ts";
 import { type NodeBox, viewBox, viewLeaderCheck, viewSession, viewWallet } from "./node-parts.ts";
 import { viewRecordAndPayee } from "./payment-parts.ts";
 import { type ProbePart, viewProbe } from "./probe-parts.ts";
+import { viewWatchdog } from "./watchdog-parts.ts";
 
 /** One node with its link and its keys. */
 export interface NodeRow {
@@ -30,6 +31,8 @@ export interface NodeRow {
   readonly request: Part | undefined;
   readonly probe: ProbePart | undefined;
   readonly box: NodeBox;
+  /** Undefined if the cluster runs without it. */
+  readonly watchdog: Part | undefined;
   readonly wallet: Part | undefined;
   readonly channelCopy: Part | undefined;
   readonly session: Part | undefined;
@@ -91,6 +94,7 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
       request: viewRequest(node.name, input),
       probe: viewProbe(node, input),
       box: viewBox(facts, input),
+      watchdog: viewWatchdog(facts, input),
       wallet: viewWallet(facts, input),
       channelCopy: viewChannelCopy(node.name, input),
       session: viewSession(facts, input),
@@ -155,6 +159,7 @@ export function describeDrawing(drawing: LndDrawing): readonly string[] {
     ...rows.map(({ box, session, leaderCheck, link, member, keys, probe, request, ...row }) => [
       label(box.shows, box),
       box.note,
+      label("Watchdog", row.watchdog),
       row.wallet?.text,
       row.channelCopy?.text,
       label("Probe", probe),

@@ -10,6 +10,7 @@ import { ElectionKeys } from "./election-keys.tsx";
 import { Gauge, TimerRing } from "./gauges.tsx";
 import { Probe } from "./probe.tsx";
 import { MomentContext, ShownPart } from "./shown-part.tsx";
+import { Watchdog } from "./watchdog.tsx";
 
 export interface RowsProps extends DiagramControls {
   readonly drawing: LndDrawing;
@@ -40,18 +41,13 @@ export function Row({ row, drawing, steps, isPlaying, ...controls }: RowsProps &
       <ShownPart
         {...asSelectable(name, controls)}
         part={box}
-        inner={[wallet, row.channelCopy, session, leaderCheck]}
+        inner={[row.watchdog, wallet, row.channelCopy, session, leaderCheck]}
         class="node-box"
         data-node={name}
         data-look={box.look}
         data-step={findStep("process")}
       >
-        <div class="role">
-          <strong>{name}</strong>
-          <span class="role-name">{box.text}</span>
-          {box.note && <code>{box.note}</code>}
-          <ShownPart as="code" part={wallet} class="wallet-state" />
-        </div>
+        <Role row={row} />
         <ShownPart as="span" part={row.channelCopy} class="entry channel-copy" />
         {session && <Gauge label="Session" part={session} isOptional />}
         {leaderCheck && <TimerRing part={leaderCheck} isOptional />}
@@ -82,6 +78,24 @@ export function Row({ row, drawing, steps, isPlaying, ...controls }: RowsProps &
       <ShownPart part={write} class="traffic write" aria-hidden="true">
         <span>{write?.text || null}</span>
       </ShownPart>
+    </div>
+  );
+}
+
+function Role({ row: { box, wallet, watchdog } }: { row: NodeRow }) {
+  const name = <strong>{box.shows}</strong>;
+  return (
+    <div class="role">
+      {watchdog ? (
+        <span class="guarded-name">
+          {name} <Watchdog part={watchdog} />
+        </span>
+      ) : (
+        name
+      )}
+      <span class="role-name">{box.text}</span>
+      {box.note && <code>{box.note}</code>}
+      <ShownPart as="code" part={wallet} class="wallet-state" />
     </div>
   );
 }
