@@ -19,7 +19,7 @@ const maxEvents = 1000;
 
 interface DiagramProps
   extends Omit<DiagramControls, "onLink">,
-    Partial<Pick<DrawingInput, "isGuessing" | "labels" | "probeCommand">> {
+    Partial<Pick<DrawingInput, "isGuessing" | "labels" | "probeCommand" | "live">> {
   readonly player: Player;
   readonly ttlMs: number;
   /** The parts that any moment of a lesson names. Default: the overview of a cluster. */
@@ -56,6 +56,7 @@ export function Diagram(props: DiagramProps) {
     labels,
     isGuessing,
     probeCommand,
+    live: props.live,
     events: selectEvents(player, state.seq),
     mechanism: player.mechanism?.at(atMs),
     leases: { ttlMs, expiries: leaseExpiries },

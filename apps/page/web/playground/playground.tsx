@@ -65,6 +65,7 @@ export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
           <Diagram
             player={player}
             ttlMs={ttlMs}
+            live={run.activity}
             steps={story?.steps}
             selected={hasPanel ? selected : undefined}
             onSelect={view.select}

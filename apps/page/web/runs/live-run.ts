@@ -2,12 +2,14 @@ import type { ClusterState, TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import { grantedTtlMs } from "@leaderlab/lnd-timing";
 import { program } from "@leaderlab/options";
 import { buildFault, getFaultId, isFaultType } from "../../src/faults.ts";
+import { LeaseMonitor } from "../../src/mechanism/lease-monitor.ts";
 import type { Action } from "../../src/run-link.ts";
 import { findShortfall } from "../../src/top-up.ts";
 import { clusterName } from "../../src/view/money-view.ts";
 import { getSafeguards } from "../../src/view/safeguards.ts";
 import { Player } from "../player/player.ts";
 import { apiAddress, liveHash } from "../screens/host.ts";
+import { prefersReducedMotion } from "../ui/frames.ts";
 import { Store } from "../ui/store.ts";
 import { request } from "./lab-api.ts";
 import { callApi, type LiveSnapshot, shellCommands } from "./live-lab.ts";
@@ -27,6 +29,7 @@ export class LiveRun extends Store implements RunSource {
   readonly isLive = true;
   readonly player = new Player();
   readonly #programs = new LivePrograms(this.player);
+  #leases = new LeaseMonitor();
   #snapshot: LiveSnapshot | undefined;
   /** The browser's time when the snapshot arrived. */
   #receivedMs = 0;
@@ -40,6 +43,11 @@ export class LiveRun extends Store implements RunSource {
 
   get ttlMs(): number {
     return grantedTtlMs({ ttlSeconds: this.#snapshot?.sessionTtlSeconds ?? 60 });
+  }
+
+  /** What the diagram needs to draw the lab's keep-alives and requests. */
+  get activity() {
+    return { monitor: this.#leases, speed: this.#snapshot?.time.speed ?? 1 };
   }
 
   get story() {
@@ -76,6 +84,7 @@ export class LiveRun extends Store implements RunSource {
       this.player.safeguards = getSafeguards(this.#snapshot.safeguards);
       const { atMs, queue } = this.#snapshot;
       this.#programs.update(this.#snapshot, atMs);
+      this.#leases.observe(this.#snapshot, this.ttlMs);
       this.player.recordLeaseExpiries(
         queue.map(
           ({ lease, leaseRemainingMs }) => [lease, atMs + (leaseRemainingMs ?? 0)] as const,
@@ -92,7 +101,10 @@ export class LiveRun extends Store implements RunSource {
   prefetch(): void {
     if (this.#snapshot === undefined || this.problem === offlineMessage) return;
     const ageMs = Math.min(performance.now() - this.#receivedMs, maxSnapshotAgeMs);
-    const atMs = this.#snapshot.atMs + ageMs * this.#snapshot.time.speed;
+    // With reduced motion, the leases and the timeline step with the lab's reports and don't glide.
+    const atMs = prefersReducedMotion()
+      ? Math.max(this.#snapshot.atMs, this.player.knownMs)
+      : this.#snapshot.atMs + ageMs * this.#snapshot.time.speed;
     this.player.extend([], atMs);
     this.player.movePresent(atMs);
   }
@@ -155,6 +167,7 @@ export class LiveRun extends Store implements RunSource {
     this.#lastSeq = events.at(-1)?.seq ?? 0;
     const lastMs = events.at(-1)?.atMs ?? 0;
     this.#programs.reset();
+    this.#leases = new LeaseMonitor();
     this.player.load(events, lastMs, lastMs, before);
     // The first snapshot says whether the lab has an etcd. Until then, go by the timeline.
     this.player.isStandalone =

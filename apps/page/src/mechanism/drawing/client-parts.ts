@@ -1,7 +1,14 @@
 import { findLastRequest } from "@leaderlab/lnd-cluster/state";
 import { type DrawingInput, isNodeDown, type Part, type ServiceBox } from "./drawing-input.ts";
+import { findRequest, type Packet } from "./live-parts.ts";
 import { viewApp, viewPayment } from "./payment-parts.ts";
 import { listReadyNodes } from "./probe-parts.ts";
+
+/** The traffic to a node. */
+export interface RequestPart extends Part {
+  /** The request that a live lab has just made. */
+  readonly packet?: Packet | undefined;
+}
 
 /** In a lesson about probes, the traffic would give away the answer. */
 function hidesTraffic(input: DrawingInput): boolean {
@@ -16,7 +23,7 @@ function listTargets(input: DrawingInput): readonly string[] {
 }
 
 /** Describes the traffic to a node. Undefined if it gets none. */
-export function viewRequest(name: string, input: DrawingInput): Part | undefined {
+export function viewRequest(name: string, input: DrawingInput): RequestPart | undefined {
   if (input.shown.has("app")) return viewPayment(name, input);
   if (!input.shown.has("proxy") || !listTargets(input).includes(name)) return undefined;
   if (isNodeDown(name, input))
@@ -32,6 +39,7 @@ export function viewRequest(name: string, input: DrawingInput): Part | undefined
     states: [result],
     text: { succeeded: "served", failed: "failing", routed: "" }[result],
     isProblem: result === "failed",
+    packet: findRequest(name, input),
   };
 }
 

@@ -1,6 +1,7 @@
 import { reachesEtcd, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import { formatTick } from "../../view/format-time.ts";
 import { type DisplayedState, servesWithoutElection, viewNodes } from "../../view/node-view.ts";
+import type { LeaseMonitor } from "../lease-monitor.ts";
 import type { Countdown, MechanismView } from "../mechanism-view.ts";
 
 /** Everything that the drawing of a cluster is made from. */
@@ -12,6 +13,8 @@ export interface DrawingInput {
   readonly mechanism: MechanismView | undefined;
   /** What is known of the leases without a trace. `expiries` has their deadlines, by lease ID. */
   readonly leases: { readonly ttlMs: number; readonly expiries: ReadonlyMap<string, number> };
+  /** What the page has seen of a live lab's leases, and the speed of the lab's clock. */
+  readonly live?: { readonly monitor: LeaseMonitor; readonly speed: number } | undefined;
   /** The nodes that keep their row in a large cluster. */
   readonly pinned?: readonly (string | undefined)[];
   /** The run's own readiness probe, if it has one. */

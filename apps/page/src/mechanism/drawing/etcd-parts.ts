@@ -91,7 +91,15 @@ export function isRenewing(view: NodeView, input: DrawingInput): boolean {
   return !isSilent(view, state) && leftMs >= (leases.ttlMs * 2) / 3 - 1000;
 }
 
-/** Without a trace, single renewals are unknown, so a lease counts down only once they stop. */
+/** Returns the time left on a live lab's lease. Undefined if the page was not watching then. */
+function getReportedLeftMs({ lease }: KeyState, { live, leases, atMs }: DrawingInput) {
+  const deadline = live?.monitor.findDeadline(lease, atMs);
+  // After a third of the TTL without a snapshot, the lease may have been renewed unseen.
+  if (deadline === undefined || atMs - deadline.lastSeenMs > leases.ttlMs / 3) return undefined;
+  return Math.min(leases.ttlMs, Math.max(0, deadline.expiresMs - atMs));
+}
+
+/** Only a live lab reports single renewals. Elsewhere, a lease counts down once they stop. */
 function viewUntracedLease(key: KeyState, isRenewed: boolean, input: DrawingInput) {
   const { state, leases, isGuessing } = input;
   const held = { states: ["held"], text: formatLeft(leases.ttlMs), fraction: 1 };
@@ -99,8 +107,9 @@ function viewUntracedLease(key: KeyState, isRenewed: boolean, input: DrawingInpu
   // Without a quorum, etcd neither renews nor expires leases.
   const hasQuorum = state.members.length > 0 ? etcdStatus(state).hasMajority : state.isEtcdRunning;
   if (!hasQuorum) return { states: ["frozen"], text: "paused" };
-  const leftMs = getLeftMs(key, input);
-  if (isRenewed || leftMs > leases.ttlMs) return held;
+  const reportedMs = getReportedLeftMs(key, input);
+  const leftMs = reportedMs ?? getLeftMs(key, input);
+  if (reportedMs === undefined && (isRenewed || leftMs > leases.ttlMs)) return held;
   return { ...held, text: `${formatLeft(leftMs)} left`, fraction: leftMs / leases.ttlMs };
 }
 

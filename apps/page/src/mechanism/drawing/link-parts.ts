@@ -8,6 +8,7 @@ import {
   type Part,
 } from "./drawing-input.ts";
 import { isRenewing } from "./etcd-parts.ts";
+import { findKeepAlive, type Packet } from "./live-parts.ts";
 import type { NodeFacts } from "./node-parts.ts";
 
 /** A keep-alive on a link. */
@@ -19,6 +20,8 @@ export interface KeepAliveMark extends KeepAliveView {
 export interface LinkView extends Part {
   /** The last few keep-alives. Its state is that of the latest. */
   readonly keepAlives: (Part & { readonly marks: readonly KeepAliveMark[] }) | undefined;
+  /** The keep-alive that travels on it. */
+  readonly packet: Packet | undefined;
   readonly backoff: Part | undefined;
   readonly watch: Part | undefined;
 }
@@ -29,12 +32,14 @@ const maxMarks = 3;
 export function viewLink(facts: NodeFacts, input: DrawingInput): LinkView {
   const state = getLinkState(facts, input);
   const { isGuessing } = input;
+  const keepAlives = isGuessing ? undefined : viewKeepAlives(facts, input);
   return {
     shows: `${facts.node.name}.link`,
     states: [state],
     text: describeLink(state, facts, input),
     isProblem: state === "partitioned",
-    keepAlives: isGuessing ? undefined : viewKeepAlives(facts, input),
+    keepAlives,
+    packet: keepAlives?.marks.at(-1) ?? findKeepAlive(facts, input),
     backoff: isGuessing ? undefined : viewBackoff(facts, input),
     watch: isGuessing ? undefined : viewWatch(facts, input),
   };

@@ -7,7 +7,7 @@ import {
   viewNodes,
 } from "../../view/node-view.ts";
 import { viewChannelAndPeer, viewChannelCopy } from "./channel-parts.ts";
-import { viewClients, viewRequest } from "./client-parts.ts";
+import { type RequestPart, viewClients, viewRequest } from "./client-parts.ts";
 import { type DatabaseBox, viewDatabase, viewWrite } from "./database-parts.ts";
 import {
   type DrawingInput,
@@ -28,7 +28,7 @@ export interface NodeRow {
   /** Whether the lesson never names the node. A short window then reduces it to one line. */
   readonly isMinor: boolean;
   /** Undefined if the node gets no traffic. */
-  readonly request: Part | undefined;
+  readonly request: RequestPart | undefined;
   readonly probe: ProbePart | undefined;
   readonly box: NodeBox;
   /** Undefined if the cluster runs without it. */
@@ -51,6 +51,8 @@ export interface NodeRow {
 /** The drawing of a cluster at one time. */
 export interface LndDrawing {
   readonly isWhole: boolean;
+  /** Whether a live lab's keep-alives and requests travel on it. */
+  readonly isLive: boolean;
   readonly nodesTitle: string;
   readonly linksTitle: string;
   readonly clients: ServiceBox | undefined;
@@ -107,12 +109,12 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
     };
   });
   const others = views.filter((view) => !visible.has(view));
-  const everyMs = shown.has("keepAlive") ? mechanism?.keepAliveEveryMs : undefined;
   return {
     isWhole: hasDetails,
+    isLive: input.live !== undefined,
     nodesTitle:
       labels?.nodes ?? (views.length === 1 ? "your node" : "lnd nodes sharing one wallet"),
-    linksTitle: everyMs === undefined ? "" : `keep-alives, due every ${formatLeft(everyMs)}`,
+    linksTitle: describeLinks(input),
     clients: viewClients(input),
     rows,
     others: others.length === 0 ? undefined : describeOthers(others),
@@ -125,6 +127,14 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
     database,
     peers,
   };
+}
+
+/** Names what travels on the links to etcd. Beside etcd's members, they are too short for that. */
+function describeLinks(input: DrawingInput): string {
+  const { live, state, shown, mechanism } = input;
+  if (live) return hasElection(input) && state.members.length === 0 ? "keep-alives" : "";
+  const everyMs = shown.has("keepAlive") ? mechanism?.keepAliveEveryMs : undefined;
+  return everyMs === undefined ? "" : `keep-alives, due every ${formatLeft(everyMs)}`;
 }
 
 /** Returns the contents of the database that a lesson is about, followed by what is behind it. */

@@ -24,6 +24,7 @@ export function ClusterDrawing({
         class={classes(
           "mechanism-grid",
           drawing.isWhole && "is-whole",
+          drawing.isLive && "is-live",
           clients && "has-clients",
           rows.some(({ member }) => member) && "has-members",
           etcd && "has-election",

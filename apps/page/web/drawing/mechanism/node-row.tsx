@@ -1,5 +1,6 @@
 import { useContext } from "preact/hooks";
 import type { LinkView } from "../../../src/mechanism/drawing/link-parts.ts";
+import type { Packet } from "../../../src/mechanism/drawing/live-parts.ts";
 import type { LndDrawing, NodeRow } from "../../../src/mechanism/drawing/view-drawing.ts";
 import type { FailoverStep } from "../../../src/playground/failover-story.ts";
 import { Button } from "../../ui/button.tsx";
@@ -31,6 +32,7 @@ export function Row({ row, drawing, steps, isPlaying, ...controls }: RowsProps &
           {request ? (
             <ShownPart part={request} class="traffic" aria-hidden="true">
               <span>{request.text || null}</span>
+              <PacketDot packet={request.packet} isPlaying={isPlaying} />
             </ShownPart>
           ) : (
             <div class="traffic is-unused" />
@@ -100,13 +102,19 @@ function Role({ row: { box, wallet, watchdog } }: { row: NodeRow }) {
   );
 }
 
+function PacketDot({ packet, isPlaying }: { packet: Packet | undefined; isPlaying: boolean }) {
+  if (packet === undefined) return null;
+  // A new key replaces the element, which starts its animation.
+  const { sentMs, state } = packet;
+  return <i key={sentMs} class={classes("packet", !isPlaying && "is-still")} data-result={state} />;
+}
+
 function LinkToEtcd({ link, isPlaying }: { link: LinkView; isPlaying: boolean }) {
   const { shows } = useContext(MomentContext);
   const { keepAlives, backoff, watch } = link;
   // A working link needs a caption only while a sentence is about it.
   const isCaptioned = link.shows in shows && link.states.includes("connected");
   const caption = isCaptioned ? "connected" : link.text;
-  const latest = keepAlives?.marks.at(-1);
   return (
     <ShownPart
       part={link}
@@ -116,14 +124,7 @@ function LinkToEtcd({ link, isPlaying }: { link: LinkView; isPlaying: boolean })
       aria-hidden="true"
     >
       <div class="line">
-        {/* A new key replaces the element, which starts its animation. */}
-        {latest && (
-          <i
-            key={latest.sentMs}
-            class={classes("packet", !isPlaying && "is-still")}
-            data-result={latest.state}
-          />
-        )}
+        <PacketDot packet={link.packet} isPlaying={isPlaying} />
       </div>
       <ShownPart part={keepAlives} class="keep-alives" isOptional>
         {keepAlives?.marks.map(({ sentMs, time, state }) => (

@@ -1,0 +1,39 @@
+import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import { isSilent } from "../../view/node-view.ts";
+import type { KeepAliveView } from "../mechanism-view.ts";
+import type { DrawingInput } from "./drawing-input.ts";
+import type { NodeFacts } from "./node-parts.ts";
+
+/** A message that travels along a line of the drawing, once. */
+export type Packet = KeepAliveView;
+
+/** How long a packet is drawn, in real milliseconds. It outlasts the packet's animation. */
+const packetMs = 800;
+
+function isRecent(sentMs: number, { live, atMs }: DrawingInput): boolean {
+  return live !== undefined && atMs - sentMs < packetMs * live.speed;
+}
+
+/** Returns the keep-alive that a live lab has just reported for a node, if any. */
+export function findKeepAlive({ node, view }: NodeFacts, input: DrawingInput): Packet | undefined {
+  const deadline = input.live?.monitor.findDeadline(node.lease ?? "", input.atMs);
+  if (!deadline?.isRenewal || isSilent(view, input.state)) return undefined;
+  const sentMs = deadline.firstSeenMs;
+  return isRecent(sentMs, input) ? { sentMs, state: "answered" } : undefined;
+}
+
+/** Returns the request to a node that a live lab has just reported, if any. */
+export function findRequest(name: string, input: DrawingInput): Packet | undefined {
+  const { live, state, events } = input;
+  if (live === undefined) return undefined;
+  const isOwn = (target: string | null) =>
+    target === name || (target === "proxy" && state.proxyTarget === name);
+  // A request from before the proxy turned went to another node, and a freeze ends one on its way.
+  const endsSearch = (event: TimelineEvent) =>
+    event.kind === "proxyTurned" || (event.kind === "paused" && event.node === name);
+  const isRequest = (event: TimelineEvent) =>
+    (event.kind === "invoiceAdded" || event.kind === "invoiceFailed") && isOwn(event.target);
+  const event = events.findLast((each) => isRequest(each) || endsSearch(each));
+  if (event === undefined || endsSearch(event) || !isRecent(event.atMs, input)) return undefined;
+  return { sentMs: event.atMs, state: event.kind === "invoiceAdded" ? "answered" : "lost" };
+}
