@@ -34,6 +34,8 @@ export class LiveRun extends Store implements RunSource {
   /** The browser's time when the snapshot arrived. */
   #receivedMs = 0;
   #lastSeq = 0;
+  #eventSource: EventSource | undefined;
+  #isLoading = false;
   problem = "";
 
   /** Undefined until the lab has sent its first. */
@@ -60,42 +62,52 @@ export class LiveRun extends Store implements RunSource {
 
   /** Loads the timeline so far, and follows new events until the signal aborts. */
   async start(signal: AbortSignal): Promise<void> {
-    try {
-      await this.#loadTimeline(signal);
-    } catch {
-      this.problem =
-        apiAddress === undefined
-          ? `This page isn't served by a running lab. Start one with \`${program} up\`.`
-          : offlineMessage;
-      this.player.isOffline = true;
-      this.notify();
-    }
+    await this.#loadTimeline(signal);
     if (apiAddress === undefined || signal.aborted) return;
+    document.addEventListener("visibilitychange", () => this.#follow(signal), { signal });
+    signal.addEventListener("abort", () => this.#eventSource?.close());
+    this.#follow(signal);
+  }
+
+  /** Keeps the event stream open only while the tab is visible, because it makes the lab do dry runs. */
+  #follow(signal: AbortSignal): void {
+    this.#eventSource?.close();
+    if (document.hidden || signal.aborted || this.#isLoading) return;
     const eventSource = new EventSource(`${apiAddress}events?measure=service`);
-    signal.addEventListener("abort", () => eventSource.close());
-    eventSource.addEventListener("timeline", ({ data }) =>
-      this.#onEvent(JSON.parse(data) as TimelineEvent),
+    this.#eventSource = eventSource;
+    eventSource.addEventListener("open", () => this.#leases.interrupt());
+    eventSource.addEventListener("timeline", ({ data }) => {
+      if (this.#addEvent(JSON.parse(data) as TimelineEvent)) return;
+      eventSource.close();
+      void this.#loadTimeline(signal).then(() => this.#follow(signal));
+    });
+    eventSource.addEventListener("snapshot", ({ data }) =>
+      this.#onSnapshot(JSON.parse(data) as LiveSnapshot),
     );
-    eventSource.addEventListener("snapshot", ({ data }) => {
-      this.#snapshot = JSON.parse(data) as LiveSnapshot;
-      this.#receivedMs = performance.now();
-      if (this.problem === offlineMessage) this.problem = "";
-      this.player.isOffline = false;
-      this.player.safeguards = getSafeguards(this.#snapshot.safeguards);
-      const { atMs, queue } = this.#snapshot;
-      this.#programs.update(this.#snapshot, atMs);
-      this.#leases.observe(this.#snapshot, this.ttlMs);
-      this.player.recordLeaseExpiries(
-        queue.map(
-          ({ lease, leaseRemainingMs }) => [lease, atMs + (leaseRemainingMs ?? 0)] as const,
-        ),
-      );
-    });
-    eventSource.addEventListener("error", () => {
-      this.problem = offlineMessage;
-      this.player.isOffline = true;
-      this.notify();
-    });
+    eventSource.addEventListener("error", () => this.#goOffline());
+  }
+
+  #onSnapshot(snapshot: LiveSnapshot): void {
+    const { atMs, queue, safeguards } = snapshot;
+    this.#snapshot = snapshot;
+    this.#receivedMs = performance.now();
+    if (this.problem === offlineMessage) this.problem = "";
+    this.player.isOffline = false;
+    this.player.safeguards = getSafeguards(safeguards);
+    this.#programs.update(snapshot, atMs);
+    this.#leases.observe(snapshot, this.ttlMs);
+    this.player.recordLeaseExpiries(
+      queue.map(({ lease, leaseRemainingMs }) => [lease, atMs + (leaseRemainingMs ?? 0)] as const),
+    );
+  }
+
+  #goOffline(): void {
+    this.problem =
+      apiAddress === undefined
+        ? `This page isn't served by a running lab. Start one with \`${program} up\`.`
+        : offlineMessage;
+    this.player.isOffline = true;
+    this.notify();
   }
 
   prefetch(): void {
@@ -154,12 +166,21 @@ export class LiveRun extends Store implements RunSource {
 
   /** Loads the timeline, with the state before the oldest event that the lab retains. */
   async #loadTimeline(signal: AbortSignal): Promise<void> {
-    const response = await fetch(`${apiAddress}timeline?format=state`, { signal });
-    const { before, events } = (await response.json()) as {
-      readonly before: ClusterState;
-      readonly events: readonly TimelineEvent[];
-    };
-    this.#begin(events, before);
+    this.#isLoading = true;
+    try {
+      const response = await fetch(`${apiAddress}timeline?format=state`, { signal });
+      const { before, events } = (await response.json()) as {
+        readonly before: ClusterState;
+        readonly events: readonly TimelineEvent[];
+      };
+      this.#begin(events, before);
+    } catch {
+      // The run then begins with whatever the event stream replays.
+      this.#lastSeq = 0;
+      this.#goOffline();
+    } finally {
+      this.#isLoading = false;
+    }
   }
 
   #begin(events: readonly TimelineEvent[], before?: ClusterState): void {
@@ -178,15 +199,18 @@ export class LiveRun extends Store implements RunSource {
     this.player.setPlaying(true);
   }
 
-  #onEvent(event: TimelineEvent): void {
+  /** Returns false if events before this one were missed, because the lab replays only the latest. */
+  #addEvent(event: TimelineEvent): boolean {
     // The lab replays its events to each new connection. If they differ, the lab has restarted.
     const knownEvent = this.player.eventBySeq(event.seq);
     const hasRestarted = knownEvent !== undefined && knownEvent.unixMs !== event.unixMs;
     const isFirst = this.#lastSeq === 0;
+    if (!isFirst && event.seq > (hasRestarted ? 1 : this.#lastSeq + 1)) return false;
     if (isFirst || hasRestarted) this.#begin([event]);
     else if (event.seq > this.#lastSeq) {
       this.#lastSeq = event.seq;
       this.player.extend([event], event.atMs);
     }
+    return true;
   }
 }
