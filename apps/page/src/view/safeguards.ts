@@ -1,4 +1,4 @@
-import type { ClusterState } from "@leaderlab/lnd-cluster/state";
+import type { ClusterState, TimelineEvent } from "@leaderlab/lnd-cluster/state";
 
 /** Which defences against a split brain a cluster has. */
 export interface Safeguards {
@@ -15,6 +15,19 @@ export function getSafeguards({
   handover,
 }: { readonly [Name in keyof Safeguards]?: boolean | undefined } = {}): Safeguards {
   return { fence, watchdog, ...(handover && { handover }) };
+}
+
+/** Whether there is a reason to name the safeguards: one is on, or what they prevent has happened. */
+export function areSafeguardsRelevant(
+  safeguards: Safeguards | undefined,
+  events: readonly TimelineEvent[],
+): boolean {
+  if (safeguards?.fence || safeguards?.watchdog) return true;
+  return events.some((event) =>
+    event.kind === "windowOpened"
+      ? event.window === "overlap"
+      : event.kind === "deposedWrite" || event.kind === "fenced",
+  );
 }
 
 const nameList = new Intl.ListFormat("en-GB");

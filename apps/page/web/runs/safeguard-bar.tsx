@@ -2,7 +2,7 @@ import { minWatchdogTtlSeconds, profiles, timingCaveats } from "@leaderlab/lnd-t
 import { program } from "@leaderlab/options";
 import { allowsWatchdog } from "../../src/run-link.ts";
 import { describeChange, safeguardNames, tradeOffs } from "../../src/setting-change.ts";
-import { describeInterventions } from "../../src/view/safeguards.ts";
+import { areSafeguardsRelevant, describeInterventions } from "../../src/view/safeguards.ts";
 import { Command } from "../ui/copy-button.tsx";
 import { SelectField } from "../ui/fields.tsx";
 import { HarmBars } from "../ui/harm-bars.tsx";
@@ -74,10 +74,10 @@ export function ReplayComparison({ run: { comparison, spec } }: { run: Simulated
   );
 }
 
-/** Which safeguards a live lab has, what each just did, and how to turn them on. */
+/** Which safeguards a live lab has, what each just did, and how to turn them on, once that matters. */
 export function SafeguardStatus({ run: { player, snapshot } }: { run: LiveRun }) {
   const { state, safeguards } = player;
-  if (state.nodes.length < 2) return null;
+  if (state.nodes.length < 2 || !areSafeguardsRelevant(safeguards, player.events)) return null;
   // The user's own Postgres may have the real fence, of which the lab knows nothing.
   const fence = safeguards?.fence ? "on" : snapshot?.postgres ? "not simulated" : "off";
   const caption = `Fence ${fence} · Watchdog ${safeguards?.watchdog ? "on" : "off"}`;
