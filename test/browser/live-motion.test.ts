@@ -32,11 +32,18 @@ const setHidden = (page: Page, isHidden: boolean) =>
     document.dispatchEvent(new Event("visibilitychange"));
   `);
 
-/** Waits for a packet that is on screen. It is too short-lived for a locator's slow polling. */
+/** Checks a condition on every frame, because a packet is too short-lived for a locator's polling. */
+const awaitFrame = (page: Page, condition: string) =>
+  page.evaluate(`new Promise(function check(resolve, reject) {
+    if (${condition}) resolve();
+    else if (performance.now() > 120_000) reject(new Error("The page never met the condition."));
+    else requestAnimationFrame(() => check(resolve, reject));
+  })`);
+
+const findPacket = (part: string) => `document.querySelector('[data-shows="${part}"] .packet')`;
+
 const awaitPacket = (page: Page, part: string) =>
-  page.waitForFunction(`
-    document.querySelector('[data-shows="${part}"] .packet')?.checkVisibility({ opacityProperty: true })
-  `);
+  awaitFrame(page, `${findPacket(part)}?.checkVisibility({ opacityProperty: true })`);
 
 describeInLooks("a healthy lab", (look) => {
   test("shows its keep-alives and requests, and none from a killed node", async () => {
@@ -47,10 +54,8 @@ describeInLooks("a healthy lab", (look) => {
     await page.locator('[data-shows="lnd-1.lease"]', { hasText: /\d s left/ }).waitFor();
     await lab.post("nodes/lnd-3/kill");
     await page.locator('[data-node="lnd-3"][data-look="dead"]').waitFor();
-    await page.waitForFunction(`
-      (globalThis.hasArrived ||= !!document.querySelector('[data-shows="lnd-3.link"] .packet')) ||
-        document.querySelector('[data-shows="lnd-3.key"][data-state="deleted"]')
-    `);
+    const expired = `document.querySelector('[data-shows="lnd-3.lease"][data-state="expired"]')`;
+    await awaitFrame(page, `(globalThis.hasArrived = !!${findPacket("lnd-3.link")}) || ${expired}`);
     assert.equal(await page.evaluate("globalThis.hasArrived"), false);
     assert.deepEqual(lab.errors, []);
   });
@@ -61,7 +66,7 @@ test("with reduced motion, leases count down but nothing travels", options, asyn
   const { page } = lab;
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.locator('[data-shows="lnd-1.lease"]', { hasText: /\d s left/ }).waitFor();
-  await page.waitForFunction(`document.querySelector(".etcd-link .packet")`);
+  await awaitFrame(page, findPacket("lnd-1.link"));
   assert.equal(await page.evaluate("document.getAnimations().length"), 0);
 });
 

@@ -84,18 +84,24 @@ function getLeftMs(key: KeyState | undefined, { leases, atMs }: DrawingInput): n
   return Math.max(0, (leases.expiries.get(key?.lease ?? "") ?? Number.POSITIVE_INFINITY) - atMs);
 }
 
+/** How often a live lab reports its leases, in real milliseconds. */
+const snapshotIntervalMs = 500;
+
 /** Whether a node renews its lease on time: after a third of the TTL, or slightly later under load. */
 export function isRenewing(view: NodeView, input: DrawingInput): boolean {
-  const { state, leases } = input;
+  const { state, leases, live } = input;
+  const slackMs = 2 * snapshotIntervalMs * Math.max(1, live?.speed ?? 1);
   const leftMs = getLeftMs(state.queue[view.queuePosition - 1], input);
-  return !isSilent(view, state) && leftMs >= (leases.ttlMs * 2) / 3 - 1000;
+  return !isSilent(view, state) && leftMs >= (leases.ttlMs * 2) / 3 - slackMs;
 }
 
 /** Returns the time left on a live lab's lease. Undefined if the page was not watching then. */
 function getReportedLeftMs({ lease }: KeyState, { live, leases, atMs }: DrawingInput) {
   const deadline = live?.monitor.findDeadline(lease, atMs);
-  // After a third of the TTL without a snapshot, the lease may have been renewed unseen.
-  if (deadline === undefined || atMs - deadline.lastSeenMs > leases.ttlMs / 3) return undefined;
+  if (live === undefined || deadline === undefined) return undefined;
+  // In a third of the TTL without a snapshot, the lease may have been renewed unseen.
+  const unseenMs = Math.max(atMs - deadline.lastSeenMs, snapshotIntervalMs * live.speed);
+  if (unseenMs > leases.ttlMs / 3) return undefined;
   return Math.min(leases.ttlMs, Math.max(0, deadline.expiresMs - atMs));
 }
 

@@ -97,3 +97,17 @@ test("a request travels only when the lab has made one", () => {
   assert.equal(find(1100, 1000, invoiceAdded, 1050, { kind: "killed", node }), undefined);
   assert.equal(find(1100, 1000, invoiceAdded, 1050, { kind: "paused", node }), undefined);
 });
+
+test("a request that hung on the old leader is not drawn on its way to the new one", () => {
+  const turned = { kind: "proxyTurned", from: "lnd-2", to: node, why: "" } as const;
+  const hung = { ...invoiceFails, target: "proxy", hungMs: 3000 };
+  assert.equal(drawLive(5100, renewed, 4000, turned, 5000, hung)[0]?.request?.packet, undefined);
+});
+
+test("a clock too fast for single renewals to be seen does not drain a healthy lease", () => {
+  const leases = { ttlMs, expiries: new Map([[node, 4200]]) };
+  for (const atMs of [2100, 6000]) {
+    const [row] = draw([leads(node)], { atMs, leases, live: { monitor: renewed, speed: 10 } }).rows;
+    assert.deepEqual([row?.keys[0]?.lease.fraction, row?.link?.text], [1, "renews its lease"]);
+  }
+});

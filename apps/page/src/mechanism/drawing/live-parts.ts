@@ -1,4 +1,4 @@
-import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import { findLastRequest } from "@leaderlab/lnd-cluster/state";
 import { isSilent } from "../../view/node-view.ts";
 import type { KeepAliveView } from "../mechanism-view.ts";
 import type { DrawingInput } from "./drawing-input.ts";
@@ -28,12 +28,12 @@ export function findRequest(name: string, input: DrawingInput): Packet | undefin
   if (live === undefined) return undefined;
   const isOwn = (target: string | null) =>
     target === name || (target === "proxy" && state.proxyTarget === name);
-  // A request from before the proxy turned went to another node, and a freeze ends one on its way.
-  const endsSearch = (event: TimelineEvent) =>
-    event.kind === "proxyTurned" || (event.kind === "paused" && event.node === name);
-  const isRequest = (event: TimelineEvent) =>
-    (event.kind === "invoiceAdded" || event.kind === "invoiceFailed") && isOwn(event.target);
-  const event = events.findLast((each) => isRequest(each) || endsSearch(each));
-  if (event === undefined || endsSearch(event) || !isRecent(event.atMs, input)) return undefined;
-  return { sentMs: event.atMs, state: event.kind === "invoiceAdded" ? "answered" : "lost" };
+  const event = events.findLast(
+    (each) => (each.kind === "invoiceAdded" || each.kind === "invoiceFailed") && isOwn(each.target),
+  );
+  if (event === undefined || !isRecent(event.atMs, input)) return undefined;
+  const hasSucceeded = event.kind === "invoiceAdded";
+  // A request from before the proxy turned, or before the node was frozen, does not count as its own.
+  if (findLastRequest(name, input) !== (hasSucceeded ? "succeeded" : "failed")) return undefined;
+  return { sentMs: event.atMs, state: hasSucceeded ? "answered" : "lost" };
 }
