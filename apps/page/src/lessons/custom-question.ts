@@ -42,7 +42,7 @@ export const questionTopics: ReadonlyMap<string, Topic> = new Map<string, Topic>
   ],
   [
     "expiry",
-    { ask: "How long until a lease expires?", find: findNextEvent({ kind: "leaseExpired" }) },
+    { ask: "How long until a lease ends?", find: findNextEvent({ kind: "leaseExpired" }) },
   ],
   [
     "who-leads",

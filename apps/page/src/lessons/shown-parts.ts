@@ -16,6 +16,7 @@ export const partNames = [
   "probe",
   "wallet",
   "write",
+  "watchdog",
 ] as const;
 
 /**
