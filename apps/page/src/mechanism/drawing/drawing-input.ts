@@ -92,7 +92,10 @@ export function hasEtcd(name: string, { state, mechanism }: DrawingInput): boole
 }
 
 /** Returns the event in which the key of a lease was deleted. */
-export function findKeyLoss(lease: string | null, { events }: DrawingInput) {
+export function findKeyLoss(
+  lease: string | null,
+  { events }: DrawingInput,
+): Extract<TimelineEvent, { kind: "leaseExpired" }> | undefined {
   const loss = events.findLast((event) => event.kind === "leaseExpired" && event.lease === lease);
   return loss?.kind === "leaseExpired" ? loss : undefined;
 }
