@@ -176,10 +176,7 @@ describeInLooks("learning on the page", (look) => {
     await button(page, "45s").click();
     await button(page, "Run again").click();
     await announced(page, "Solved.");
-    assert.match(
-      await page.locator(".rerun-comparison").innerText(),
-      /Downtime: 7\d\.\d s → 4\d\.\d s/,
-    );
+    assert.match(await page.locator(".step .harm").innerText(), /Downtime: 7\d\.\d s → 4\d\.\d s/);
     assert.match(await readProgress(page), /solved-lessons.*crash-or-goodbye/);
     await checkStep(page, look, "Next lesson: A network partition");
     await button(page, "Next lesson").click();

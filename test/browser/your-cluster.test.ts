@@ -74,7 +74,7 @@ describeInLooks("Your cluster", (look) => {
     test("it begins with the recommendation", async () => {
       assert.match(
         await page.locator("main > :first-child").innerText(),
-        /^Recommendation.*the fence.*Keep your settings, which are the tested ones.*ttl=180/s,
+        /^Recommendation.*the fence.*are already the tested ones.*ttl=180/s,
       );
     });
 

@@ -5,6 +5,7 @@ import { program } from "@leaderlab/options";
 export const deployment = {
   options: listProfileOptions(profiles.withHandover),
   probe: recommendedProbe.command,
+  probeTimeoutSeconds: recommendedProbe.timings.timeoutMs / 1000,
   command: `${program} generate kubernetes --fence --bitcoin-network signet > lnd.yaml`,
 } as const;
 
@@ -22,8 +23,12 @@ export const deploymentLimits = [
       "During payments, that can close a channel, so stop lnd before a restart. Promoting a replica that lags can lose funds.",
   },
   {
-    cause: "etcd is down for more than about 20 s.",
+    cause: "etcd is down for 20 s, or sometimes less.",
     effect: "The watchdogs can kill healthy nodes, and nobody serves until etcd is back.",
+  },
+  {
+    cause: "A frozen machine wakes up.",
+    effect: "The fence protects the data, but a peer that isn't lnd can still close the channel.",
   },
   {
     cause: "The leader keeps its lease, but can't work.",

@@ -63,6 +63,15 @@ export function applyPaymentEvent(payments: PaymentView[], event: TimelineEvent)
   }
 }
 
+/** Whether an attempt failed although its invoice has been paid, as a safe retry does. */
+export function isAlreadyPaid(
+  attempt: Pick<PaymentView, "payment" | "isSettled">,
+  earlier: readonly Pick<PaymentView, "payment" | "isSettled">[],
+): boolean {
+  const { payment, isSettled } = attempt;
+  return !isSettled && earlier.some((each) => each.isSettled && each.payment === payment);
+}
+
 /** Describes a payment from the cluster's point of view: `+5,000 from bob`, `−10,000 to carol`. */
 export function describePayment({ from, to, satoshis }: PaymentView): string {
   const amount = formatSatoshis(satoshis);

@@ -19,8 +19,8 @@ const read = async (changes: Partial<ClusterForm>) =>
 
 for (const [probe, expected] of [
   [exampleForm.probe, /^Yes\. It passes only on a leader that serves\. \| no fix$/],
-  ["lncli state | grep -q ACTIVE", /^No\. Rule PROBE012 .*RPC_ACTIVE.*only SERVER_ACTIVE/],
-  ["lncli getinfo", /^Yes, with a caveat\. Rule PROBE010/],
+  ["lncli state | grep -q ACTIVE", /^No\. .*RPC_ACTIVE.*PROBE012.*only SERVER_ACTIVE/],
+  ["lncli getinfo", /^Yes, with a caveat\. .*PROBE010/],
   ["httpGet: { path: /v1/state, port: rest, scheme: HTTPS }", /^No, it sends clients to standbys/],
   ['{"readinessProbe": {"tcpSocket": {"port": 10009}}}', /^No, it sends clients to standbys/],
   ["\uFEFF  readinessProbe:\r\n    httpGet: { path: /v1/state, port: 8080 }", /^No\. /],
@@ -44,6 +44,8 @@ const curlProbe = toExec(
 test("a probe that cannot run in lnd's image fails in every state", async () => {
   for (const probe of [
     curlProbe,
+    // With curl, this one would pass on a standby, which is a finding too.
+    toExec("sh", "curl -fks https://localhost:8080/v1/state"),
     toExec("dash", "set -o pipefail; timeout 1 lncli state | grep -q SERVER_ACTIVE"),
   ]) {
     const states = selectStates((await judgeProbe(probe)) ?? assert.fail());
@@ -53,6 +55,14 @@ test("a probe that cannot run in lnd's image fails in every state", async () => 
       ["SERVER_ACTIVE"],
     );
   }
+});
+
+test("no states are shown for a probe that hides the error of its missing program", async () => {
+  const probe = await judgeProbe(
+    toExec("sh", "curl -sk https://localhost:8080/v1/state; [ $? -ne 7 ]"),
+  );
+  assert.equal(probe?.finding?.rule, "PROBE004");
+  assert.deepEqual(selectStates(probe), []);
 });
 
 test("the fix for a missing program uses lncli as it says, and raises no finding", async () => {

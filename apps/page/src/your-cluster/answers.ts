@@ -14,7 +14,7 @@ import {
 } from "@leaderlab/lnd-timing";
 import { program } from "@leaderlab/options";
 import type { Harm } from "../view/harm.ts";
-import type { ProbeVerdict } from "./judge-probe.ts";
+import { isImageError, type ProbeVerdict } from "./judge-probe.ts";
 import { findWorstFault, upperBoundMs } from "./worst-run.ts";
 
 /** The answer to one question, with at most one fix. */
@@ -30,7 +30,6 @@ export interface Answer {
 }
 
 const missingProgramRule = "PROBE004";
-const missingPipefailRule = "PROBE003";
 
 /** `check` may advise wget to fit a short timeout. The page advises the probe that the course teaches. */
 const lncliAdvice = `Use lncli, which the image has: ${recommendedProbe.command}. Set timeoutSeconds: ${recommendedProbe.timings.timeoutMs / 1000}.`;
@@ -47,7 +46,7 @@ export function answerProbe(probe: ProbeVerdict | undefined): Answer {
   }
   const { outcome, finding } = probe;
   const states = selectStates(probe);
-  const reason = finding && `Rule ${finding.rule} finds that ${finding.message}.`;
+  const reason = finding && `The reason: ${finding.message} (${finding.rule}).`;
   const fix = finding?.rule === missingProgramRule ? lncliAdvice : finding?.advice;
   if (outcome === "broken") {
     const passesOnStandby = states.some((row) => row.state === "WAITING_TO_START" && row.isWrong);
@@ -94,8 +93,7 @@ export function selectStates(probe: ProbeVerdict) {
  * pipefail, so those results do not apply if the container lacks one of them.
  */
 function getStatesInImage({ finding, states }: ProbeVerdict): ProbeVerdict["states"] {
-  const rules: readonly string[] = [missingProgramRule, missingPipefailRule];
-  if (finding?.severity !== "error" || !rules.includes(finding.rule)) return states;
+  if (finding === undefined || !isImageError(finding)) return states;
   // A script that ignores the missing program's error has results that `check` does not report.
   if (finding.message.includes("passes even when")) return [];
   return states.map(({ state }) => ({ state, verdict: "no", isWrong: state === "SERVER_ACTIVE" }));

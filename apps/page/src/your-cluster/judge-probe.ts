@@ -6,11 +6,16 @@ import { parse, stringify } from "yaml";
 /** What `leaderlab check` says about a readiness probe. */
 export interface ProbeVerdict {
   readonly outcome: CheckOutcome;
-  /** The most severe finding. */
+  /** The finding that keeps the probe from running in lnd's image, or else the most severe one. */
   readonly finding: Pick<Finding, "rule" | "severity" | "message" | "advice"> | undefined;
   /** The probe's result in each state. Empty if `check` could not run it. */
   readonly states: readonly (Pick<StateVerdict, "state" | "verdict"> & { isWrong: boolean })[];
   readonly timings: ProbeSettings | undefined;
+}
+
+/** Whether a finding says that the image lacks `pipefail` or a program that the probe needs. */
+export function isImageError({ rule, severity }: Pick<Finding, "rule" | "severity">): boolean {
+  return severity === "error" && (rule === "PROBE003" || rule === "PROBE004");
 }
 
 /** Matches a line that starts with a probe's key. Matching across lines would take quadratic time. */
@@ -42,13 +47,13 @@ async function check(text: string): Promise<ProbeVerdict> {
   const report: CheckReport = await checkProbe(
     yamlPattern.test(text) ? { values: toValues(text) } : { command: text.trim() },
   );
-  const [finding] = ["error", "warning", "note"].flatMap((severity) =>
+  const [mostSevere] = ["error", "warning", "note"].flatMap((severity) =>
     report.findings.filter((item) => item.severity === severity),
   );
   const rows = report.tables[0]?.rows ?? [];
   return {
     outcome: outcomeOf(report),
-    finding,
+    finding: report.findings.find(isImageError) ?? mostSevere,
     states: rows.map((row) => ({ state: row.state, verdict: row.verdict, isWrong: breaks(row) })),
     timings: report.probes[0]?.timings,
   };

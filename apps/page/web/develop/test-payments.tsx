@@ -1,5 +1,5 @@
 import type { Invoice } from "@leaderlab/lnd-sim";
-import { useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { describePayment, describeTerms } from "../../src/develop/format.ts";
 import {
   type PaymentPlan,
@@ -69,6 +69,9 @@ function useTestPayments() {
   const plans = { incoming: planIncomingPayment(lab), outgoing: planOutgoingPayment(lab) };
   // A refusal is read from the current plan, so that it disappears with its cause.
   const problem = refused && plans[refused].problem;
+  useLayoutEffect(() => {
+    if (problem === undefined) setRefused(undefined);
+  }, [problem]);
   const result = problem ? { ...action, error: new ApiError(problem) } : action;
 
   const pay = async (plan: PaymentPlan) => {

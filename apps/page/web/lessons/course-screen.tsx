@@ -106,7 +106,7 @@ function DeployHeading() {
       </h1>
       <p>
         The cluster that you built survives the loss of a machine, but adds risks that one node
-        doesn't have. We have tested it on real lnd, but{" "}
+        doesn't have. We have tested its parts on real lnd, though not the Kubernetes images, and{" "}
         <strong>it has never run in production</strong>, so rehearse on a test network first.
       </p>
     </>

@@ -103,11 +103,7 @@ function RerunComparison({ session: { lesson, run, displayedRun } }: { session: 
   if (run === undefined || displayedRun === undefined || lesson.task.hidesBars) return null;
   const harms = [run.harm, displayedRun.harm] as const;
   if (harms.every(({ downtime, splitBrain }) => downtime.ms + splitBrain.ms === 0)) return null;
-  return (
-    <div class="rerun-comparison">
-      <HarmBars labels={rerunLabels} harms={harms} />
-    </div>
-  );
+  return <HarmBars labels={rerunLabels} harms={harms} />;
 }
 
 function RerunStep({ session, lanes }: LessonStepProps) {

@@ -15,7 +15,7 @@ export function ScoreLine({ score }: { score: Score }) {
   const missed = coreQuestions.filter((_, index) => !score[index]);
   return (
     <p class="ways" data-part="score">
-      You predicted {describeScore(score)} outcomes.
+      You predicted {describeScore(score)} outcomes correctly.
       {missed[0] && (
         <a href={`#${lessonHash(missed[0].lesson)}`}>
           Retry the {inflect(missed.length, "one")} you missed

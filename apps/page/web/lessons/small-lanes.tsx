@@ -10,6 +10,7 @@ import {
   visibleSpans,
   withOutages,
 } from "../../src/view/lanes.ts";
+import { isAlreadyPaid } from "../../src/view/money-view.ts";
 import { findFitting } from "../drawing/fit-text.ts";
 import type { Player } from "../player/player.ts";
 import { LaneMarks } from "../timeline/lane.tsx";
@@ -172,10 +173,12 @@ function SmallLane({ lane, player, scale }: SmallLaneProps) {
 /** Marks each payment. A label flips at the right edge, and is hidden if it would overlap the next. */
 function Payments({ player, scale: { x, toMs } }: SmallLaneProps) {
   const payments = player.events.filter((event) => event.kind === "paymentEnded");
-  const marks = payments.map(({ seq, atMs, isSettled }) => {
-    const [mark, word, style] = isSettled
-      ? ["●", "paid", "strong"]
-      : ["✕", "refused", "strong bad"];
+  const marks = payments.map((payment, index) => {
+    const { seq, atMs, isSettled } = payment;
+    const unsettled = isAlreadyPaid(payment, payments.slice(0, index))
+      ? (["○", "already paid", "strong"] as const)
+      : (["✕", "refused", "strong bad"] as const);
+    const [mark, word, style] = isSettled ? ["●", "paid", "strong"] : unsettled;
     const width = (word.length + 2) * boldCharacterWidth;
     const isAtEdge = x(toMs) - x(atMs) < width;
     const left = isAtEdge ? x(atMs) + 4 - width : x(atMs) - 4;

@@ -52,17 +52,17 @@ function Setup() {
       <h2 id="setup">Set it up</h2>
       <Snippet name="the command" text={deployment.command}>
         This command writes all six parts for Kubernetes, on the test network signet. You provide
-        etcd, Postgres and the Bitcoin node bitcoind.
+        etcd, Postgres and a Bitcoin node (bitcoind).
       </Snippet>
       <Snippet name="the settings" text={deployment.options.join("\n")}>
         It sets the lease, and the leader check that backs up the watchdog. Don't use them without
         the other parts.
       </Snippet>
       <Snippet name="the probe" text={deployment.probe}>
-        It includes this readiness probe, in a longer form:
+        {`It includes a readiness probe like this one, with timeoutSeconds: ${deployment.probeTimeoutSeconds}.`}
       </Snippet>
       <p class="guides">
-        <span>Step by step, from installing leaderlab:</span>
+        <span>These guides have every step, beginning with how to install leaderlab:</span>
         {deploymentGuides.map(({ name, title }) => (
           // Without the manual, the site has these guides as plain text.
           <a key={name} href={hasManual ? `manual/guides/${name}.html` : `${name}.txt`}>

@@ -1,5 +1,10 @@
 import { visibleItems } from "../../src/view/lanes.ts";
-import { describePayment, type PaymentView, paymentStatus } from "../../src/view/money-view.ts";
+import {
+  describePayment,
+  isAlreadyPaid,
+  type PaymentView,
+  paymentStatus,
+} from "../../src/view/money-view.ts";
 import { Label } from "../ui/label.tsx";
 import type { Jump, LanePosition } from "./timeline-scale.ts";
 
@@ -19,7 +24,10 @@ export function PaymentMarks(
   const visible = visibleItems(inRange, ({ fromMs }) => Math.max(fromMs, scale.fromMs), scale);
   return visible.map((payment, index) => {
     const { fromMs, toMs = presentMs } = payment;
-    const status = paymentStatus(payment, presentMs);
+    const outcome = paymentStatus(payment, presentMs);
+    const isRepeat =
+      outcome === "failed" && isAlreadyPaid(payment, payments.slice(0, payments.indexOf(payment)));
+    const status = isRepeat ? "already paid" : outcome;
     const caption = `${describePayment(payment)}${status === "settled" ? "" : `, ${status}`}`;
     const [start, end] = [x(fromMs), x(toMs)];
     const width = caption.length * characterWidth + 18;
@@ -31,6 +39,7 @@ export function PaymentMarks(
         <title>{caption}</title>
         <rect x={start} y={y} width={end - start < 2 ? 0 : end - start} height={20} rx={3} />
         {status === "settled" && <circle cx={end} cy={y + 10} r={5.5} />}
+        {isRepeat && <circle cx={end} cy={y + 10} r={2.5} />}
         {status === "failed" && (
           <path d={`M${end - 5} ${y + 5}l10 10m0 -10l-10 10`} class="mark bad-mark" />
         )}

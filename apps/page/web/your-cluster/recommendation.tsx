@@ -28,7 +28,7 @@ function ProfileOptions({ title, options }: { title: string; options: readonly s
       <dt>{options.length === 0 ? title : `${title}, set`}</dt>
       <dd>
         {options.length === 0
-          ? "Keep your settings, which are the tested ones."
+          ? "Your lease and leader check are already the tested ones."
           : options.map((option) => <code key={option}>{option}</code>)}
       </dd>
     </div>

@@ -54,12 +54,12 @@ export function YourClusterScreen({ hash }: { hash: string }) {
         <SettingsForm bind={bind} refusal={refusal} onSubmit={start} />
       </aside>
       <main ref={answers} class="stage answers">
-        <Recommendation settings={cluster?.settings} />
         {[error ?? [], cluster?.notes ?? []].flat().map((note) => (
           <p key={note} class="problem" role="alert">
             {note}
           </p>
         ))}
+        <Recommendation settings={cluster?.settings} />
         <Question
           text="Does your probe find the leader?"
           answer={cluster ? answerProbe(cluster.probe) : pending}

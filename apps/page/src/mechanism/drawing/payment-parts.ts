@@ -1,5 +1,5 @@
 import { formatSatoshis } from "@leaderlab/lnd-cluster/state";
-import { applyPaymentEvent, type PaymentView } from "../../view/money-view.ts";
+import { applyPaymentEvent, isAlreadyPaid, type PaymentView } from "../../view/money-view.ts";
 import { type DrawingInput, isNodeDown, type Part, type ServiceBox } from "./drawing-input.ts";
 
 /** Returns the payments so far. Their invoices are lettered, and a retry of one keeps its letter. */
@@ -38,10 +38,9 @@ export function viewPayment(name: string, input: DrawingInput): Part | undefined
   if (isNodeDown(name, input)) return describe("no answer", "failed", "broken");
   if (payment.toMs === undefined || input.isGuessing) return describe("sent", "sent");
   if (payment.isSettled) return describe("paid", "succeeded");
-  const wasPaid = payments.some(
-    ({ invoice, isSettled }) => isSettled && invoice === payment.invoice,
-  );
-  return wasPaid ? describe("already paid", "sent") : describe("refused", "failed");
+  return isAlreadyPaid(payment, payments)
+    ? describe("already paid", "sent")
+    : describe("refused", "failed");
 }
 
 /** Describes the record of payments that the nodes share, and what the payee has received. */
