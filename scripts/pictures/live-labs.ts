@@ -51,5 +51,6 @@ export async function photographDevelop(path: string): Promise<void> {
   const { page } = opened;
   await page.getByRole("button", { name: "Pay", exact: true }).last().click();
   await page.getByRole("cell", { name: /^Paid/ }).waitFor();
+  await page.getByRole("row").first().scrollIntoViewIfNeeded();
   await page.screenshot({ path });
 }

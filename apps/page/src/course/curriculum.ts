@@ -33,7 +33,7 @@ export const coreQuestions = [
     lesson: "crash-or-goodbye",
     day: "Tuesday",
     part: `${profiles.withHandover.ttlSeconds} s lease`,
-    why: "When the leader's machine is lost, payments resume in about a minute.",
+    why: "If the leader's machine is lost, payments resume in a minute, or later with a long history.",
   },
   {
     lesson: "two-leaders",

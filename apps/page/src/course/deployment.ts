@@ -23,8 +23,9 @@ export const deploymentLimits = [
       "During payments, that can close a channel, so stop lnd before a restart. Promoting a replica that lags can lose funds.",
   },
   {
-    cause: "etcd is down for 20 s, or sometimes less.",
-    effect: "The watchdogs can kill healthy nodes, and nobody serves until etcd is back.",
+    cause: "etcd has an outage.",
+    effect:
+      "After 20 s, or even sooner, the watchdogs can kill healthy nodes. Nobody then serves until etcd is back.",
   },
   {
     cause: "A frozen machine wakes up.",
