@@ -23,10 +23,7 @@ import { LabClock, LabControls } from "./lab-controls.tsx";
 export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
   const { player, state, selected } = view;
   const { ttlMs } = run;
-  const { nodes, channels } = player.presentState;
-  // Without a cluster, what is left are payments and the user's own programs, which the panel controls.
-  const needsDetails =
-    nodes.length === 0 ? !player.isOffline : nodes.length === 1 && channels.length > 0;
+  const needsDetails = startsWithDetails(view);
   const [isPanelWanted, setPanelWanted] = useState(needsDetails);
   const [isFull, setFull] = useStoredFlag("leaderlab-full-timeline", needsDetails);
   const hasPanel =
@@ -90,6 +87,12 @@ export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
       </div>
     </Screen>
   );
+}
+
+/** Without a cluster, what is left are payments and the user's own programs, which the panel controls. */
+function startsWithDetails({ player }: RunView): boolean {
+  const { nodes, channels } = player.presentState;
+  return nodes.length === 0 ? !player.isOffline : nodes.length === 1 && channels.length > 0;
 }
 
 interface HistoryProps {

@@ -24,6 +24,6 @@ export async function shareLink(hash: string, text: string): Promise<string | un
 }
 
 /** Returns the URL to share for a fragment: its preview page if it has one, or else this page. */
-export function shareUrl(hash: string): string {
+function shareUrl(hash: string): string {
   return new URL(previewPageName(hash) ?? `#${hash}`, location.href).href;
 }
