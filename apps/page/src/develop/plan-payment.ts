@@ -1,4 +1,4 @@
-/** Decides what the Develop view's two one-click payments do in the lab as it is now. */
+/** Plans the Develop view's two one-click payments from the lab's current state. */
 
 import type { NetworkInvoice, NetworkStatus } from "@leaderlab/lnd-sim";
 import { program } from "@leaderlab/options";
@@ -11,9 +11,9 @@ const testSatoshis = 10_000;
 
 /** A payment that one click makes. */
 export interface PaymentPlan {
-  /** Undefined lets the lab choose the peer that is best placed. */
+  /** The payer. If undefined, the lab chooses a peer. */
   readonly from: string | undefined;
-  /** Undefined in a lab without peers, which then adds one. */
+  /** The payee. If undefined, the lab has no peers, and adds one for this payment. */
   readonly to: string | undefined;
   readonly satoshis: number;
   /** Whether the invoice has no amount, so that the payer has to offer `satoshis`. */

@@ -1,4 +1,4 @@
-/** The parts of a live lab's snapshot that say how its leases stand. */
+/** The fields of a live lab's snapshot that are needed to track its leases. */
 export interface LeaseSnapshot {
   readonly atMs: number;
   readonly queue: readonly { readonly lease: string; readonly leaseRemainingMs: number | null }[];
@@ -11,11 +11,11 @@ export interface LeaseDeadline {
   readonly expiresMs: number;
   readonly firstSeenMs: number;
   readonly lastSeenMs: number;
-  /** Whether a keep-alive set it. A new lease, or one that etcd has reset, has had none. */
+  /** Whether a keep-alive set this deadline. False for a new lease, or one that etcd has reset. */
   readonly isRenewal: boolean;
 }
 
-/** The history is only for drawing the recent past, so a lab that runs for days needs no more. */
+/** The maximum number of deadlines kept per lease. Only the recent past is drawn. */
 const maxDeadlines = 1000;
 const maxLeases = 100;
 
@@ -53,7 +53,7 @@ export class LeaseMonitor {
       if (this.#deadlines.size > maxLeases) this.#deadlines.delete(lease);
   }
 
-  /** Notes a gap in the snapshots, across which nothing is known of single renewals. */
+  /** Marks a gap in the snapshots, so that the next change of a deadline is not taken for a keep-alive. */
   interrupt(): void {
     this.#previous = undefined;
   }

@@ -76,7 +76,7 @@ export function findFailover(run: RunHistory, atMs: number): FailoverStory | und
   const find = (name: string | undefined, ...kinds: TimelineEvent["kind"][]) =>
     later.find((event) => kinds.includes(event.kind) && "node" in event && event.node === name);
   const release = find(node, "leaseExpired", "resigned");
-  // A key that somebody else removed is no effect of the fault.
+  // If an operator removed the key, the fault did not cause this failover.
   if (release?.kind === "leaseExpired" && release.removedBy && release.removedBy !== "watchdog")
     return undefined;
   const takeover = later

@@ -66,10 +66,10 @@ export function listWindows(
   );
 }
 
-/** Runs that differ by less than this share differ by chance, such as the phase of a probe. */
+/** Relative differences below this are treated as noise, for example from the timing of a probe. */
 const tolerance = 0.05;
 
-/** Says how a figure changed. A lower bound cannot be shown to be shorter than anything. */
+/** Compares two durations. A lower bound never counts as the shorter one. */
 export function compareFigures(before: HarmFigure, after: HarmFigure): "better" | "worse" | "same" {
   const isShorter = (a: HarmFigure, b: HarmFigure) =>
     a.bound !== "lower" && a.ms < b.ms * (1 - tolerance);

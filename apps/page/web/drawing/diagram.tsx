@@ -84,7 +84,7 @@ export function Diagram(props: DiagramProps) {
   );
 }
 
-/** Returns the latest events up to `lastSeq`, after the older ones that say why a key is gone. */
+/** Returns the latest events up to `lastSeq`, preceded by older `leaseExpired` events, which say why a key is gone. */
 function selectEvents({ events, story }: Player, lastSeq: number) {
   const end = countFirst(events, ({ seq }) => seq <= lastSeq);
   const latest = events.slice(Math.max(0, end - maxEvents), end);

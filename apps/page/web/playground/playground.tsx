@@ -89,7 +89,7 @@ export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
   );
 }
 
-/** Without a cluster, what is left are payments and the user's own programs, which the panel controls. */
+/** Whether the panel starts open. Without a cluster, its payments and programs are all there is to control. */
 function startsWithDetails({ player }: RunView): boolean {
   const { nodes, channels } = player.presentState;
   return nodes.length === 0 ? !player.isOffline : nodes.length === 1 && channels.length > 0;

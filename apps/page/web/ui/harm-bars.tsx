@@ -50,7 +50,7 @@ export function HarmBars({ title, labels, harms, headings, children }: HarmBarsP
   );
 }
 
-/** A fence makes a split brain harmless, however long it lasts. */
+/** Ranks a fenced split brain above an unfenced one of any length, because the fence rejects its writes. */
 function compareSplitBrains(before: Harm, after: Harm) {
   const isFenceChanged = !before.isFenced !== !after.isFenced;
   if (isFenceChanged && before.splitBrain.ms > 0 && after.splitBrain.ms > 0)

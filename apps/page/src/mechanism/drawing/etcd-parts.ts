@@ -105,7 +105,7 @@ function getReportedLeftMs({ lease }: KeyState, { live, leases, atMs }: DrawingI
   return Math.min(leases.ttlMs, Math.max(0, deadline.expiresMs - atMs));
 }
 
-/** Only a live lab reports single renewals. Elsewhere, a lease counts down once they stop. */
+/** Describes a lease without a trace. Unless a live lab reports its deadline, it is drawn full until renewals stop. */
 function viewUntracedLease(key: KeyState, isRenewed: boolean, input: DrawingInput) {
   const { state, leases, isGuessing } = input;
   const held = { states: ["held"], text: formatLeft(leases.ttlMs), fraction: 1 };

@@ -20,7 +20,7 @@ export interface KeepAliveMark extends KeepAliveView {
 export interface LinkView extends Part {
   /** The last few keep-alives. Its state is that of the latest. */
   readonly keepAlives: (Part & { readonly marks: readonly KeepAliveMark[] }) | undefined;
-  /** The keep-alive that travels on it. */
+  /** The keep-alive to animate on this link. */
   readonly packet: Packet | undefined;
   readonly backoff: Part | undefined;
   readonly watch: Part | undefined;

@@ -4,7 +4,7 @@ import type { KeepAliveView } from "../mechanism-view.ts";
 import type { DrawingInput } from "./drawing-input.ts";
 import type { NodeFacts } from "./node-parts.ts";
 
-/** A message that travels along a line of the drawing, once. */
+/** A keep-alive or a request, animated once as a dot on its link. */
 export type Packet = KeepAliveView;
 
 /** How long a packet is drawn, in real milliseconds. It outlasts the packet's animation. */
@@ -33,7 +33,7 @@ export function findRequest(name: string, input: DrawingInput): Packet | undefin
   );
   if (event === undefined || !isRecent(event.atMs, input)) return undefined;
   const hasSucceeded = event.kind === "invoiceAdded";
-  // A request from before the proxy turned, or before the node was frozen, does not count as its own.
+  // Ignore a request from before the proxy switched nodes, or before the node was frozen.
   if (findLastRequest(name, input) !== (hasSucceeded ? "succeeded" : "failed")) return undefined;
   return { sentMs: event.atMs, state: hasSucceeded ? "answered" : "lost" };
 }

@@ -31,7 +31,7 @@ export interface NodeRow {
   readonly request: RequestPart | undefined;
   readonly probe: ProbePart | undefined;
   readonly box: NodeBox;
-  /** Undefined if the cluster runs without it. */
+  /** The node's watchdog, if the cluster has one. */
   readonly watchdog: Part | undefined;
   readonly wallet: Part | undefined;
   readonly channelCopy: Part | undefined;
@@ -51,7 +51,7 @@ export interface NodeRow {
 /** The drawing of a cluster at one time. */
 export interface LndDrawing {
   readonly isWhole: boolean;
-  /** Whether a live lab's keep-alives and requests travel on it. */
+  /** Whether the drawing animates a live lab's keep-alives and requests. */
   readonly isLive: boolean;
   readonly nodesTitle: string;
   readonly linksTitle: string;
@@ -129,7 +129,7 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
   };
 }
 
-/** Names what travels on the links to etcd. Beside etcd's members, they are too short for that. */
+/** Returns the heading of the links to etcd. In Live, it is omitted if etcd's members leave no room. */
 function describeLinks(input: DrawingInput): string {
   const { live, state, shown, mechanism } = input;
   if (live) return hasElection(input) && state.members.length === 0 ? "keep-alives" : "";
