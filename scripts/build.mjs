@@ -44,7 +44,7 @@ function isNpmCacheClone() {
 /** @param {number} exitCode */
 function exitOnFailure(exitCode) {
   if (exitCode === 0) return;
-  console.error("leaderlab: the build failed; see the compiler's messages above.");
+  console.error("leaderlab: the build did not finish; see the messages above.");
   process.exit(exitCode);
 }
 

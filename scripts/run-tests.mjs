@@ -1,6 +1,7 @@
 // Runs test files from source with node:test. `--help` lists the flags.
 // Tests are not retried. A file that fails in a shared process is rerun in its own process, but
-// only to diagnose whether other files were involved. It counts as failed either way.
+// only to diagnose whether other files were involved. It counts as failed either way. A file that
+// hung is not rerun, because that would double the wait.
 import { realpathSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { compileTests } from "./tests/compile-tests.mjs";
@@ -15,7 +16,7 @@ import { createSourceMapper } from "./tests/source-positions.mjs";
 /** @import { FileRun } from "./tests/run-file.mjs" */
 /** @import { Suite } from "./tests/suites.mjs" */
 
-const { suites, concurrency, timeoutMs, namePatterns, expectedSkipsFile, listOnly } =
+const { suites, concurrency, getTimeoutMs, namePatterns, expectedSkipsFile, listOnly } =
   parseRunnerOptions();
 const files = [...new Set(suites.flatMap((suite) => suite.files))];
 if (listOnly) {
@@ -85,8 +86,9 @@ async function runFiles(batch, suite) {
     record(await runAlone(first, suite), suite);
     return [];
   }
-  const started = await runBatch(batch, folder, timeoutMs, suite.env);
-  for (const run of started) record(hasFailed(run) ? await diagnose(run, suite) : run, suite);
+  const started = await runBatch(batch, folder, getTimeoutMs(batch), suite.env);
+  for (const run of started)
+    record(hasFailed(run) && !run.hasTimedOut ? await diagnose(run, suite) : run, suite);
   return batch.slice(started.length);
 }
 
@@ -98,7 +100,7 @@ async function runAlone(file, { env }) {
   const problem = problems.get(file);
   return problem
     ? createEmptyRun(file, problem)
-    : await runFile(file, folder, timeoutMs, env, namePatterns);
+    : await runFile(file, folder, getTimeoutMs([file]), env, namePatterns);
 }
 
 /**

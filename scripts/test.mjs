@@ -7,7 +7,7 @@ import { isSlow, needsBuild, testFiles } from "./tests/find-files.mjs";
 import { findNearestTests, markTested } from "./tests/nearest-tests.mjs";
 import { runTasks } from "./tests/run-tasks.mjs";
 import { parseRunnerOptions } from "./tests/runner-options.mjs";
-import { runTurbo, runTurboQuietly } from "./turbo.mjs";
+import { runTurboQuietly, watchTask } from "./turbo.mjs";
 
 const usage = `Usage: npm test                       Rerun what your edits affect.
        npm test -- --watch            Do that again after every edit.
@@ -34,7 +34,7 @@ if (args.includes("--help") || args.includes("-h")) {
 function run() {
   if (args.length === 0) return runAffected();
   if (args[0] === "--force") return runStages(args);
-  if (args[0] === "--watch") return runTurbo(["watch", "//#test:once", "--log-prefix=none"]);
+  if (args[0] === "--watch") return watchTask("//#test:once");
   return runSelected(args.flatMap((arg) => (arg === "--wide" ? ["--slow", root] : [arg])));
 }
 

@@ -9,13 +9,44 @@ import { stripVTControlCharacters } from "node:util";
 import { root } from "./install.mjs";
 
 /**
- * Runs turbo with these arguments, and resolves with its exit code. Its output goes to
- * `onLine`, or else to the terminal.
+ * Runs turbo's tasks, passes each line of output to `onLine`, and resolves with an exit code. It is
+ * 0 only if every task has finished. turbo's own exit code cannot tell, because it is 0 after SIGTERM.
  * @param {string[]} args
- * @param {(line: string) => void} [onLine]
+ * @param {(line: string) => void} onLine
  * @returns {Promise<number>}
  */
 export async function runTurbo(args, onLine) {
+  const child = spawnTurbo(args, ["ignore", "pipe", "pipe"]);
+  let isComplete = false;
+  let isInterrupted = false;
+  for (const input of [child.stdout, child.stderr]) {
+    if (input === null) continue;
+    createInterface({ input }).on("line", (text) => {
+      const line = stripVTControlCharacters(text);
+      isComplete ||= /^ *Tasks: +(\d+) successful, \1 total$/.test(line);
+      isInterrupted ||= line.includes("Shutting down Turborepo");
+      onLine(line);
+    });
+  }
+  const [code] = await once(child, "close");
+  return code || (isComplete && !isInterrupted ? 0 : 1);
+}
+
+/**
+ * Reruns a task in the terminal after every edit, and resolves with turbo's exit code.
+ * @param {string} task
+ * @returns {Promise<number>}
+ */
+export async function watchTask(task) {
+  const [code] = await once(spawnTurbo(["watch", task, "--log-prefix=none"], "inherit"), "close");
+  return code ?? 1;
+}
+
+/**
+ * @param {string[]} args
+ * @param {import("node:child_process").StdioOptions} stdio
+ */
+function spawnTurbo(args, stdio) {
   const env = {
     // The TypeScript compiler is a Go program that runs for a second or two, so frequent garbage
     // collection is wasted work.
@@ -32,17 +63,7 @@ export async function runTurbo(args, onLine) {
     npm_config_update_notifier: "false",
   };
   const turbo = join(root, "node_modules", "turbo", "bin", "turbo");
-  const child = spawn(process.execPath, [turbo, ...args], {
-    cwd: root,
-    env,
-    stdio: onLine ? ["ignore", "pipe", "pipe"] : "inherit",
-  });
-  for (const input of [child.stdout, child.stderr]) {
-    if (input)
-      createInterface({ input }).on("line", (line) => onLine?.(stripVTControlCharacters(line)));
-  }
-  const [code] = await once(child, "close");
-  return code ?? 1;
+  return spawn(process.execPath, [turbo, ...args], { cwd: root, env, stdio });
 }
 
 /**
@@ -62,5 +83,5 @@ export async function runTurboQuietly(task) {
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const args = process.argv.slice(2);
   if (!args.some((arg) => arg.startsWith("--output-logs"))) args.push("--output-logs=new-only");
-  process.exitCode = await runTurbo(["run", ...args]);
+  process.exitCode = await runTurbo(["run", ...args], console.log);
 }

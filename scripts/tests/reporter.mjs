@@ -50,7 +50,6 @@ export default async function* report(events) {
       pendingCount += 1;
       clearTimeout(exitTimer);
     }
-    if (type === "test:dequeue" && data.nesting === 0) send({ type: "start", name: data.name });
     if (type === "test:pass" || type === "test:fail") {
       send(toResult(type === "test:pass", data));
       if (data.nesting === 0) pendingCount -= 1;

@@ -76,7 +76,8 @@ export async function runBatch(files, folder, timeoutMs, env) {
   const lastRun = runs.at(-1);
   const hasReported = lastRun?.problem !== undefined && results.length === 0;
   if (runs.length < files.length && !hasReported) {
-    finishFile({ problem: batchRun.problem ?? "exited before its tests finished" });
+    const { problem = "exited before its tests finished", hasTimedOut = false } = batchRun;
+    finishFile({ problem, hasTimedOut });
   } else if (batchRun.problem !== undefined && lastRun !== undefined) {
     lastRun.problem ??= `${batchRun.problem}; its process also ran ${files.join(", ")}`;
   }

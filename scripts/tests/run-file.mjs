@@ -2,6 +2,7 @@
 import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { fileURLToPath } from "node:url";
 import { root } from "../install.mjs";
 import { compiledName } from "./compile-tests.mjs";
 
@@ -26,11 +27,13 @@ import { compiledName } from "./compile-tests.mjs";
  * @property {number} seconds
  * @property {number} cpuSeconds
  * @property {string | undefined} problem A failure that no test reported.
+ * @property {boolean} [hasTimedOut] Whether the process was killed because it reported nothing.
  * @property {string} [diagnosis] Whether the file also fails in a process of its own.
  * @property {import("./suites.mjs").Suite} [suite]
  */
 
 const reporter = new URL("./reporter.mjs", import.meta.url).href;
+const ownProcess = fileURLToPath(new URL("./own-process.mjs", import.meta.url));
 /**
  * Tests run most code only a few times, so V8 should optimize less and collect garbage less often.
  * Versions after Node 20 optimize less by default, and no longer accept the first flag.
@@ -65,7 +68,8 @@ export function createEmptyRun(file, problem) {
  */
 export async function runFile(file, folder, timeoutMs, env = {}, namePatterns = []) {
   const flags = namePatterns.map((pattern) => `--test-name-pattern=${pattern}`);
-  const run = await runProcess(file, [...flags, join(folder, compiledName(file))], timeoutMs, env);
+  const script = [...flags, ownProcess, join(folder, compiledName(file))];
+  const run = await runProcess(file, script, timeoutMs, env);
   if (run.results.length === 0 && flags.length === 0) run.problem ??= "has no tests";
   // Node 20 reports the other tests as skipped, and later versions leave them out.
   run.results = run.results.filter(({ reason }) => reason !== "test name does not match pattern");
@@ -110,7 +114,7 @@ export async function runProcess(file, script, timeoutMs, env = {}) {
       unfinished = message.unfinished;
     }
     if (message.type !== "result") return;
-    if (message.nesting === 0) running.delete(message.name);
+    running.delete(message.name);
     run.results.push(message);
   });
   const killGroup = () => {
@@ -123,8 +127,10 @@ export async function runProcess(file, script, timeoutMs, env = {}) {
   };
   process.once("exit", killGroup);
   const timer = setTimeout(() => {
-    const during = running.size > 0 ? `, in: ${[...running].join("; ")}` : "";
-    run.problem = `reported no result for ${timeoutMs / 1000} s${during}`;
+    const name = [...running].at(-1);
+    const during = name === undefined ? "outside its tests" : `in the test "${name}"`;
+    run.problem = `hung for ${timeoutMs / 1000} s ${during}`;
+    run.hasTimedOut = true;
     killGroup();
   }, timeoutMs);
   child.once("exit", () => setTimeout(killGroup, 1000).unref());

@@ -29,11 +29,11 @@ export async function runTasks(args) {
     else if (passed && !cachedIds.has(id))
       printTask(id, passed !== "0" && failed === "0", text.replace(/, 0 \w+/g, ""));
   });
-  const { results, isComplete } = readTaskResults();
+  const results = readTaskResults();
   for (const { id, hasFailed, hasCounts, isCached } of results)
     if (!hasCounts && !isCached) printTask(id, !hasFailed);
   // If turbo itself failed or was interrupted, no task reports it.
-  const isAborted = !isComplete || (status !== 0 && !results.some(({ hasFailed }) => hasFailed));
+  const isAborted = status !== 0 && !results.some(({ hasFailed }) => hasFailed);
   if (isAborted) console.log(turboMessages.join("\n"));
   return { results, isAborted };
 }

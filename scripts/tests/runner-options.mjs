@@ -4,6 +4,9 @@ import { parseArgs } from "node:util";
 import { isSlow, selectFiles } from "./find-files.mjs";
 import { suiteLists } from "./suites.mjs";
 
+/** How long a file may go without starting or finishing a test. */
+const defaultTimeoutSeconds = { quick: 60, slow: 300 };
+
 const usage = `Usage: node scripts/run-tests.mjs [flags] FOLDER|FILE ...
        node scripts/run-tests.mjs [flags] --suites ${Object.keys(suiteLists).join("|")}
 
@@ -14,7 +17,8 @@ const usage = `Usage: node scripts/run-tests.mjs [flags] FOLDER|FILE ...
                      Run only the tests whose name matches, as node --test does; may be repeated.
   --suites NAME      Run the gate or an area of \`.ci/run\`, without installing its tools.
   --concurrency N    Run N processes at a time. Default: 2, and more while a core is idle.
-  --timeout SECONDS  Fail a file that reports no result for this long. Default: 300.
+  --timeout SECONDS  Fail a file that reports no result for this long.
+                     Default: ${defaultTimeoutSeconds.quick} for a quick file, and ${defaultTimeoutSeconds.slow} for a slow one.
   --skips FILE       The skips that LEADERLAB_REQUIRE_PARTS=1 accepts; any other then fails.
                      Default: test/expected-skips.json.
   --list             Print the selected files instead of running them.
@@ -28,7 +32,7 @@ const flags = /** @type {const} */ ({
   except: { type: "string", multiple: true },
   suites: { type: "string" },
   concurrency: { type: "string" },
-  timeout: { type: "string", default: "300" },
+  timeout: { type: "string" },
   "test-name-pattern": { type: "string", multiple: true },
   skips: { type: "string" },
   list: { type: "boolean" },
@@ -47,11 +51,14 @@ export function parseRunnerOptions(args = process.argv.slice(2)) {
     /^[1-9]\d{0,4}$/.test(values[name] ?? "")
       ? Number(values[name])
       : exitWithUsage(`--${name} must be an integer from 1 to 99999`);
+  const timeoutSeconds = values.timeout === undefined ? undefined : positive("timeout");
   return {
     suites:
       values.suites === undefined ? [selectSuite(paths, values)] : getSuites(values.suites, paths),
     concurrency: values.concurrency === undefined ? undefined : positive("concurrency"),
-    timeoutMs: positive("timeout") * 1000,
+    /** @param {string[]} files The files that share one process. */
+    getTimeoutMs: (files) =>
+      1000 * (timeoutSeconds ?? defaultTimeoutSeconds[files.some(isSlow) ? "slow" : "quick"]),
     namePatterns: values["test-name-pattern"] ?? [],
     expectedSkipsFile: values.skips,
     listOnly: values.list === true,

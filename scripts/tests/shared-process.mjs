@@ -2,6 +2,7 @@
 import { after, describe } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
+import "./announce-tests.mjs";
 
 for (const path of process.argv.slice(2)) {
   await new Promise((resolve) => {

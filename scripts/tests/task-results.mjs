@@ -19,18 +19,13 @@ export function clearSummaries() {
   rmSync(summaries, { recursive: true, force: true });
 }
 
-/**
- * Returns a result for each task that ran or came from the cache, and whether every task that
- * started has one. turbo's exit code cannot tell, because it is 0 after SIGTERM.
- */
-export function readTaskResults(folder = summaries) {
-  const [name] = existsSync(folder) ? readdirSync(folder) : [];
-  if (name === undefined) return { results: [], isComplete: false };
-  /** @type {{ tasks: Task[], execution: { attempted: number } }} */
-  const summary = JSON.parse(readFileSync(join(folder, name), "utf8"));
-  const results = summary.tasks.filter(({ execution }) => execution).map(toResult);
-  const isComplete = results.length > 0 && results.length === summary.execution.attempted;
-  return { results, isComplete };
+/** Returns a result for each task that ran or came from the cache. */
+export function readTaskResults() {
+  const [name] = existsSync(summaries) ? readdirSync(summaries) : [];
+  if (name === undefined) return [];
+  /** @type {{ tasks: Task[] }} */
+  const { tasks } = JSON.parse(readFileSync(join(summaries, name), "utf8"));
+  return tasks.filter(({ execution }) => execution).map(toResult);
 }
 
 /** @param {Task} task */

@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { test } from "node:test";
+import { parseRunnerOptions } from "../../scripts/tests/runner-options.mjs";
 import { root } from "../tidy/source-files.ts";
 
 const imports = `import assert from "node:assert/strict";
@@ -71,6 +72,30 @@ for (const [problem, text] of Object.entries(brokenFiles)) {
     assert.match(stdout, /^failed: .*b\.test\.ts$/m);
   });
 }
+
+const hangs = {
+  "waits forever": "new Promise(() => setInterval(() => {}, 1000))",
+  "blocks the event loop": "{ for (;;); }",
+};
+for (const [problem, body] of Object.entries(hangs)) {
+  test(`a test that ${problem} is named, and its file is not rerun`, () => {
+    const b = `${passes} describe("suite", () => { test("stuck", () => ${body}); ${passes} });`;
+    for (const files of [{ b }, { a: passes, b }]) {
+      const { status, stdout } = runTests(files, { flags: ["--timeout", "5"] });
+      assert.equal(status, 1);
+      assert.match(stdout, /^failed: .*b\.test\.ts\n.*hung for 5 s in the test "stuck"$/m);
+      assert.doesNotMatch(stdout, /a process of its own/);
+    }
+  });
+}
+
+test("a quick file may hang for 60 s, a slow one for 300 s, and any for as long as --timeout says", () => {
+  const files = [["a.test.ts"], ["a.slow.test.ts"], ["a.test.ts", "test/e2e/b.test.ts"]];
+  const listTimeouts = (...flags: string[]) =>
+    files.map(parseRunnerOptions([...flags, join(root, "test/tooling")]).getTimeoutMs);
+  assert.deepEqual(listTimeouts(), [60_000, 300_000, 300_000]);
+  assert.deepEqual(listTimeouts("--timeout", "7"), [7000, 7000, 7000]);
+});
 
 test("a hook that throws fails the run although every test passed", () => {
   const { status, stdout } = runTests({ a: passes, b: `${passes} after(() => assert.fail());` });
