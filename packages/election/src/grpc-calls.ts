@@ -165,7 +165,7 @@ class ActiveCall {
   setDeadline(timeoutMs: number): void {
     const onTimeout = () =>
       this.fail(new EtcdClientError("DEADLINE_EXCEEDED", texts.deadlineExceeded));
-    this.#setTimer(timeoutMs, onTimeout);
+    if (Number.isFinite(timeoutMs)) this.#setTimer(timeoutMs, onTimeout);
   }
 
   fail(reason: unknown): void {

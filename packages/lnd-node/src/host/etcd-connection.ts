@@ -14,8 +14,8 @@ class EtcdSettingsError extends Error {
   override readonly name = "EtcdSettingsError";
 }
 
-/** lnd's timeout for each etcd call. */
-const requestTimeoutMs = 30_000;
+/** lnd's timeout for each etcd call of its database. */
+const databaseTimeoutMs = 30_000;
 
 /**
  * Creates an etcd client that connects on its first call. Throws an `EtcdSettingsError` if the key
@@ -25,13 +25,14 @@ export function connectEtcd(
   config: EtcdBackendConfig,
   endpoints: readonly string[],
   clock: Clock,
+  purpose?: "election",
 ): EtcdConnection {
   const tls = config.disableTls ? undefined : clientTls(config);
   return createEtcd3Client({
     endpoints,
     clock,
     dialTimeoutMs,
-    requestTimeoutMs,
+    requestTimeoutMs: purpose === "election" ? Infinity : databaseTimeoutMs,
     createDialBackoff: () => new DialBackoff(clock, createSystemRandom()),
     ...(config.user !== "" && { user: { name: config.user, password: config.password } }),
     channelOptions: channelOptionsFor(tls),

@@ -121,7 +121,8 @@ export interface HostEnvironment {
   openPorts(router: Router, options: OpenPortsOptions): Promise<OpenPorts>;
   /**
    * Creates an etcd client that connects on its first call. Throws an `EtcdSettingsError` for
-   * invalid settings. `purpose` tells the elector's client from those of the database.
+   * invalid settings. `purpose` tells the elector's client from those of the database. The elector's
+   * has no request timeout, because it passes its own deadlines.
    */
   connectEtcd(
     config: EtcdBackendConfig,

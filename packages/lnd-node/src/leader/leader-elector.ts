@@ -2,19 +2,14 @@ import type { Clock } from "@leaderlab/clock";
 import {
   Election,
   type EtcdClient,
-  EtcdClientError,
   equalBytes,
   openSession,
   type Session,
   toBytes,
-  untilAvailable,
 } from "@leaderlab/election";
 
 /** lnd's timeout for connecting to etcd. */
 export const dialTimeoutMs = 10_000;
-
-/** The etcd client ends a request after 30 s. A much earlier DEADLINE_EXCEEDED is etcd's answer. */
-const minClientTimeoutMs = 25_000;
 
 /** A node's interface to the leader election. Mirrors: lnd cluster.LeaderElector. */
 export interface LeaderElector {
@@ -55,6 +50,7 @@ export interface Candidacy {
 }
 
 export interface EtcdElectorOptions {
+  /** It must have no request timeout, because only the caller's signal may end a call, as in Go. */
   readonly client: EtcdClient;
   readonly clock: Clock;
   /** `--db.etcd.namespace` and `--cluster.etcd-election-prefix`, concatenated as in lnd. */
@@ -89,26 +85,12 @@ export function createEtcdElector(options: EtcdElectorOptions): LeaderElector {
       await election?.campaign(id, { signal, onAbort: "leave" });
     },
     async resign(signal) {
-      const key = election?.key;
-      if (election === undefined || key === undefined) return;
-      // Go's client has no request timeout of its own, so only the signal may end the wait.
-      let attempt: Promise<unknown> = election.resign(signal);
-      while (await timesOut(attempt, signal)) {
-        attempt = untilAvailable({ clock, signal, repeatable: true }, () =>
-          client.deleteRange({ key }, signal),
-        );
-      }
+      await election?.resign(signal);
     },
     async isLeader(signal) {
       if (election === undefined) return false;
-      for (;;) {
-        const sentMs = clock.now();
-        const attempt = election.leader(signal);
-        // As in `resign`, the client's own timeout must not end the wait.
-        if ((await timesOut(attempt, signal)) && clock.now() - sentMs >= minClientTimeoutMs)
-          continue;
-        return equalBytes((await attempt).kv.value, toBytes(id));
-      }
+      const { kv } = await election.leader(signal);
+      return equalBytes(kv.value, toBytes(id));
     },
     stopRenewing: () => void session?.orphan(),
     async close() {
@@ -125,16 +107,4 @@ export function createEtcdElector(options: EtcdElectorOptions): LeaderElector {
       };
     },
   };
-}
-
-/** Resolves with whether a request hit the client's timeout. Rejects with any other error. */
-async function timesOut(request: Promise<unknown>, signal: AbortSignal): Promise<boolean> {
-  try {
-    await request;
-    return false;
-  } catch (error) {
-    const isTimeout = error instanceof EtcdClientError && error.code === "DEADLINE_EXCEEDED";
-    if (!isTimeout || signal.aborted) throw error;
-    return true;
-  }
 }

@@ -7,6 +7,7 @@ import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
 export interface UnaryCallOptions {
   readonly request: EtcdRequest;
   readonly host: NetworkHost;
+  /** Infinity means that only the signal ends the wait. */
   readonly timeoutMs: number;
   readonly signal: AbortSignal | undefined;
 }
@@ -18,7 +19,7 @@ export class EtcdUnaryCall implements RunningCall, ChannelCall {
   readonly #calls: EtcdCalls;
   readonly #request: EtcdRequest;
   readonly #signal: AbortSignal | undefined;
-  readonly #timer: Timer;
+  readonly #timer: Timer | undefined;
   readonly #waitingCall: WaitingCall | undefined;
   readonly #onAbort = () => void this.#abandon(this.#signal?.reason);
   #endpoint: ConnectionEnd | undefined;
@@ -33,9 +34,8 @@ export class EtcdUnaryCall implements RunningCall, ChannelCall {
       this.#resolve = resolve;
       this.#reject = reject;
     });
-    this.#timer = host.clock.setTimer(timeoutMs, () =>
-      this.#abandon(callFailures.deadlineExceeded),
-    );
+    const onTimeout = () => this.#abandon(callFailures.deadlineExceeded);
+    if (Number.isFinite(timeoutMs)) this.#timer = host.clock.setTimer(timeoutMs, onTimeout);
     signal?.addEventListener("abort", this.#onAbort);
     this.#waitingCall = calls.channel.connect(this);
   }
@@ -71,7 +71,7 @@ export class EtcdUnaryCall implements RunningCall, ChannelCall {
   }
 
   #cleanUp(): void {
-    this.#timer.cancel();
+    this.#timer?.cancel();
     this.#waitingCall?.cancel();
     this.#calls.running.delete(this.#request.call);
     this.#signal?.removeEventListener("abort", this.#onAbort);

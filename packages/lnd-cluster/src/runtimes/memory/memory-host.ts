@@ -173,6 +173,7 @@ export class MemoryHost implements Host, NetworkHost {
           connectMemoryEtcd(
             {
               host: process,
+              ...(purpose === "election" && { requestTimeoutMs: Infinity }),
               backoff: new DialBackoff(clock, jitter),
               tracer: purpose && tracer?.traceConnection(this.name, clock),
               dial: (callbacks) => network.dial(process, endpoints[0] ?? "", callbacks),

@@ -54,11 +54,12 @@ export class LinkedMachine extends HostLinks {
       deriveKey: (...secret) =>
         work.track((startsQuickly?.() ? deriveCachedKey : thisMachine.deriveKey)(...secret)),
       openPorts: (router, portOptions) => this.#openPorts(router, portOptions),
-      connectEtcd: (config, endpoints, nodeClock) =>
+      connectEtcd: (config, endpoints, nodeClock, purpose) =>
         thisMachine.connectEtcd(
           config,
           endpoints.map((endpoint) => this.toRelayAddress(endpoint)),
           nodeClock,
+          purpose,
         ),
     };
   }
