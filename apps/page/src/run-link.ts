@@ -1,6 +1,6 @@
 import { parseDuration } from "@leaderlab/clock";
 import type { TimedStep } from "@leaderlab/experiments/memory";
-import { minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
+import { allowsHandover, minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
 import { buildFault, type FaultType, formatFaultId, isFaultType } from "./faults.ts";
 import type { LessonScenario } from "./lessons/lesson.ts";
 import type { RunSpec } from "./simulation/start-run.ts";
@@ -189,7 +189,7 @@ export function readLink(hash: string): LinkedRun {
 function readSafeguards(isOn: (name: string) => boolean, ttl: string, problems: string[]) {
   const [fence, wantsWatchdog, wantsHandover] = ["fence", "watchdog", "handover"].map(isOn);
   const watchdog = wantsWatchdog && allowsWatchdog(ttl);
-  const handover = wantsHandover && watchdog && fence;
+  const handover = wantsHandover && allowsHandover({ watchdog, fence });
   if (wantsWatchdog && !watchdog)
     problems.push(`watchdog=1 needs ttl=${minWatchdogTtlSeconds}s or more`);
   if (wantsHandover && !handover) problems.push("handover=1 needs watchdog=1 and fence=1");

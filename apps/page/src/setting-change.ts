@@ -1,4 +1,5 @@
 import { parseDuration } from "@leaderlab/clock";
+import { allowsHandover, handoverRule } from "@leaderlab/lnd-timing";
 import { allowsWatchdog } from "./run-link.ts";
 import type { Safeguards } from "./view/safeguards.ts";
 
@@ -39,10 +40,11 @@ export function changeSettings(
   settings: ReplaySettings,
   change: Partial<ReplaySettings>,
 ): Required<ReplaySettings> {
-  const next = { ...settings, ...change, ...(change.handover && { fence: true, watchdog: true }) };
+  const next = { ...settings, ...change, ...(change.handover && handoverRule.needs) };
   const fence = next.fence === true;
   const watchdog = next.watchdog === true && allowsWatchdog(next.ttl);
-  return { ttl: next.ttl, fence, watchdog, handover: next.handover === true && fence && watchdog };
+  const handover = next.handover === true && allowsHandover({ fence, watchdog });
+  return { ttl: next.ttl, fence, watchdog, handover };
 }
 
 const nameList = new Intl.ListFormat("en-GB");

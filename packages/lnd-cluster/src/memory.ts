@@ -8,7 +8,7 @@
  */
 
 export { readLeaderSettings } from "@leaderlab/lnd-sim";
-export { minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
+export { allowsHandover, handoverRule, minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
 export { CrashLoop } from "./clients/crash-loop.ts";
 export { EtcdPrograms } from "./clients/etcd-programs.ts";
 export { etcdRequestSchema } from "./clients/etcd-request.ts";
@@ -31,6 +31,7 @@ export type { ClusterNode } from "./cluster/cluster-node.ts";
 export type { MemoryClusterOptions } from "./cluster/cluster-options.ts";
 export type { ServerProcess } from "./cluster/cluster-process.ts";
 export { findLeader } from "./cluster/find-leader.ts";
+export { loseMachine } from "./cluster/lose-machine.ts";
 export { toNodeName } from "./cluster/node-name.ts";
 export { NodeStateError } from "./cluster/node-state-error.ts";
 export type { CommonClusterOptions } from "./cluster/start-cluster.ts";

@@ -92,11 +92,13 @@ export {
 } from "./timing-settings.ts";
 export { getsTraffic, statesWithTraffic } from "./traffic-contract.ts";
 export {
+  allowsHandover,
   assumesFence,
   getWatchdogSchedule,
   guardTimes,
   handoverFlags,
   handoverOptions,
+  handoverRule,
   hasHandover,
   minWatchdogTtlSeconds,
 } from "./watchdog.ts";

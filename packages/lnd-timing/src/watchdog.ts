@@ -32,6 +32,19 @@ export function getWatchdogSchedule(ttlSeconds: number) {
   return { marginMs: marginSeconds * 1000, intervalMs: Math.floor(marginSeconds / 2) * 1000 };
 }
 
+/** The safeguards that the handover needs, and the reason as the predicate of a sentence. */
+export const handoverRule = {
+  needs: { watchdog: true, fence: true },
+  reason: "is part of the watchdog, and is safe only with the fence",
+} as const;
+
+/** Whether the safeguards that the handover needs are on. */
+export function allowsHandover(
+  safeguards: Partial<Record<keyof typeof handoverRule.needs, boolean | undefined>>,
+): boolean {
+  return safeguards.watchdog === true && safeguards.fence === true;
+}
+
 type Guards = Pick<TimingSettings, "watchdog" | "handover" | "database">;
 
 /** Whether the times allow for the fence. No file shows it, but it goes with the watchdog on Postgres. */
@@ -39,7 +52,8 @@ export function assumesFence({ watchdog = false, database }: Guards): boolean {
   return watchdog && database === "postgres";
 }
 
-/** Whether the times allow for the handover, which is safe only with the fence. */
+/** Whether the times allow for the handover. */
 export function hasHandover(settings: Guards): boolean {
-  return settings.handover === true && assumesFence(settings);
+  const { handover, watchdog } = settings;
+  return handover === true && allowsHandover({ watchdog, fence: assumesFence(settings) });
 }

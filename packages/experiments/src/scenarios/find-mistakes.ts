@@ -1,5 +1,5 @@
 import { parseDuration } from "@leaderlab/clock";
-import { minWatchdogTtlSeconds } from "@leaderlab/lnd-cluster/memory";
+import { allowsHandover, handoverRule, minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
 import type { ParsedScenario, ScenarioStep } from "./scenario.ts";
 
 /** A setting or step that contradicts the rest of its scenario. */
@@ -52,8 +52,8 @@ export function findMistakes(scenario: ParsedScenario): readonly Mistake[] {
     ),
     ...toMistakes(
       ["handover"],
-      scenario.handover && !(scenario.watchdog && scenario.fence)
-        ? "it is part of the watchdog, and is safe only with the fence; set `watchdog: true` and `fence: true`"
+      scenario.handover && !allowsHandover(scenario)
+        ? `it ${handoverRule.reason}; set \`watchdog: true\` and \`fence: true\``
         : undefined,
     ),
     ...steps.flatMap((step, index) => findStepMistakes(step, ["steps", index], scenario)),

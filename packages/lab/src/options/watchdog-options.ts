@@ -1,4 +1,4 @@
-import { minWatchdogTtlSeconds } from "@leaderlab/lnd-cluster";
+import { allowsHandover, handoverRule, minWatchdogTtlSeconds } from "@leaderlab/lnd-cluster";
 import { OptionError } from "../messages/lab-error.ts";
 import { defaultTtlSeconds } from "./lab-defaults.ts";
 import type { LabOptions } from "./lab-options.ts";
@@ -32,9 +32,9 @@ export function readWatchdogOptions(given: LabOptions, nodes: number) {
 
 /** Throws an OptionError if `handover` lacks the watchdog or the fence. */
 export function checkHandover({ handover, watchdog, fence }: LabOptions): void {
-  if (!handover || (watchdog && fence)) return;
+  if (!handover || allowsHandover({ watchdog, fence })) return;
   throw new OptionError(
     (spell) =>
-      `${spell("handover")} is part of the watchdog, and is safe only with the fence. Pass ${spell("watchdog", true)} and ${spell("fence", true)} too.`,
+      `${spell("handover")} ${handoverRule.reason}. Pass ${spell("watchdog", true)} and ${spell("fence", true)} too.`,
   );
 }

@@ -8,7 +8,12 @@ import {
   type LightningNetwork,
 } from "@leaderlab/lnd-sim";
 import { DatabaseFence } from "@leaderlab/lnd-sim/postgres";
-import { guardTimes, minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
+import {
+  allowsHandover,
+  guardTimes,
+  handoverRule,
+  minWatchdogTtlSeconds,
+} from "@leaderlab/lnd-timing";
 import type { HistoryLimits } from "@leaderlab/rpc";
 import type { StartedDatabase } from "../database/start-database.ts";
 import { selectsEtcdLink } from "../faults/link-name.ts";
@@ -231,9 +236,9 @@ function checkWatchdog(ttlSeconds: number, database: DatabaseChoice): void {
 }
 
 function chooseStorage({ db, fence, watchdog, handover }: CommonClusterOptions) {
-  if (handover && !(watchdog && fence)) {
+  if (handover && !allowsHandover({ watchdog, fence })) {
     throw new TypeError(
-      "startCluster: the handover is part of the watchdog, and is safe only with the fence. Pass watchdog: true and fence: true.",
+      `startCluster: the handover ${handoverRule.reason}. Pass watchdog: true and fence: true.`,
     );
   }
   if (fence && db === "etcd") {

@@ -1,6 +1,6 @@
 import type { Clock, Random, Timer } from "@leaderlab/clock";
 import type { ClusterNode, ProbeAnswer } from "@leaderlab/lnd-cluster";
-import { Kubelet } from "@leaderlab/lnd-cluster/memory";
+import { Kubelet, loseMachine } from "@leaderlab/lnd-cluster/memory";
 import type { HeldState } from "../../model/check-report.ts";
 import type { PlannedProbe, PlannedWorkload } from "../../model/cluster/cluster-plan.ts";
 import type { KubernetesVersion } from "../../model/cluster/kubernetes-version.ts";
@@ -113,11 +113,8 @@ export class Pod {
   }
 
   /** Kills all of its processes, including any watchdog, so that nothing hands over. */
-  async kill(): Promise<void> {
-    const { node } = this;
-    // The simulated watchdog dies with lnd only if their machine is frozen.
-    if (node.handover !== undefined && node.isUp && !node.isPaused) await node.pause();
-    if (node.isUp) await node.kill();
+  kill(): Promise<void> {
+    return loseMachine(this.node);
   }
 
   close(): void {
