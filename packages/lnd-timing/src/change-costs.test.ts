@@ -1,6 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { explainNeedlessFailovers, listCosts } from "./change-costs.ts";
+import {
+  explainNeedlessFailovers,
+  failedCheckChance,
+  listCosts,
+  listGains,
+} from "./change-costs.ts";
 import { leaderDefaults } from "./leader-defaults.ts";
 import { defaultProbe, defaultTakeover, type LeaderCheck } from "./timing-settings.ts";
 
@@ -31,4 +36,23 @@ test("a longer TTL costs downtime, and a shorter one split brain", () => {
     listCosts(defaults, { ...defaults, ttlSeconds: 60 }).join("|"),
     /^split brain during a partition can last 8\d.*\|an etcd outage of 21 s .* one of 34 s$/,
   );
+});
+
+test("only the worst cases that get shorter are gains", () => {
+  assert.deepEqual(listGains(defaults, defaults), []);
+  assert.deepEqual(listGains(defaults, { ...defaults, ttlSeconds: 60 }), [
+    "the outage after a crash lasts at most 63.5 s instead of 93.5 s",
+  ]);
+});
+
+test("a partition fails a check only if it outlasts the timeout, and always if it outlasts an interval too", () => {
+  const chances = [0, 5000, 20_000, 65_000, 100_000].map((ms) => failedCheckChance(defaults, ms));
+  assert.deepEqual(chances, [0, 0, 0.25, 1, 1]);
+});
+
+test("a more frequent check causes no needless failovers with the handover", () => {
+  const guarded = { database: "postgres", watchdog: true, handover: true } as const;
+  const faster = withCheck({ intervalMs: 10_000 });
+  assert.match(listCosts(defaults, faster).join(), /needless failovers/);
+  assert.deepEqual(listCosts({ ...defaults, ...guarded }, { ...faster, ...guarded }), []);
 });

@@ -5,6 +5,7 @@ import { Duplex } from "node:stream";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { createGateCounters } from "./proxy-counters.ts";
+import { refusalReply } from "./refusal.ts";
 import { defaultGateTimings, RoutedConnection } from "./routed-connection.ts";
 
 /** A client's socket without a kernel: the test decides when written data is accepted. */
@@ -64,4 +65,24 @@ test("a client that reads slowly slows the leader down: only a few chunks wait i
   }
   assert.equal(counters.bytesToClients, total);
   assert.ok(most <= 4 * 64 * 1024, `${most} bytes waited in the proxy`);
+});
+
+test("a refused client that keeps sending gets one whole reply", async () => {
+  const client = new SlowClient();
+  const connection = new RoutedConnection({
+    client: client as unknown as Socket,
+    clock: createVirtualClock(),
+    counters: createGateCounters(),
+    timings: defaultGateTimings,
+    onClose: () => {},
+  });
+  connection.refuse("noLeader");
+  for (const chunk of ["PO", "ST /v1/invoices HTTP/1.1\r\n\r\n", "a body"]) {
+    client.push(chunk);
+    await new Promise(setImmediate);
+  }
+  assert.equal(client.destroyed, false);
+  await client.takeOne();
+  assert.equal(client.taken, refusalReply(Buffer.from("POST"), "noLeader").length);
+  assert.equal(client.writableLength, 0);
 });

@@ -87,3 +87,16 @@ test("without attempts, and after the end, nothing is checked", async () => {
   await clock.advance(120_000);
   assert.equal(ended(), "stopped");
 });
+
+test("a stop during a check is not a lost leadership", async () => {
+  const { clock, lines, stop, ended } = watch(
+    (signal) =>
+      new Promise((_resolve, reject) =>
+        signal.addEventListener("abort", () => reject(signal.reason)),
+      ),
+  );
+  await clock.advance(61_000);
+  stop.abort();
+  await clock.advance(1);
+  assert.deepEqual([ended(), lines], ["stopped", []]);
+});

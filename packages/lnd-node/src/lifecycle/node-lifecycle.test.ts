@@ -152,6 +152,18 @@ test("a node that is killed while it derives a key exits at once, and is never u
   assert.equal(node.process.state, "NON_EXISTING");
 });
 
+test("a killed node closes its ports before its services stop, so that it sends nothing more", async () => {
+  let arePortsOpen = true;
+  const stop = async () => {
+    arePortsOpen = false;
+  };
+  const openPorts = async () => ({ rpcAddresses: [], restAddresses: [], stop });
+  const node = await run(new MemoryNode({ clock, seed: 1, machine: { openPorts } }));
+  const exited = node.process.kill();
+  assert.equal(arePortsOpen, false);
+  await exited;
+});
+
 test("a leader that is stopped resigns, and the waiting node takes over", async () => {
   const { etcd, closed, join } = createCluster();
   const [first, second, third] = [await join("a"), await join("b"), await join("c")];

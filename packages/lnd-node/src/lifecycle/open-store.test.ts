@@ -10,6 +10,8 @@ import { viewBuckets } from "../db/buckets.ts";
 import { openLocalStore } from "../db/open-local-store.ts";
 import { openStore } from "./open-store.ts";
 
+type OpenLocalStore = typeof openLocalStore;
+
 let folder: string;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), "leaderlab-open-store-"));
@@ -17,6 +19,14 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 function open(...flags: readonly string[]) {
+  return openWith(openLocalStore, new AbortController().signal, flags);
+}
+
+function openWith(
+  openLocalStore: OpenLocalStore,
+  signal: AbortSignal,
+  flags: readonly string[] = [],
+) {
   const argv = [`--lnddir=${folder}`, "--bitcoin.regtest", "--db.backend=bolt", ...flags];
   const outcome = parseLndConfig(argv, createFakeEnvironment());
   assert.ok(outcome.outcome === "config");
@@ -25,7 +35,7 @@ function open(...flags: readonly string[]) {
   return openStore(
     outcome.config,
     { clock, random, machine: { connectEtcd, openLocalStore } },
-    new AbortController().signal,
+    signal,
   );
 }
 
@@ -56,4 +66,18 @@ test("a new database gets lnd's schema version", async () => {
   const version = await viewBuckets(store, (view) => view.get(["channeldb", "metadata"], "dbp"));
   await store.close();
   assert.equal(version?.readUInt32BE(), 35);
+});
+
+test("a stop while the database opens is no database error", async () => {
+  const stop = new AbortController();
+  const openAndStop: OpenLocalStore = async (...args) => {
+    const store = await openLocalStore(...args);
+    await store.close();
+    stop.abort(new Error("context canceled"));
+    return store;
+  };
+  await assert.rejects(openWith(openAndStop, stop.signal), {
+    name: "Error",
+    message: "context canceled",
+  });
 });
