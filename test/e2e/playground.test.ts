@@ -59,7 +59,7 @@ describe("leaderlab up", { concurrency: 2 }, () => {
     await up.line(/SERVER_ACTIVE/);
     const said = up.output;
     assert.match(said, /leaderlab \d+\.\d+\.\d+ {2}ready in \d+ ms/);
-    assert.match(said, /Page +http:\/\/127\.0\.0\.1:\d+\//);
+    assert.match(said, /Web UI +http:\/\/127\.0\.0\.1:\d+\//);
     assert.match(said, /etcd +http:\/\/127\.0\.0\.1:\d+/);
     assert.match(said, /TTL +3 s/);
     for (const name of ["lnd-1", "lnd-2", "lnd-3"]) {

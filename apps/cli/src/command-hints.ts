@@ -67,7 +67,7 @@ export const commandHints: readonly CommandHint[] = [
   {
     words: ["open", "ui", "web", "playground"],
     ways: {
-      "Show the API's address, which also serves the page": "status",
+      "Show the API's address, which also serves the web UI": "status",
       "Open a channel to a peer": "open-channel lnd alice 1000000",
     },
   },

@@ -51,7 +51,7 @@ const labCommand = (name: LabCommandName, topic: Topic, summary: string): Comman
 export const commands = {
   up: {
     topic: "lab",
-    summary: "Starts a lab: simulated lnd nodes and a web page.",
+    summary: "Starts a lab: simulated lnd nodes and a web UI.",
     load: async () => (await import("./commands/up.ts")).runUp,
   },
   status: {
@@ -136,7 +136,7 @@ export const commands = {
   replay: {
     topic: "simulate",
     hasVerdict: true,
-    summary: "Reruns a recording from sim, or shows one on a web page.",
+    summary: "Reruns a recording from sim, or shows one in the web UI.",
     load: async () => (await import("./commands/replay.ts")).runReplay,
   },
   timing: {

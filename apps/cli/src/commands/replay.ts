@@ -3,7 +3,7 @@ import { duration, flag, port, toggle } from "../command-line/flag.ts";
 import { InputError, UsageError } from "../command-line/usage-error.ts";
 
 const flags = {
-  page: toggle("Instead, show any timeline up to 64 MiB, including a lab's, on a web page."),
+  page: toggle("Instead, show any timeline up to 64 MiB, including a lab's, in the web UI."),
   at: flag({
     placeholder: "DURATION",
     help: "Print the cluster's state at this time in the recording.",
@@ -11,11 +11,11 @@ const flags = {
   }),
   port: flag({
     placeholder: "P",
-    help: "The page's port; 0 for a free one.",
+    help: "The web UI's port; 0 for a free one.",
     initial: "5171",
     read: port,
   }),
-  json: toggle("Print the verdict, the state or the page's address as one JSON object."),
+  json: toggle("Print the verdict, the state or the web UI's address as one JSON object."),
 };
 
 interface ReplayOptions {
@@ -30,11 +30,11 @@ const replayCommandLine: CommandLine<typeof flags, ReplayOptions> = {
   name: "replay",
   forms: ["FILE", "--page FILE", "--at DURATION FILE"],
   about:
-    "Reruns a `leaderlab sim` recording from its header's seed, options and schedule, and compares the timelines event by event. A `scenario run --real --compare` report is shown on a web page.",
+    "Reruns a `leaderlab sim` recording from its header's seed, options and schedule, and compares the timelines event by event. A `scenario run --real --compare` report is shown in the web UI.",
   flags,
   examples: ["failure.jsonl", "--page run.jsonl", "--at 66s run.jsonl", "partition.report.json"],
   notes:
-    "Exit code 0: the timelines are identical; 1: they differ, or the page's port is in use; 2: inconclusive, or bad input. An intact recording from a release that simulated differently is inconclusive, but exits with 0 unless you pass --json. The first difference is always shown.",
+    "Exit code 0: the timelines are identical; 1: they differ, or the web UI's port is in use; 2: inconclusive, or bad input. An intact recording from a release that simulated differently is inconclusive, but exits with 0 unless you pass --json. The first difference is always shown.",
   allowPositionals: true,
   read({ page, at, port: pagePort, json }, [path, ...extraArgs]) {
     if (path === undefined || extraArgs.length > 0)

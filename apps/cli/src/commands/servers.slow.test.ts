@@ -80,11 +80,11 @@ test("up prints its banner and each event, and listens to keys until the process
   });
   await shows("Ctrl-C stops everything.");
   assert.match(terminal.stdout, /etcd +http:\S+ {2}in memory.*k kills the leader.* etcd at 127\./s);
-  const [, api] = /Page +(\S+)/.exec(terminal.stdout) ?? [];
+  const [, api] = /Web UI +(\S+)/.exec(terminal.stdout) ?? [];
   await runAt(["etcd-stop", `--api=${api}`]);
   assert.match(terminal.stdout, /\n {2}[\d:.]{12} {10}etcd at \S+ is down\n/);
   listen.mock.calls[0]?.arguments[0]("h");
-  assert.match(terminal.stdout, /o +opens the page\n/);
+  assert.match(terminal.stdout, /o +opens the web UI\n/);
   assert.deepEqual(await interrupt(), { code: 0 });
   assert.match(terminal.stdout, /\n {2}stopping …\n/);
   exit();

@@ -21,7 +21,7 @@ const nodes = flags.nodes.read([], "nodes");
 
 /** The port ranges that `leaderlab up` uses. Each starts at its flag's default. */
 const ports = [
-  { flag: "port", count: 1, what: "the page" },
+  { flag: "port", count: 1, what: "the web UI" },
   { flag: "etcd-port", count: 1, what: "etcd" },
   { flag: "rest-port", count: nodes, what: "the nodes' REST API" },
   { flag: "rpc-port", count: nodes, what: "the nodes' gRPC API" },

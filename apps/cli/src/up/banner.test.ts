@@ -57,7 +57,7 @@ test("the banner mentions a feature only when the lab has it", async () => {
     ],
     [{ bitcoindUrl: "http://127.0.0.1:2" }, /JSON-RPC: .* bitcoin-cli help/],
     [{ webUrl: undefined }, /API +http:\S+\/api\//],
-    [{ hasKeys: true }, /o opens the page, k kills the leader/],
+    [{ hasKeys: true }, /o opens the web UI, k kills the leader/],
     [{ isEmbeddedEtcd: false }, /an external etcd runs in real time/],
     [{ apiUrl: "http://127.0.0.1:1/" }, /leaderlab time pause --api /],
     [{ snapshot: { ...snapshot, sessionTtlSeconds: 1 } }, /TTL +2 s .*minimum; lnd asks for 1 s/],
@@ -79,8 +79,9 @@ test("the banner mentions a feature only when the lab has it", async () => {
     assert.doesNotMatch(rendered, /(?<!npx --no )leaderlab [a-z]/, "it may not be on the PATH");
   }
   const short = { ...plain, isVerbose: false };
-  const titles = (info: BannerInfo) => renderBanner(info, style).match(/(?<=➜ {2})\w+|Try next/g);
-  assert.deepEqual(titles(short), ["Page", "Try next", "Env", "etcd"]);
+  const titles = (info: BannerInfo) =>
+    renderBanner(info, style).match(/(?<=➜ {2})\w+( UI)?|Try next/g);
+  assert.deepEqual(titles(short), ["Web UI", "Try next", "Env", "etcd"]);
   assert.deepEqual(titles({ ...short, isDetached: true })?.slice(4), ["Logs"]);
   assert.deepEqual(titles({ ...short, snapshot: withProxy, peers: [bob] })?.slice(4), [
     "Proxy",

@@ -86,7 +86,7 @@ export function renderBanner(info: BannerInfo, style: Style, columns?: number): 
     "",
     `  ${style.bold(style.good("leaderlab"))} ${info.version}  ready in ${style.bold(`${Math.round(info.readyInMs)} ms`)}`,
     "",
-    format(webUrl === undefined ? ["API", `${apiUrl}api/`] : ["Page", webUrl]),
+    format(webUrl === undefined ? ["API", `${apiUrl}api/`] : ["Web UI", webUrl]),
     "",
     `  ${style.bold("Try next")}`,
     ...(info.isLocked
@@ -222,7 +222,7 @@ function ttlRows({ nodes, sessionTtlSeconds, etcdEndpoints }: ClusterSnapshot): 
 function formatShortcutHint({ hasKeys, webUrl, snapshot }: BannerInfo): string {
   if (!hasKeys) return "";
   const kill = snapshot.etcdEndpoints.length === 0 ? "" : "k kills the leader, ";
-  return `${webUrl === undefined ? "" : "o opens the page, "}${kill}h shows help; `;
+  return `${webUrl === undefined ? "" : "o opens the web UI, "}${kill}h shows help; `;
 }
 
 /** Formats a command for this lab, with `--dir` or `--api` where needed. */
@@ -302,7 +302,7 @@ function nextCommands(info: BannerInfo): string[] {
     ];
   }
   return [
-    `${labCommand(`kill ${first.name}`, info)}    # and watch ${info.webUrl ? "the page" : "the events below"}`,
+    `${labCommand(`kill ${first.name}`, info)}    # and watch ${info.webUrl ? "the web UI" : "the events below"}`,
     ...(info.isVerbose
       ? [
           `curl -sk ${info.nodes[0]?.restUrl}/v1/state`,

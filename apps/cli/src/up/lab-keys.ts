@@ -11,7 +11,7 @@ export interface LabKeysDeps {
 }
 
 const pageHelp = `
-  o       opens the page`;
+  o       opens the web UI`;
 const keysHelp = `
   k       kills the leader
   h       shows this help

@@ -109,7 +109,7 @@ export const upFlags = {
   }),
   "api-listen": flag({
     placeholder: "ADDRESS",
-    help: "The IP address of the page and API, which reveal the macaroons without authentication.",
+    help: "The IP address of the web UI and the API, which reveal the macaroons without authentication.",
     initial: loopback,
     read: anyString,
   }),
@@ -121,7 +121,7 @@ export const upFlags = {
   }),
   port: flag({
     placeholder: "P",
-    help: `The page and API port. In every port flag, 0 picks a free port. Default: ${defaultWebPort}.`,
+    help: `The port of the web UI and the API. In every port flag, 0 picks a free port. Default: ${defaultWebPort}.`,
     read: port,
   }),
   "bitcoind-port": flag({
@@ -210,7 +210,7 @@ export const upFlags = {
     initial: "",
     read: anyString,
   }),
-  "no-web": toggle("Serve the API without the page. Lab commands still work."),
+  "no-web": toggle("Serve the API without the web UI. Lab commands still work."),
   verbose: toggle(
     "Also print the URLs of the course and bitcoind, the log folder, the TTL and every startup event.",
   ),

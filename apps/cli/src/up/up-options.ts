@@ -26,7 +26,7 @@ export const upCommandLine: CommandLine<typeof flags, UpOptions> = {
   name: "up",
   forms: ["[flags]"],
   about:
-    "Runs a lab: an in-memory etcd, simulated nodes lnd-1, lnd-2 … that compete for leadership, and a web page. With --dir, it is a persistent Lightning network for daily development.",
+    "Runs a lab: an in-memory etcd, simulated nodes lnd-1, lnd-2 … that compete for leadership, and a web UI. With --dir, it is a persistent Lightning network for daily development.",
   flags,
   groups: {
     Everyday: ["dir", "detach", "fresh", "seed", "locked", "nodes", "lnd-version", "lnd-flag"],

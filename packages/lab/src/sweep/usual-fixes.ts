@@ -9,20 +9,20 @@ import {
 import type { FaultDescription } from "./describe-fault.ts";
 import type { Finding } from "./finding.ts";
 
-/** The failover guide has a row for each of these, and for the usual fix of each fault. */
+/** docs/guides/safe-payments.md explains each of these, and the usual fix of each fault. */
 export const usualFixes = {
   reconnect: "Connect again after any error, and never give up.",
   resubscribe: "Subscribe again after any end of a stream. A graceful stop ends it with status OK.",
   catchUp:
     "Pass your last settle_index. lnd replays nothing for an index of 0, so also look up your open invoices after each reconnect.",
   trackPayment:
-    "Call TrackPaymentV2 until the payment is final, and book its fee. After a broken call, NOT_FOUND is no reason to refund: send the same invoice again, unless it is an AMP invoice.",
+    "Call TrackPaymentV2 until the payment is final, and book its fee. After an interrupted call, NOT_FOUND is no reason to refund: send the same invoice again, unless it is an AMP invoice.",
   spendOnce:
-    "A broken call can take effect after a lookup has found nothing, so make a second one harmless. Keep a keysend's preimage, and give every attempt of SendCoins the same outpoints, which needs lnd 0.18.3.",
+    "An interrupted call can take effect after a lookup has found nothing, so make a second one harmless. Keep a keysend's preimage, and give every attempt of SendCoins the same outpoints, which needs lnd 0.18.3.",
   resolveHold:
     "Look the invoice up or reopen SubscribeSingleInvoice after an error, and repeat SettleInvoice or CancelInvoice until it succeeds, or a lookup shows that the invoice is settled, canceled or deleted.",
   bookOnce:
-    "A broken call may have taken effect, and an update may arrive twice. Ask lnd until it answers, and book each hash once.",
+    "An interrupted call may have taken effect, and an update may arrive twice. Ask lnd until it answers, and book each hash once.",
 } as const;
 
 /** Returns the fix for a mistake that the lab has seen the app make, if there is one. */
@@ -40,8 +40,8 @@ export function chooseFix(
   if (wasPending && usualFix?.isSupported(calls) && !findings[0]?.isInLaterRun)
     return usualFix.text;
   if (has("held")) return usualFixes.resolveHold;
-  const brokenCallFix = chooseFixForBrokenCall(calls);
-  if (brokenCallFix) return brokenCallFix;
+  const interruptedCallFix = chooseFixForInterruptedCall(calls);
+  if (interruptedCallFix) return interruptedCallFix;
   if (has("invoice")) return chooseInvoiceFix(calls.interrupted, allLaterCalls);
   return has("payment") ? usualFixes.trackPayment : undefined;
 }
@@ -61,8 +61,8 @@ function chooseInvoiceFix(interrupted: readonly TracedCall[], later: readonly Tr
   return hasReopened ? usualFixes.catchUp : usualFixes.resubscribe;
 }
 
-/** Chooses the fix for a broken call whose outcome the app has never found out. */
-function chooseFixForBrokenCall({ interrupted, later }: FaultCalls): string | undefined {
+/** Chooses the fix for an interrupted call whose outcome the app has never found out. */
+function chooseFixForInterruptedCall({ interrupted, later }: FaultCalls): string | undefined {
   for (const { method } of interrupted.filter(({ end }) => end && end.code !== "OK")) {
     if (sendsPayment(method) && !later.some(reportsPaymentOutcome)) return usualFixes.trackPayment;
     if (later.some((call) => call.method === method)) continue;

@@ -9,7 +9,7 @@ export const repeatedWrite: CheckRule = {
   reason:
     "lnd may have executed a call whose connection broke. A proxy that sends it again makes two invoices from one AddInvoice, and pays twice for one SendCoins. Every gRPC call is a POST, as is nearly every write of the REST API.",
   advice:
-    "Let the proxy retry a POST only if it could not connect. Look for HAProxy's `retry-on`, nginx's `non_idempotent`, Caddy's `lb_retry_match` or Envoy's `retry_policy`. For gRPC, run HAProxy in `mode tcp`: in HTTP mode, it reports a broken call as refused, and the client then sends it again.",
+    "Let the proxy retry a POST only if it could not connect. Look for HAProxy's `retry-on`, nginx's `non_idempotent`, Caddy's `lb_retry_match` or Envoy's `retry_policy`. For gRPC, run HAProxy in `mode tcp`: in HTTP mode, it reports an interrupted call as refused, and the client then sends it again.",
   example: {
     wrong: "retry-on all-retryable-errors",
     right: "retry-on conn-failure",

@@ -41,7 +41,7 @@ export const crash: FaultKind<"crash"> & { hitsApp: true } = {
   describe: (injection) =>
     `Your app was killed ${describeMoment(injection.fault.point, "lnd")}.${describeMissedPayment(injection)}`,
   usualFix: {
-    text: "Store each invoice and payment before you hand it out or send it. At startup, look up each pending invoice, and treat each pending payment as a broken call.",
+    text: "Store each invoice and payment before you hand it out or send it. At startup, look up each pending invoice, and treat each pending payment as an interrupted call.",
     isSupported: ({ later }) => !later.some(isAboutFunds),
   },
 };
