@@ -69,7 +69,7 @@ and in every version. It leaves out lnd's background calls.
 
 A takeover writes, so it fails under NOSPACE. A node that starts quickly, as in a lab or with \`--sim.kdf-time=0s\`, skips most of the reads if its database answers within 5 ms.
 
-Version 2 scenarios make every call. To save CPU time, \`sim\`, \`check\`, \`timing\` and the page ["Your cluster"](reference/worst-cases.md#your-cluster) replace most reads with a delay of the same length.
+Version 2 scenarios make every call. To save CPU time, \`sim\`, \`check\`, \`timing\` and the view ["Your cluster"](reference/worst-cases.md#your-cluster) replace most reads with a delay of the same length.
 In \`sim\` and \`check\`, a starting node therefore notices a fault only when that delay ends. \`rpcError\` and \`rpcDelay\` can miss the skipped reads, and the delay leaves out the time that etcd's members need to reach a quorum.
 
 ### How streams end

@@ -7,7 +7,7 @@ import { listVisibleFlags } from "../apps/cli/src/command-line/flag.ts";
 import { commands } from "../apps/cli/src/command-table.ts";
 import { runAt } from "../apps/cli/src/testing/fake-terminal.ts";
 import { contentsPath, isGuide, parseContents } from "../scripts/manual/contents.ts";
-import { listExamples } from "../scripts/manual/example-links.ts";
+import { listExamples, listExcerpts } from "../scripts/manual/example-links.ts";
 import { referencePages } from "../scripts/write-reference.ts";
 import { assertShows } from "./harness/sample-output.ts";
 import { temporaryFolder } from "./harness/temporary-folder.ts";
@@ -15,7 +15,9 @@ import { withoutCode } from "./tidy/markdown.ts";
 import { projectFiles, root } from "./tidy/source-files.ts";
 
 const read = (path: string) => readFileSync(join(root, path), "utf8");
-const pages = projectFiles().filter(({ path }) => /^(docs\/.*|[A-Z]+|.*\/README)\.md$/.test(path));
+const pages = projectFiles().filter(({ path }) =>
+  /^((docs|contributing)\/.*|[A-Z]+|.*\/README)\.md$/.test(path),
+);
 
 for (const [page, render] of Object.entries(referencePages)) {
   test(`${page} matches the code`, async () => {
@@ -99,6 +101,25 @@ test("every file in examples/ is included by a page", () => {
     files.map(({ path }) => path).filter((path) => !included.includes(path)),
     [],
   );
+});
+
+test("an example that is not folded away has an excerpt", () => {
+  const missing = pages.flatMap(({ path, text }) => {
+    const excerpted = listExcerpts(text).map((excerpt) => excerpt.path);
+    return listExamples(text.replace(/<details>.*?<\/details>/gs, ""))
+      .filter((example) => !excerpted.includes(example))
+      .map((example) => `${path}: ${example}`);
+  });
+  assert.deepEqual(missing, []);
+});
+
+test("every excerpt has the lines of its example, apart from indentation and marked gaps", () => {
+  const unindent = (code: string) => code.replace(/^ +/gm, "");
+  const excerpts = pages.flatMap(({ text }) => listExcerpts(text));
+  assert.ok(excerpts.length > 0);
+  for (const { path, code } of excerpts)
+    for (const part of unindent(code).split(/^(?:\/\/|#) …$/m))
+      assert.ok(unindent(read(path)).includes(part.trim()), `${path} does not have:\n${part}`);
 });
 
 test("every flag in a documented command line exists, in its preferred spelling", async () => {

@@ -24,6 +24,15 @@ test("a paragraph that only links to an example becomes its code, and a sentence
   assert.ok(pages.get("examples-a-js.md")?.includes(code));
 });
 
+test("the whole example replaces its excerpt, but not a later code block", () => {
+  const later = "Run it:\n\n```sh\nnode a.js\n```\n";
+  const page = render({
+    "docs/a.md": `# A\n\n[examples/a.js](../examples/a.js)\n\n\`\`\`js\nrun();\n\`\`\`\n\n${later}`,
+    "examples/a.js": "setUp();\nrun();\n",
+  }).get("a.md");
+  assert.ok(page?.endsWith(`setUp();\nrun();\n\`\`\`\n\n</figure>\n\n${later}`), page);
+});
+
 test("links between the repository's folders lead to the site's pages", () => {
   const pages = render({
     "docs/a.md": "[b](../CHANGELOG.md#next) `[c](d)` [e](#f) [g](https://example.com/h.md)",

@@ -12,7 +12,7 @@ export const mainDifferences: Differences = {
   "Peers after a failover":
     "A successor gets all peers at once, or within 2 s with `--lag`. A real peer that accepts no inbound connections keeps dialling the dead leader's address (3 of 3 runs). A peer that opened the connection [stays with a frozen leader](split-brain.md#which-node-a-peer-keeps) until a ping times out. Such a peer never left an old leader that kept running (3 of 3 runs), so the successor's streams missed its payments. [Route the peer port to the leader](guides/one-node-to-cluster.md#the-peer-port), and drill with a channel.",
   "Interrupted payments":
-    "A simulated successor resumes each payment, and sends its missing parts. lnd only waits for the parts already sent, and after a freeze under load it [often left payments `IN_FLIGHT`](evidence.md#a-frozen-leader). Test your app with [a payment that hangs](reference/counterparty.md#stuck-payments). Follow [the rule for refunds](guides/failover.md#when-a-refund-is-safe).",
+    "A simulated successor resumes each payment, and sends its missing parts. lnd only waits for the parts already sent, and after a freeze under load it [often left payments `IN_FLIGHT`](evidence.md#a-frozen-leader). Test your app with [a payment that hangs](reference/counterparty.md#stuck-payments). Follow [the rule for refunds](guides/safe-payments.md#when-a-refund-is-safe).",
   "Old channel states":
     "The lab has no breaches or justice transactions. A real node that publishes a revoked state can lose the channel's funds. Never start lnd on a database backup or a lagging replica; keep [channel backups](guides/one-node-to-cluster.md#channel-backups) as a last resort.",
   Confirmations:

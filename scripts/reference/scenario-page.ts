@@ -108,7 +108,7 @@ ${table(["kind", "fields"], eventRows())}
 - \`changeSeen\` is an update from the \`watch\` of an \`etcd\` step. \`proxyTurned\` means that the proxy switched nodes, and \`knobsTurned\` that a node's \`--sim.*\` settings changed.
 - When a step removes an election key, the event is \`leaseExpired\`, and \`removedBy\` is \`revokeLease\`, \`deleteKey\` or \`wipe\`. After a handover it is \`watchdog\`. Passwords never appear in events.
 - A \`failover\` counts from when the leader was killed, began to stop or lost its lease. After a pause or a partition, clients can be down for longer than that.
-- \`isDryRun\` marks the page's own [dry runs](lab.md#downtime), and \`invoicesPaused\` means that they have paused.
+- \`isDryRun\` marks the web UI's own [dry runs](lab.md#downtime), and \`invoicesPaused\` means that they have paused.
 `;
 }
 

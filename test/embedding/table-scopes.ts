@@ -78,7 +78,7 @@ export const createScopes: Readonly<Record<string, CreateScope>> = {
       const election = new Election(session, name);
       await election.campaign("first", { signal });
       const values = { client, clock, session, election, name, signal, value: "a", ttlSeconds: 60 };
-      return { variables: { ...values, openSession: open, observeLeader, Mutex } };
+      return { variables: { ...values, openSession: open, observeLeader, Election, Mutex } };
     };
   },
 };

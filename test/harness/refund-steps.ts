@@ -1,9 +1,12 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 
-/** Reads the failover guide's steps for a withdrawal that stays reserved, so that a test can follow them. */
+/** Reads the manual's steps for a withdrawal that stays reserved, so that a test can follow them. */
 export function readRefundSteps() {
-  const guide = readFileSync(new URL("../../docs/guides/failover.md", import.meta.url), "utf8");
+  const guide = readFileSync(
+    new URL("../../docs/guides/safe-payments.md", import.meta.url),
+    "utf8",
+  );
   const section = guide.split("### Check a withdrawal that stays reserved")[1] ?? "";
   const command = /`lncli (.+?)`/.exec(section)?.[1] ?? assert.fail("The guide has no command.");
   const rows = [...section.matchAll(/^\| [^|`]*`(.+?)`[^|]*\| (\w+)/gm)];

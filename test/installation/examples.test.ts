@@ -11,7 +11,7 @@ import { type Example, findExamples, writeExamples } from "../embedding/document
 import { needs, parts } from "../harness/required-part.ts";
 import type { InstalledCopy } from "./installed-copy.ts";
 import { installWithExamples, runExamples } from "./installed-examples.ts";
-import { testReadme } from "./readme.ts";
+import { testFirstSweep, testReadme } from "./readme.ts";
 
 const examples = findExamples();
 const oldExamples = listOldExamples();
@@ -78,6 +78,7 @@ test("the examples of every release are strict TypeScript, with the types of all
 // An installation is expensive, so the README and the compatibility tests share this one.
 for (const register of [
   testReadme,
+  testFirstSweep,
   testOldPrograms,
   testOldCommandLines,
   testOldLabCommands,

@@ -7,12 +7,12 @@ const examples = findExamples();
 const connecting = examples.filter(
   ({ runner, code }) => runner === "node:test" && /\bmacaroon\b/.test(code),
 );
-const inReadme = connecting.filter(({ name }) => name.startsWith("README"));
+const firstSweep = connecting.filter(({ name }) => name.startsWith("docs/guides/failover.md"));
 /** All examples run on the oldest Node. Newer ones are stricter about TLS, so they connect to a node. */
 const versions = [
   ["20.19", parts.node20, examples],
-  ["22", parts.node22, inReadme],
-  ["24", parts.node24, inReadme],
+  ["22", parts.node22, firstSweep],
+  ["24", parts.node24, firstSweep],
   ["26", parts.node26, connecting],
 ] as const;
 const needed = needs(parts.dash, parts.curl, parts.jq, ...versions.map(([, node]) => node));

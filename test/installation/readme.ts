@@ -7,15 +7,14 @@ import { assertShows } from "../harness/sample-output.ts";
 import { root } from "../tidy/source-files.ts";
 import type { InstalledCopy } from "./installed-copy.ts";
 
-const readme = readFileSync(join(root, "README.md"), "utf8");
-const blocks = [...readme.matchAll(/^```(\w*).*\n([\s\S]*?)^```$/gm)].map(
-  ([, language = "", text = ""]) => ({ language, text }),
-);
-const readBlock = (language: string) =>
-  blocks.find((block) => block.language === language)?.text ?? assert.fail(language);
-
-const findInReadme = (pattern: RegExp) =>
-  pattern.exec(readme)?.[1] ?? assert.fail(`the README has nothing that matches ${pattern}`);
+const read = (path: string) => readFileSync(join(root, path), "utf8");
+const listBlocks = (page: string) =>
+  [...page.matchAll(/^```(\w*).*\n([\s\S]*?)^```$/gm)].map(([, language = "", text = ""]) => ({
+    language,
+    text,
+  }));
+const find = (page: string, pattern: RegExp) =>
+  pattern.exec(page)?.[1] ?? assert.fail(`the page has nothing that matches ${pattern}`);
 
 /** Masks port numbers, because a new lab picks other ports if the default ones are in use. */
 const maskPorts = (text: string) => text.replace(/:\d{4,5} +/g, ":PORT ");
@@ -26,44 +25,54 @@ const maskPorts = (text: string) => text.replace(/:\d{4,5} +/g, ":PORT ");
  */
 export function testReadme(getCopy: () => InstalledCopy, options: TestOptions): void {
   test("the README's commands print what it shows", options, async (t) => {
+    const readme = read("README.md");
+    const blocks = listBlocks(readme);
     const copy = getCopy();
     const folder = join(copy.folder, "readme");
     const run = (command: string) => copy.runIn(folder, "sh", "-c", command);
     mkdirSync(folder);
-    const source = readBlock("js");
-    assert.notEqual(applyDiff(source, readBlock("diff")), source, "the fix must apply to the test");
-    writeFileSync(join(folder, findInReadme(/save the test as `(.*?)`/)), source);
-    // This stands in for `npm start`, which has a test of its own. Only its page has the default port.
+    // This stands in for `npm start`, which has a test of its own. Only its web UI has the default port.
     const freePorts = ["rpc", "rest", "etcd"].map((name) => `--${name}-port=0`);
     await using first = copy.leaderlab("up", "--peer", ...freePorts);
     const hasDefaultPort = /ready/.test(await first.line(/ready in|is in use/));
     t.after(() => run("npx --no leaderlab down --dir .lab"));
-    assert.match((await run(findInReadme(/^(npx .* help)$/m))).output, /Usage: leaderlab/);
+    assert.match((await run(find(readme, /^(npx .* help)$/m))).output, /Usage: leaderlab/);
 
     const exitCodes: (number | null)[] = [];
     for (const [index, { language, text }] of blocks.entries()) {
       if (language !== "sh" || text.startsWith("npm ")) continue;
-      const { code, output } = await run(text);
-      const sample = maskPorts(blocks[index + 1]?.text ?? "");
-      // Node's test reporters put their own indentation and prefixes before an error's lines.
-      const isTestRun = text.startsWith("node --test");
-      assertShows(maskPorts(output), isTestRun ? sample.replace(/^/gm, "…") : sample);
-      exitCodes.push(code);
-      if (text.includes(" up ")) await payAndStop(run);
+      let output = "";
+      for (const line of text.trim().split("\n")) {
+        const result = await run(line.replace("INVOICE", /lnbcrt\w+/.exec(output)?.[0] ?? ""));
+        output = result.output;
+        exitCodes.push(result.code);
+      }
+      assertShows(maskPorts(output), maskPorts(blocks[index + 1]?.text ?? ""));
     }
-    // `up` and the scenario succeed. The shop's test and the probe's check fail.
-    assert.deepEqual(exitCodes, [0, 1, 0, 1]);
+    // Only the check of the faulty probe fails.
+    assert.deepEqual(exitCodes, [0, 0, 0, 0, 1, 0]);
+    assert.match((await run(find(readme, /`(npx [^`]* down)`/))).output, /\.lab has stopped/);
     if (!hasDefaultPort) return t.diagnostic("Another program had the default port.");
-    const course = await fetch(findInReadme(/<(http:[^>]*\/learn\/)>/));
+    const course = await fetch(find(readme, /<(http:[^>]*\/learn\/)>/));
     assert.match(await course.text(), /<title>/);
   });
 }
 
-/** Runs the commands that the README gives in the text after `up`, which name no lab. */
-async function payAndStop(run: (command: string) => Promise<{ readonly output: string }>) {
-  const added = await run(".lab/bin/lncli addinvoice 1000");
-  const invoice = /lnbcrt\w+/.exec(added.output)?.[0] ?? assert.fail(added.output);
-  const pay = findInReadme(/`(npx [^`]* pay .*?)`/).replace("INVOICE", invoice);
-  assert.match((await run(pay)).output, /alice paid lnd 1,000 sat/);
-  assert.match((await run(findInReadme(/`(npx [^`]* down)`/))).output, /\.lab has stopped/);
+/** Registers a test of the faulty shop in the failover guide. Its fixed version runs with the other examples. */
+export function testFirstSweep(getCopy: () => InstalledCopy, options: TestOptions): void {
+  test("the failover guide's shop fails as the guide shows", options, async () => {
+    const guide = read("docs/guides/failover.md");
+    const [source = "", command = "", sample = "", diff = ""] = listBlocks(guide).map(
+      ({ text }) => text,
+    );
+    assert.notEqual(applyDiff(source, diff), source, "the fix must apply to the test");
+    const copy = getCopy();
+    const folder = join(copy.folder, "first-sweep");
+    mkdirSync(folder);
+    writeFileSync(join(folder, find(guide, /save this test as `(.*?)`/)), source);
+    const { code, output } = await copy.runIn(folder, "sh", "-c", command);
+    assert.equal(code, 1);
+    // Node's test reporters put their own indentation and prefixes before an error's lines.
+    assertShows(output, sample.replace(/^/gm, "…"));
+  });
 }

@@ -45,10 +45,10 @@ export class Project {
   }
 }
 
-/** Registers the tests of what every system supports: the README and Get started. */
+/** Registers the tests of what every system supports: the examples and Get started. */
 export function testUserJourney(runNode: RunNode, needed: SkipOptions): void {
   const options = { ...needed, timeout: 600_000 };
-  test("the README's test and the examples pass", options, (t) => runExamples(t, runNode));
+  test("the first sweep and the examples pass", options, (t) => runExamples(t, runNode));
   test("a stored lab is paid, refuses a second owner, and survives a kill", options, (t) =>
     useStoredLab(new Project(t, runNode), runNode),
   );
@@ -79,7 +79,7 @@ export function testUserJourney(runNode: RunNode, needed: SkipOptions): void {
 async function runExamples(context: TestContext, runNode: RunNode): Promise<void> {
   const { folder } = new Project(context, runNode);
   const examples = findExamples().filter(
-    ({ name, runner }) => runner === "node:test" && /^(README|examples)/.test(name),
+    ({ name, runner }) => runner === "node:test" && /^(docs\/guides\/failover|examples)/.test(name),
   );
   assert.ok(examples.length > 10);
   writeExamples(folder, examples, ".test.mjs");

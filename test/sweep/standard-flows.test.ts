@@ -1,4 +1,4 @@
-// Runs the examples of the failover guide on the sample wallet, as it is and with one mistake each.
+// Runs the examples of the guide to the standard flows on the sample wallet, as it is and with one mistake each.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -14,8 +14,8 @@ import {
   sweepWith,
 } from "./copy-example.ts";
 
-const guide = readFileSync(join(root, "docs/guides/failover.md"), "utf8");
-const flowTable = /\| flow \|.*?\n\n/s.exec(guide)?.[0] ?? "";
+const guide = readFileSync(join(root, "docs/guides/standard-flows.md"), "utf8");
+const flowTable = guide.match(/^\| flow \|.*?\n\n/gms)?.join("") ?? "";
 const flows = [...flowTable.matchAll(/`(.+?)`/g)].map(([, name = ""]) => name);
 const outcomeLine = /const \{ status, fee_msat \} = .*/;
 const trustsItsCall: Edit = [outcomeLine, outcomeLine.exec(guide)?.[0] ?? ""];
@@ -37,7 +37,7 @@ describe("the standard flows", { concurrency: 3 }, () => {
     const { code, output } = await runExample(["flows.test.mjs"], { adapter: [skip] });
     assert.equal(code, 0, output);
     assert.match(output, /ℹ pass 0\n/);
-    assertShown("failover.md", /the other \d+ flows/.exec(output)?.[0] ?? "");
+    assertShown("standard-flows.md", /the other \d+ flows/.exec(output)?.[0] ?? "");
   });
 
   const unswept = [
@@ -52,7 +52,7 @@ describe("the standard flows", { concurrency: 3 }, () => {
       const [summary = ""] = /^.*: Your app survived .* other faults, .*/m.exec(output) ?? [];
       assert.ok(code === 0 && summary !== "", output);
       assert.doesNotMatch(output, /not turned on|Late|Not confirmed/);
-      if (flow === "withdrawal") assertShown("failover.md", summary);
+      if (flow === "withdrawal") assertShown("standard-flows.md", summary);
       if (flow === "failed withdrawal")
         assert.match(output, /left funds for a person to check after kill before:SendPaymentV2/);
     });
@@ -232,7 +232,7 @@ describe("the standard flows", { concurrency: 3 }, () => {
     const adapter = [impatient("kill unpaid")];
     const red = await runFlows("overpaid deposit", { ...options, adapter });
     const [hint = "", entry = ""] = /To accept .*: "(.*)"/.exec(red.output) ?? [];
-    assertShown("failover.md", hint);
+    assertShown("standard-flows.md", hint);
     const { code, output } = await runFlows("overpaid deposit", {
       ...options,
       adapter: [...adapter, accept(entry)],
@@ -274,6 +274,6 @@ describe("the standard flows", { concurrency: 3 }, () => {
 test("the sweep fails as the guide shows if the wallet trusts its payment call", async () => {
   const { code, output } = await runExample(["wallet.test.mjs"], { wallet: [trustsItsCall] });
   for (const start of ["Your app did not", "lnd:", "App saw", "Usual fix", "To replay"])
-    assertShown("failover.md", new RegExp(`${start}.*`).exec(output)?.[0] ?? "");
+    assertShown("standard-flows.md", new RegExp(`${start}.*`).exec(output)?.[0] ?? "");
   assert.equal(code, 1);
 });

@@ -328,11 +328,14 @@ test("a crash that throws leaves none of the app's calls hanging", async () => {
   await assert.rejects(Promise.resolve(call), { code: "ECONNRESET" });
 });
 
-test("the failover guide has every usual fix", () => {
-  const guide = readFileSync(new URL("../../docs/guides/failover.md", import.meta.url), "utf8");
+test("the guide to safe payments has every usual fix", () => {
+  const guide = readFileSync(
+    new URL("../../docs/guides/safe-payments.md", import.meta.url),
+    "utf8",
+  );
   const ownFixes = faultKinds.flatMap(({ usualFix }) => usualFix?.text ?? []);
   for (const fix of [...Object.values(usualFixes), ...ownFixes])
-    assert.ok(guide.replaceAll("`", "").includes(fix), fix);
+    assert.ok(guide.replaceAll(/[`*]/g, "").includes(fix), fix);
 });
 
 test("a lookup counts although it reached a single node before its wallet was open", async () => {

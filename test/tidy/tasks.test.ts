@@ -57,13 +57,13 @@ test("a workspace whose quick tests read test/data or examples declares those fi
   assert.deepEqual(undeclared, []);
 });
 
-test("CONTRIBUTING.md or a page of docs/ documents every LEADERLAB_ variable", () => {
+test("test/README.md or a page of docs/ documents every LEADERLAB_ variable", () => {
   const names = (text: string) => text.match(/\bLEADERLAB_[A-Z0-9_]+/g) ?? [];
   const docs = files
     .filter(({ path }) => /^docs\/(?!decisions\/).+\.md$/.test(path))
     .map(({ text }) => text);
   const documented = new Set(
-    names([readFileSync(`${root}/CONTRIBUTING.md`, "utf8"), ...docs].join("\n")),
+    names([readFileSync(`${root}/test/README.md`, "utf8"), ...docs].join("\n")),
   );
   const used = files
     .filter(({ path }) => !path.endsWith(".md") && !path.startsWith("test/data/"))
