@@ -13,6 +13,7 @@ export const listedVersions = [
   "0.5.0",
   "0.6.0",
   "0.7.0",
+  "0.8.0",
 ] as const;
 export type OlderVersion = (typeof listedVersions)[number];
 
@@ -29,6 +30,7 @@ const fileNames: Readonly<Record<OlderVersion, string>> = {
   "0.5.0": "0.5.0",
   "0.6.0": "0.6.0",
   "0.7.0": "0.7.0",
+  "0.8.0": "0.8.0",
 };
 
 /** A version's public surface: exported values by module, flags by command, and playground API routes. */
