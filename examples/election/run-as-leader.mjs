@@ -1,6 +1,6 @@
 import { Election, openSession } from "leaderlab/election";
 
-/** Stops the work this long before the lease can expire. It must exceed one call of `work`. */
+/** How long before the lease can expire the work stops. It must exceed the slowest call of `work`. */
 const marginMs = 2000;
 
 /** Waits until this process leads, and then calls `work` once a second for as long as that is safe. */

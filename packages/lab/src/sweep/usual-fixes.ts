@@ -14,13 +14,13 @@ export const usualFixes = {
   reconnect: "Connect again after any error, and never give up.",
   resubscribe: "Subscribe again after any end of a stream. A graceful stop ends it with status OK.",
   catchUp:
-    "Pass your last settle_index. lnd replays nothing for an index of 0, so also look up your open invoices after each reconnect.",
+    "Pass your last settle_index. Until your first payment that index is 0, for which lnd replays nothing, so also look up your open invoices after each reconnect.",
   trackPayment:
-    "Call TrackPaymentV2 until the payment is final, and book its fee. After an interrupted call, NOT_FOUND is no reason to refund: send the same invoice again, unless it is an AMP invoice.",
+    "Call TrackPaymentV2 until the payment is final, and book its fee. If your payment call was interrupted, don't refund on NOT_FOUND. Retry with the same invoice instead, unless it is a reusable AMP invoice.",
   spendOnce:
-    "An interrupted call can take effect after a lookup has found nothing, so make a second one harmless. Keep a keysend's preimage, and give every attempt of SendCoins the same outpoints, which needs lnd 0.18.3.",
+    "An interrupted call can take effect after a lookup has found nothing, so make retries idempotent. For a keysend, reuse the preimage. For SendCoins, pass the same outpoints, which needs lnd 0.18.3.",
   resolveHold:
-    "Look the invoice up or reopen SubscribeSingleInvoice after an error, and repeat SettleInvoice or CancelInvoice until it succeeds, or a lookup shows that the invoice is settled, canceled or deleted.",
+    "If SubscribeSingleInvoice fails, reopen it or look the invoice up. Retry SettleInvoice or CancelInvoice until the call succeeds. You can also stop once a lookup shows that the invoice is settled, canceled or deleted.",
   bookOnce:
     "An interrupted call may have taken effect, and an update may arrive twice. Ask lnd until it answers, and book each hash once.",
 } as const;
