@@ -16,7 +16,7 @@ export const usualFixes = {
   catchUp:
     "Pass your last settle_index. Until your first payment that index is 0, for which lnd replays nothing, so also look up your open invoices after each reconnect.",
   trackPayment:
-    "Call TrackPaymentV2 until the payment is final, and book its fee. If your payment call was interrupted, don't refund on NOT_FOUND. Retry with the same invoice instead, unless it is a reusable AMP invoice.",
+    "Call TrackPaymentV2 until the payment is final, and book its fee. If your payment call was interrupted, don't refund on NOT_FOUND. Retry with the same invoice instead, unless it is an AMP invoice, which lnd would pay again.",
   spendOnce:
     "An interrupted call can take effect after a lookup has found nothing, so make retries idempotent. For a keysend, reuse the preimage. For SendCoins, pass the same outpoints, which needs lnd 0.18.3.",
   resolveHold:
