@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import dns from "node:dns";
 import { once } from "node:events";
-import { type AddressInfo, connect, createServer } from "node:net";
-import { test } from "node:test";
+import { get, type IncomingMessage } from "node:http";
+import { type AddressInfo, connect, createServer, Server } from "node:net";
+import { text } from "node:stream/consumers";
+import { type TestContext, test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { startLeaderProxy } from "./leader-proxy.ts";
 import { startGate } from "./sockets/gate.ts";
@@ -64,4 +66,62 @@ test("an onRoute callback that throws only closes that connection", async (t) =>
   await new Promise((resolve) => client.resume().once("close", resolve));
   assert.match(String(faults), /bug in the callback/);
   assert.equal(gate.connections, 0);
+});
+
+/**
+ * Returns the options of a proxy with all three ports, and a function that counts the ports that it
+ * has open. Its only backend never responds, so there is no leader.
+ */
+async function prepareProxy(t: TestContext) {
+  const backend = createServer((socket) => socket.on("error", () => {}).resume()).listen(listen);
+  t.after(() => backend.close());
+  await once(backend, "listening");
+  const backendPort = (backend.address() as AddressInfo).port;
+  const address = `127.0.0.1:${backendPort}`;
+  const backends = [{ name: "lnd-1", grpcAddress: address, restAddress: address }];
+  const ports = { grpc: listen, rest: listen, admin: listen };
+  const { mock } = t.mock.method(Server.prototype, "listen");
+  const countOpenPorts = () => mock.calls.filter((call) => (call.this as Server).listening).length;
+  const options = { backends, clock: createVirtualClock(), ...ports, onFault };
+  return { options, backendPort, countOpenPorts };
+}
+
+async function httpGet(address: string | undefined, path: string) {
+  const request = get({ ...requireAddress(address ?? ""), path, agent: false });
+  const [response] = (await once(request, "response")) as [IncomingMessage];
+  return { status: response.statusCode, body: await text(response) };
+}
+
+test("a proxy lists its gRPC and REST ports, and its metrics count each one's clients", async (t) => {
+  await using proxy = await startLeaderProxy((await prepareProxy(t)).options);
+  assert.deepEqual(
+    proxy.gates.map(({ name, address }) => [name, address]),
+    [
+      ["grpc", proxy.grpcAddress],
+      ["rest", proxy.restAddress],
+    ],
+  );
+  assert.equal((await httpGet(proxy.restAddress, "/v1/state")).status, 503);
+  const { body } = await httpGet(proxy.adminAddress, "/metrics");
+  assert.deepEqual(body.match(/^.*refused_no_leader.*$/gm), [
+    'leaderlab_proxy_connections_total{gate="grpc",outcome="refused_no_leader"} 0',
+    'leaderlab_proxy_connections_total{gate="rest",outcome="refused_no_leader"} 1',
+  ]);
+});
+
+test("a proxy that stops closes all its ports", async (t) => {
+  const { options, countOpenPorts } = await prepareProxy(t);
+  const proxy = await startLeaderProxy(options);
+  const whileRunning = countOpenPorts();
+  await proxy.stop();
+  assert.deepEqual([whileRunning, countOpenPorts()], [3, 0]);
+});
+
+test("a proxy that finds one of its ports in use leaves none of the others open", async (t) => {
+  const { options, backendPort, countOpenPorts } = await prepareProxy(t);
+  for (const name of ["grpc", "rest", "admin"]) {
+    const starting = startLeaderProxy({ ...options, [name]: { ...listen, port: backendPort } });
+    await assert.rejects(starting, { code: "EADDRINUSE" });
+    assert.equal(countOpenPorts(), 0, name);
+  }
 });
