@@ -1,6 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { allowsHandover, assumesFence, getWatchdogSchedule, hasHandover } from "./watchdog.ts";
+import {
+  allowsHandover,
+  assumesFence,
+  getWatchdogSchedule,
+  handoverRule,
+  hasHandover,
+} from "./watchdog.ts";
 
 test("the watchdog's margin grows by a second for every 30 s of TTL, and it polls twice within it", () => {
   for (const [ttlSeconds, marginMs, intervalMs] of [
@@ -17,6 +23,10 @@ test("the handover needs both the watchdog and the fence", () => {
   assert.equal(allowsHandover({ watchdog: true, fence: true }), true);
   for (const safeguards of [{}, { watchdog: true }, { watchdog: false, fence: true }])
     assert.equal(allowsHandover(safeguards), false);
+});
+
+test("turning on the safeguards that the handover's rule lists allows the handover", () => {
+  assert.equal(allowsHandover(handoverRule.needs), true);
 });
 
 test("the times assume the fence, and allow for the handover, only with the watchdog on Postgres", () => {

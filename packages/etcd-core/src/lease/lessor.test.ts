@@ -93,3 +93,23 @@ test("the keys of a lease are listed in order, and only on request", () => {
   assert.deepEqual(lessor.timeToLive(1n, false).keys, []);
   assert.deepEqual(lessor.sortedLeaseKeys(1n), ["a", "b"]);
 });
+
+test("leases expire only on the leader, and a new leader restarts their TTL with a grace period", () => {
+  const { lessor, time } = createLessor();
+  const readExpiries = () => [lessor.expiryMs(1n), lessor.expiryMs(2n)];
+  lessor.grant(1n, 5);
+  lessor.stopCounting();
+  time.nowMs = 60_000;
+  assert.deepEqual([lessor.expiryMs(1n), lessor.expiredIds(10)], [undefined, []]);
+  lessor.count(1000);
+  lessor.grant(2n, 3);
+  assert.deepEqual(readExpiries(), [66_000, 63_000]);
+  for (const [nowMs, expired] of [
+    [62_999, []],
+    [63_000, [2n]],
+    [66_000, [2n, 1n]],
+  ] as const) {
+    time.nowMs = nowMs;
+    assert.deepEqual(lessor.expiredIds(10), expired, `at ${nowMs} ms`);
+  }
+});
