@@ -74,7 +74,8 @@ for (const [problem, text] of Object.entries(brokenFiles)) {
 }
 
 const hangs = {
-  "waits forever": "new Promise(() => setInterval(() => {}, 1000))",
+  "waits forever":
+    "import('node:net').then((net) => new Promise(() => net.createServer().listen(0, '127.0.0.1')))",
   "blocks the event loop": "{ for (;;); }",
 };
 for (const [problem, body] of Object.entries(hangs)) {

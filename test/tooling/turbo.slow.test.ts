@@ -26,7 +26,7 @@ async function build(code: string): Promise<number> {
   };
   for (const [name, value] of Object.entries(files))
     writeFileSync(join(folder.path, name), JSON.stringify(value));
-  writeFileSync(join(folder.path, "build.js"), code);
+  writeFileSync(join(folder.path, "build.js"), `const net = require("node:net"); ${code}`);
   return await runTurbo(["run", "build", `--cwd=${folder.path}`], (line) => {
     if (line.endsWith("ready")) turbo?.kill("SIGTERM");
   });
@@ -38,5 +38,8 @@ test("a build that passes exits with 0, and one that fails does not", async () =
 });
 
 test("an interrupted build does not count as done", async () => {
-  assert.notEqual(await build('console.log("ready"); setInterval(() => {}, 1000);'), 0);
+  assert.notEqual(
+    await build('console.log("ready"); net.createServer().listen(0, "127.0.0.1");'),
+    0,
+  );
 });

@@ -89,6 +89,16 @@ test("a client is disconnected if the leader resets the connection before forwar
   await Promise.all([awaitDisconnect(client), closed]);
 });
 
+test("a client sees the end of a connection that the leader closes before forwarding starts", async (t) => {
+  const { mock } = t.mock.method(Socket.prototype, "connect");
+  const { clientSide, connection, leader } = await dialLeader(t);
+  const upstream = mock.calls.at(-1)?.this as Socket;
+  leader.end();
+  await once(upstream, "end");
+  connection.startForwarding();
+  assert.equal(clientSide.writableEnded, true);
+});
+
 test("a reset by the client or the leader disconnects the other, and leaves no timer", async (t) => {
   for (const [resetting, other] of [
     ["client", "leader"],

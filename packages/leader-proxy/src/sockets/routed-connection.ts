@@ -175,10 +175,13 @@ export class RoutedConnection {
       if (!sink.write(bytes)) source.pause();
     });
     sink.on("drain", () => source.resume());
-    source.on("end", () => {
+    const onEnd = () => {
       sink.end();
       this.#watchHalfOpen(sink);
-    });
+    };
+    // A socket that has received no data reports its end even while it is paused.
+    if (source.readableEnded) onEnd();
+    else source.on("end", onEnd);
     source.resume();
   }
 
