@@ -7,6 +7,9 @@ const staleTokenTexts: readonly string[] = [
   texts.authOldRevision,
 ];
 
+/** Limits a login of a client that has no request timeout. Every later call waits for that login. */
+export const loginTimeoutMs = 30_000;
+
 /**
  * Caches the auth token that is sent with every request. The token is fetched before the first
  * call, and again for each new stream, because a stream fails when its token expires.

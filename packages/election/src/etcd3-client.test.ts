@@ -37,6 +37,24 @@ async function closedPort(): Promise<number> {
   return port;
 }
 
+test("without a request timeout, a call waits for its signal, but a login still ends after 30 s", async () => {
+  await using lab = await connect(() => "silence", { requestTimeoutMs: Infinity });
+  const stop = new AbortController();
+  const stopped = assert.rejects(lab.client.get({ key }, stop.signal), /stopped/);
+  await lab.server.nextRequest();
+  await lab.clock.advance(3_600_000);
+  stop.abort(new Error("stopped"));
+  await stopped;
+
+  const user = { name: "lnd", password: "secret" };
+  await using secured = await connect(() => "silence", { requestTimeoutMs: Infinity, user });
+  let code: string | undefined;
+  secured.client.authenticate().catch((error) => ({ code } = error));
+  await secured.server.nextRequest();
+  await secured.clock.advance(30_000);
+  assert.equal(code, "DEADLINE_EXCEEDED");
+});
+
 test("each option of a range, a transaction and a put goes over the wire as etcd defines it", async () => {
   await using lab = await connect(() => ok);
   const { client, server } = lab;

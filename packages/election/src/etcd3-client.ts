@@ -39,7 +39,10 @@ export interface Etcd3ClientOptions {
   readonly user?: { readonly name: string; readonly password: string };
   /** How long a call waits for a connection before it fails with UNAVAILABLE. Default: 5000. */
   readonly dialTimeoutMs?: number;
-  /** How long a unary call waits for its response before it fails with DEADLINE_EXCEEDED. Default: 30000. */
+  /**
+   * How long a unary call waits for its response before it fails with DEADLINE_EXCEEDED. With
+   * Infinity, only the call's signal ends the wait, although a login still fails after 30 s. Default: 30000.
+   */
   readonly requestTimeoutMs?: number;
   /** Ends watches whose member has had no leader for 2 to 3 s, like WithRequireLeader. Default: false. */
   readonly requireLeader?: boolean;

@@ -1,5 +1,5 @@
 import { abortable } from "@leaderlab/clock";
-import { AuthToken, isStaleToken } from "./auth-token.ts";
+import { AuthToken, isStaleToken, loginTimeoutMs } from "./auth-token.ts";
 import type { DialBackoff } from "./dial-backoff.ts";
 import { EtcdClientError, texts } from "./errors.ts";
 import type {
@@ -18,6 +18,7 @@ import {
   isConnected,
 } from "./grpc-calls.ts";
 import { RoundRobinBalancer } from "./round-robin.ts";
+import { withDeadline } from "./with-deadline.ts";
 
 /** The etcd services that this client calls. */
 export type ServiceName = "KV" | "Watch" | "Lease" | "Auth";
@@ -55,10 +56,15 @@ export class GrpcEtcdClient implements EtcdClient {
     this.#balancer = new RoundRobinBalancer(options.clock, options.dialTimeoutMs);
     this.#requireLeader = options.requireLeader ?? false;
     if (user === undefined) return;
-    this.#token = new AuthToken(async () => {
-      const response = await this.#call("Auth", "authenticate", user, { token: undefined });
+    const logIn = async (signal?: AbortSignal) => {
+      const response = await this.#call("Auth", "authenticate", user, { token: undefined, signal });
       return (response as { token: string }).token;
-    });
+    };
+    this.#token = new AuthToken(() =>
+      Number.isFinite(options.requestTimeoutMs)
+        ? logIn()
+        : withDeadline(options.clock, loginTimeoutMs, logIn),
+    );
   }
 
   /**

@@ -9,6 +9,7 @@ import type {
   StreamListener,
   WatchResult,
 } from "@leaderlab/election";
+import { loginTimeoutMs } from "@leaderlab/election/auth-token";
 import type { EtcdConnection } from "@leaderlab/lnd-sim";
 import type { ConnectionTracer } from "../../trace/connection-tracer.ts";
 import { describeWrite } from "./describe-write.ts";
@@ -38,7 +39,7 @@ export interface MemoryEtcdClientOptions {
   readonly dialTimeoutMs?: number;
   /**
    * How long a unary call waits for its response before failing with DEADLINE_EXCEEDED. Default: 30
-   * s, as in lnd.
+   * s, as for lnd's database. With Infinity, only the call's signal ends the wait.
    */
   readonly requestTimeoutMs?: number;
   /** Whether watches fail when their member has no leader. Default: false. */
@@ -92,7 +93,12 @@ export class MemoryEtcdClient implements EtcdConnection {
 
   /** Returns a new auth token. */
   async logIn(request: Credentials): Promise<string> {
-    const response: unknown = await this.#unary({ method: "Authenticate", request }, undefined);
+    const timeoutMs = Number.isFinite(this.#requestTimeoutMs) ? undefined : loginTimeoutMs;
+    const response: unknown = await this.#unary(
+      { method: "Authenticate", request },
+      undefined,
+      timeoutMs,
+    );
     return (response as LoginResult).token;
   }
 
@@ -191,12 +197,13 @@ export class MemoryEtcdClient implements EtcdConnection {
   #unary<M extends "get" | "txn" | "deleteRange" | "grant" | "revoke" | "timeToLive">(
     body: EtcdUnaryRequest,
     signal: AbortSignal | undefined,
+    timeoutMs = this.#requestTimeoutMs,
   ): ReturnType<Required<EtcdConnection>[M]> {
     const send = () => {
       if (signal?.aborted) return Promise.reject(signal.reason as Error);
       this.#tracer?.onRequest(body.request, describeWrite(body));
       const request = { call: this.#nextCallId++, token: this.token, ...body };
-      const options = { request, host: this.#host, timeoutMs: this.#requestTimeoutMs, signal };
+      const options = { request, host: this.#host, timeoutMs, signal };
       return new EtcdUnaryCall(this.#calls, options).response;
     };
     return send() as ReturnType<Required<EtcdConnection>[M]>;
