@@ -5,15 +5,22 @@ import { simulationRevision, timelineEventLine } from "@leaderlab/lnd-cluster/st
 import { drawSchedule } from "./chaos.ts";
 import { simulate } from "./simulate.ts";
 
-/** The revision, and what its events of one seed hash to. If the events change, raise the revision and update both. */
-const expected = { revision: 10, events: "c8fe8822c5b1e0a9" };
+/** The revision, and what the events of these runs hash to. If they change, raise the revision and update both. */
+const expected = { revision: 12, events: "2fba5b5a983e40e2" };
+
+/** The second run has a long TTL, so that it covers an election that waits long for etcd. */
+const runs = [
+  { seed: 7, nodes: 3, ttlSeconds: 10, durationMs: 1_800_000 },
+  { seed: 11, nodes: 3, ttlSeconds: 90, durationMs: 3_600_000 },
+];
 
 test("a seed gives the events of its simulation revision", async () => {
-  const options = { seed: 7, nodes: 3, ttlSeconds: 10, durationMs: 1_800_000 };
   const hash = createHash("sha256");
-  await simulate(options, drawSchedule({ ...options, profile: "chaos" }), {
-    onEvent: (event) => hash.update(timelineEventLine(event)),
-  });
+  for (const options of runs) {
+    await simulate(options, drawSchedule({ ...options, profile: "chaos" }), {
+      onEvent: (event) => hash.update(timelineEventLine(event)),
+    });
+  }
   const events = hash.digest("hex").slice(0, 16);
   assert.deepEqual({ revision: simulationRevision, events }, expected);
 });
