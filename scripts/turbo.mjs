@@ -10,7 +10,7 @@ import { root } from "./install.mjs";
 
 /**
  * Runs turbo's tasks, passes each line of output to `onLine`, and resolves with an exit code. It is
- * 0 only if every task has finished. turbo's own exit code cannot tell, because it is 0 after SIGTERM.
+ * 0 only if there were tasks, and all have finished. turbo's own exit code cannot tell, because it is 0 after SIGTERM.
  * @param {string[]} args
  * @param {(line: string) => void} onLine
  * @returns {Promise<number>}
@@ -23,8 +23,8 @@ export async function runTurbo(args, onLine) {
     if (input === null) continue;
     createInterface({ input }).on("line", (text) => {
       const line = stripVTControlCharacters(text);
-      isComplete ||= /^ *Tasks: +(\d+) successful, \1 total$/.test(line);
-      isInterrupted ||= line.includes("Shutting down Turborepo");
+      isComplete ||= /^ *Tasks: +([1-9]\d*) successful, \1 total$/.test(line);
+      isInterrupted ||= /^\W*Shutting down Turborepo/.test(line);
       onLine(line);
     });
   }

@@ -1,6 +1,10 @@
-// Tells run-file.mjs the name of each test as it starts. The reporter can't, because it never gets a
-// turn in a test that blocks the event loop.
+// Tells run-file.mjs which tests are running. The reporter can't, because it gets results in the
+// order of the file, and never gets a turn in a test that blocks the event loop.
 import { writeSync } from "node:fs";
-import { beforeEach } from "node:test";
+import { afterEach, beforeEach } from "node:test";
 
-beforeEach(({ name }) => void writeSync(3, `${JSON.stringify({ type: "start", name })}\n`));
+/** @param {object} message */
+const send = (message) => void writeSync(3, `${JSON.stringify(message)}\n`);
+
+beforeEach(({ name }) => send({ type: "start", name }));
+afterEach(({ name }) => send({ type: "finish", name }));

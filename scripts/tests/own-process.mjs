@@ -2,4 +2,10 @@
 import { pathToFileURL } from "node:url";
 import "./announce-tests.mjs";
 
-await import(pathToFileURL(process.argv[2] ?? "").href);
+try {
+  await import(pathToFileURL(process.argv[2] ?? "").href);
+} catch (error) {
+  // node:test would swallow the error, if the file has already declared a test.
+  console.error(error);
+  process.exit(1);
+}

@@ -58,7 +58,7 @@ export function createEmptyRun(file, problem) {
 }
 
 /**
- * Runs a test file, and kills it if no test reports a result within the timeout. Resolves when the
+ * Runs a test file, and kills it if no test starts or ends within the timeout. Resolves when the
  * process has exited, with its test results, its output, and any failure that no test reported.
  * @param {string} file
  * @param {string} folder
@@ -109,6 +109,7 @@ export async function runProcess(file, script, timeoutMs, env = {}) {
     timer.refresh();
     const message = JSON.parse(line);
     if (message.type === "start") running.add(message.name);
+    if (message.type === "finish") running.delete(message.name);
     if (message.type === "end") {
       run.cpuSeconds = message.cpuSeconds;
       unfinished = message.unfinished;
@@ -127,8 +128,8 @@ export async function runProcess(file, script, timeoutMs, env = {}) {
   };
   process.once("exit", killGroup);
   const timer = setTimeout(() => {
-    const name = [...running].at(-1);
-    const during = name === undefined ? "outside its tests" : `in the test "${name}"`;
+    const names = [...running].map((name) => `"${name}"`).join(" and ");
+    const during = names === "" ? "while loading, in a hook, or after its tests" : `in ${names}`;
     run.problem = `hung for ${timeoutMs / 1000} s ${during}`;
     run.hasTimedOut = true;
     killGroup();

@@ -17,7 +17,7 @@ const usage = `Usage: node scripts/run-tests.mjs [flags] FOLDER|FILE ...
                      Run only the tests whose name matches, as node --test does; may be repeated.
   --suites NAME      Run the gate or an area of \`.ci/run\`, without installing its tools.
   --concurrency N    Run N processes at a time. Default: 2, and more while a core is idle.
-  --timeout SECONDS  Fail a file that reports no result for this long.
+  --timeout SECONDS  Fail a file in which no test starts or ends for this long.
                      Default: ${defaultTimeoutSeconds.quick} for a quick file, and ${defaultTimeoutSeconds.slow} for a slow one.
   --skips FILE       The skips that LEADERLAB_REQUIRE_PARTS=1 accepts; any other then fails.
                      Default: test/expected-skips.json.

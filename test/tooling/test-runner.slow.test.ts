@@ -80,11 +80,13 @@ const hangs = {
 };
 for (const [problem, body] of Object.entries(hangs)) {
   test(`a test that ${problem} is named, and its file is not rerun`, () => {
-    const b = `${passes} describe("suite", () => { test("stuck", () => ${body}); ${passes} });`;
+    // A test beside one that blocks the event loop could not finish either.
+    const concurrency = problem === "waits forever" ? 2 : 1;
+    const b = `${passes} describe("suite", { concurrency: ${concurrency} }, () => { test("stuck", () => ${body}); ${passes} });`;
     for (const files of [{ b }, { a: passes, b }]) {
       const { status, stdout } = runTests(files, { flags: ["--timeout", "5"] });
       assert.equal(status, 1);
-      assert.match(stdout, /^failed: .*b\.test\.ts\n.*hung for 5 s in the test "stuck"$/m);
+      assert.match(stdout, /^failed: .*b\.test\.ts\n.*hung for 5 s in "stuck"$/m);
       assert.doesNotMatch(stdout, /a process of its own/);
     }
   });
@@ -96,6 +98,12 @@ test("a quick file may hang for 60 s, a slow one for 300 s, and any for as long 
     files.map(parseRunnerOptions([...flags, join(root, "test/tooling")]).getTimeoutMs);
   assert.deepEqual(listTimeouts(), [60_000, 300_000, 300_000]);
   assert.deepEqual(listTimeouts("--timeout", "7"), [7000, 7000, 7000]);
+});
+
+test("an error that a file throws after it has declared a test is shown", () => {
+  const { status, stdout } = runTests({ b: `${passes} await 0; throw new Error("on purpose");` });
+  assert.equal(status, 1);
+  assert.match(stdout, /Error: on purpose/);
 });
 
 test("a hook that throws fails the run although every test passed", () => {
