@@ -4,7 +4,7 @@ import { mapProse } from "./markdown.ts";
 const exampleLink = /(?<=\n\n)\[(examples\/[^\]]+)\]\((?:\.\.\/)*\1\)(?=\n\n|\n?$)/g;
 
 /** A code block right after such a link is an excerpt, for readers to whom the link is only a link. */
-const linkWithExcerpt = new RegExp(`${exampleLink.source}\n\n\`\`\`\\w+\n(.*?)\n\`\`\``, "gs");
+const linkWithExcerpt = new RegExp(exampleLink.source + /\n\n```[^\n]*\n(.*?)\n```/.source, "gs");
 
 /**
  * Replaces each paragraph that includes an example, together with its excerpt. `render` gets the

@@ -32,7 +32,7 @@ export function getWatchdogSchedule(ttlSeconds: number) {
   return { marginMs: marginSeconds * 1000, intervalMs: Math.floor(marginSeconds / 2) * 1000 };
 }
 
-/** The safeguards that the handover needs, and the reason as the predicate of a sentence. */
+/** The safeguards that the handover needs. `reason` completes the sentence "The handover …". */
 export const handoverRule = {
   needs: { watchdog: true, fence: true },
   reason: "is part of the watchdog, and is safe only with the fence",

@@ -33,7 +33,7 @@ test(
     const { stdout, ending } = await runAt(["doctor"]);
     assert.deepEqual(stdout.split("\n").slice(0, 8), [
       `ok       Node ${process.versions.node}`,
-      "ok       port 5170, the page",
+      "ok       port 5170, the web UI",
       "problem  port 2379, etcd: EACCES",
       "         npx --no leaderlab up --etcd-port 0  # picks a free one",
       "ok       ports 8080 to 8082, the nodes' REST API",

@@ -27,6 +27,7 @@ test("a leader that loses etcd stops working before its lease expires", async (t
   const outage = etcd.injectFault({ drop: true });
   await etcd.advance("1m");
   assert.deepEqual(etcd.list(), [], "alice's lease has expired");
+  assert.equal(jobs.length, 13, "she worked until 2 s before its TTL of 15 s ended");
 
   outage.undo();
   await startWorker("bob");
