@@ -3,7 +3,7 @@ import { mapProse } from "./markdown.ts";
 /** A page includes an example with a paragraph that is only a link to it, with its path as the text. */
 const exampleLink = /(?<=\n\n)\[(examples\/[^\]]+)\]\((?:\.\.\/)*\1\)(?=\n\n|\n?$)/g;
 
-/** A code block right after such a link is an excerpt, for readers to whom the link is only a link. */
+/** A code block right after such a link is an excerpt, which GitHub shows in place of the whole file. */
 const linkWithExcerpt = new RegExp(exampleLink.source + /\n\n```[^\n]*\n(.*?)\n```/.source, "gs");
 
 /**

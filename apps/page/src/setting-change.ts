@@ -17,7 +17,7 @@ export const tradeOffs = {
   },
   watchdog: {
     name: "Watchdog",
-    gain: "It kills a cut-off leader before its lease expires, so a partition causes no split brain.",
+    gain: "It kills a partitioned leader before its lease expires, so a partition causes no split brain.",
     cost: "A long etcd outage gets healthy nodes killed. A successor is elected no sooner.",
   },
   handover: {
@@ -27,7 +27,7 @@ export const tradeOffs = {
   },
   ttl: {
     name: "A longer lease",
-    gain: "A cut-off leader has more time to exit before its successor starts.",
+    gain: "A partitioned leader has more time to exit before its successor starts.",
     cost: "Downtime is longer whenever the successor must wait for the lease.",
   },
 } as const;

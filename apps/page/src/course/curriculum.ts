@@ -39,7 +39,7 @@ export const coreQuestions = [
     lesson: "two-leaders",
     day: "Wednesday",
     part: "Watchdog",
-    why: "It kills a leader that is cut off from etcd, before a second one is elected.",
+    why: "It kills a leader that is partitioned from etcd, before a second one is elected.",
   },
   {
     lesson: "postgres-has-no-lock",

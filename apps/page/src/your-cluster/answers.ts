@@ -149,7 +149,7 @@ export function answerSplitBrain(settings: TimingSettings): Answer {
     broke === "cut"
       ? [
           "in a partition",
-          "A leader that is cut off from etcd is slow to notice, and slow to exit.",
+          "A leader that is partitioned from etcd is slow to notice, and slow to exit.",
         ]
       : [
           "after a freeze or an etcd outage",

@@ -192,7 +192,7 @@ export const scenarioSchema = z.strictObject({
       backoff: spanSchema.exactOptional(),
     })
     .exactOptional()
-    .describe("the leader's health check; by default lnd's settings. lnd has none before 0.18.3"),
+    .describe("the leader check; by default lnd's settings. lnd has none before 0.18.3"),
   lnd: z
     .record(node, z.array(z.string()))
     .exactOptional()

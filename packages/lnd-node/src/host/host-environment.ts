@@ -121,8 +121,8 @@ export interface HostEnvironment {
   openPorts(router: Router, options: OpenPortsOptions): Promise<OpenPorts>;
   /**
    * Creates an etcd client that connects on its first call. Throws an `EtcdSettingsError` for
-   * invalid settings. `purpose` tells the elector's client from those of the database. The elector's
-   * has no request timeout, because it passes its own deadlines.
+   * invalid settings. `purpose` is set for the elector's client, and not for those of the database.
+   * The elector passes its own deadlines, so its client must have no request timeout.
    */
   connectEtcd(
     config: EtcdBackendConfig,
