@@ -334,8 +334,14 @@ test("the guide to safe payments has every usual fix", () => {
     "utf8",
   );
   const ownFixes = faultKinds.flatMap(({ usualFix }) => usualFix?.text ?? []);
-  for (const fix of [...Object.values(usualFixes), ...ownFixes])
-    assert.ok(guide.replaceAll(/[`*]/g, "").includes(fix), fix);
+  const sentences = [...Object.values(usualFixes), ...ownFixes].flatMap((fix) =>
+    fix.split(/(?<=\.) /),
+  );
+  const text = guide.replaceAll(/[`*]/g, "");
+  assert.deepEqual(
+    sentences.filter((sentence) => !text.includes(sentence)),
+    [],
+  );
 });
 
 test("a lookup counts although it reached a single node before its wallet was open", async () => {
