@@ -19,8 +19,8 @@ export const plantedBugs = {
     "kill lost:SubscribeSingleInvoice:ACCEPTED",
     /SubscribeSingleInvoice/,
   ],
-  "settle-error-ignored": ["escrow", "kill before:SettleInvoice", /repeat SettleInvoice/],
-  "settle-error-is-failure": ["escrow", "stop lost:SettleInvoice", /repeat SettleInvoice/],
+  "settle-error-ignored": ["escrow", "kill before:SettleInvoice", /Retry SettleInvoice/],
+  "settle-error-is-failure": ["escrow", "stop lost:SettleInvoice", /Retry SettleInvoice/],
 } as const;
 
 export type Bug = keyof typeof plantedBugs;
