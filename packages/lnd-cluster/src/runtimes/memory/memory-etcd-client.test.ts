@@ -8,7 +8,7 @@ import { MemoryNetwork } from "./memory-network.ts";
 
 const address = "10.0.0.1:2379";
 
-function lab() {
+function lab(options: { requestTimeoutMs?: number } = {}) {
   const clock = createVirtualClock(undefined, { settle: "microtasks" });
   const network = new MemoryNetwork({ clock, seed: 1 });
   const random = createSeededRandom(1);
@@ -24,6 +24,7 @@ function lab() {
   const client = new MemoryEtcdClient({
     host,
     dial: (outcome) => network.dial(host, address, outcome),
+    ...options,
   });
   /** The result of a promise while time advances. */
   const settled = async <T>(work: Promise<T>, limitMs = 60_000): Promise<T> => {
@@ -93,6 +94,20 @@ test("during a partition connecting fails after 10 s, and a request on an open c
   const askedMs = clock.now();
   await assert.rejects(settled(client.get({ key })), isError("DEADLINE_EXCEEDED"));
   assert.equal(clock.now() - askedMs, 30_000);
+});
+
+test("without a request timeout, a request outlasts a long partition, but a login fails after 30 s", async () => {
+  const { client, clock, settled, blackhole } = lab({ requestTimeoutMs: Infinity });
+  await settled(client.get({ key }));
+  const removeToxic = blackhole();
+  const request = client.get({ key });
+  const startMs = clock.now();
+  const login = client.logIn({ name: "lnd", password: "secret" });
+  await assert.rejects(settled(login), isError("DEADLINE_EXCEEDED"));
+  assert.equal(clock.now() - startMs, 30_000);
+  await clock.advance(60_000);
+  removeToxic();
+  assert.equal((await settled(request)).count, 0);
 });
 
 test("a watch is confirmed, receives every change from its revision on, and breaks with the connection", async () => {
