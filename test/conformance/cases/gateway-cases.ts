@@ -24,7 +24,7 @@ export const gatewayCases: readonly Case[] = [
       post(
         "/v3/lock/lock",
         { name: "aw==" },
-        { status: 504, json: overdue },
+        { status: 504, json: { code: 4, message: "#" } },
         { "grpc-timeout": "50m" },
       ),
       // The timed-out contender's key is deleted asynchronously, after the response.
@@ -36,7 +36,8 @@ export const gatewayCases: readonly Case[] = [
       },
       { ask: call("Range", { ...prefix, count_only: true }), answer: { ...at(4), count: 1 } },
     ],
-    masked: ["key", "lease"],
+    // Either side of the real gateway may notice the timeout first, and each reports a different message.
+    masked: ["key", "lease", "message"],
     differs: tooOld,
   },
   {
@@ -55,7 +56,7 @@ export const gatewayCases: readonly Case[] = [
         { "grpc-timeout": "50m" },
       ),
     ],
-    // Either side of the real gateway may notice first, and each reports a different message.
+    // The message varies, as in the previous case.
     masked: ["message"],
     differs: tooOld,
   },
