@@ -45,12 +45,12 @@ function isListening(address: string): Promise<boolean> {
 
 // These tests mostly wait, so they run concurrently.
 describe("leaderlab up", { concurrency: 2 }, () => {
-  test("the start is short, and leads with the page and what to try next", async () => {
+  test("the start is short, and leads with the web UI and what to try next", async () => {
     await using up = leaderlab(["up", ...freePorts]);
     await up.line(/lnd-1 +SERVER_ACTIVE/);
     // A busy machine adds a line for each stall.
     const lines = up.output.split("\n").filter((line) => !/^\s*$|suspended/.test(line));
-    assert.match(lines.slice(0, 4).join("\n"), /ready in.*\n.*Page.*\n.*Try next\n.* kill lnd-1/);
+    assert.match(lines.slice(0, 4).join("\n"), /ready in.*\n.*Web UI.*\n.*Try next\n.* kill lnd-1/);
     assert.ok(lines.length <= 13, up.output);
   });
 
