@@ -23,7 +23,7 @@ import { createSourceMapper } from "./tests/source-positions.mjs";
 
 /** A file that has failed this often leaves its time to the others. */
 const maxFailuresPerFile = 3;
-/** A file fails if it reports no result for this long. */
+/** A file fails if none of its tests starts or ends for this long. */
 const timeoutMs = 900_000;
 
 const { files, durationMs, concurrency, listOnly } = parseFreshSeedsOptions();

@@ -7,4 +7,8 @@ import { afterEach, beforeEach } from "node:test";
 const send = (message) => void writeSync(3, `${JSON.stringify(message)}\n`);
 
 beforeEach(({ name }) => send({ type: "start", name }));
-afterEach(({ name }) => send({ type: "finish", name }));
+// A test's own `after` hooks run later than this one, and may hang too.
+afterEach((context) => {
+  const t = /** @type {import("node:test").TestContext} */ (context);
+  t.after(() => send({ type: "finish", name: t.name }));
+});

@@ -27,7 +27,7 @@ import { compiledName } from "./compile-tests.mjs";
  * @property {number} seconds
  * @property {number} cpuSeconds
  * @property {string | undefined} problem A failure that no test reported.
- * @property {boolean} [hasTimedOut] Whether the process was killed because it reported nothing.
+ * @property {boolean} [hasTimedOut] Whether the process was killed because no test started or ended in time.
  * @property {string} [diagnosis] Whether the file also fails in a process of its own.
  * @property {import("./suites.mjs").Suite} [suite]
  */

@@ -73,16 +73,18 @@ for (const [problem, text] of Object.entries(brokenFiles)) {
   });
 }
 
+const waitForever =
+  "import('node:net').then((net) => new Promise(() => net.createServer().listen(0, '127.0.0.1')))";
 const hangs = {
-  "waits forever":
-    "import('node:net').then((net) => new Promise(() => net.createServer().listen(0, '127.0.0.1')))",
+  "waits forever": waitForever,
+  "waits forever in its cleanup": `t.after(() => ${waitForever})`,
   "blocks the event loop": "{ for (;;); }",
 };
 for (const [problem, body] of Object.entries(hangs)) {
   test(`a test that ${problem} is named, and its file is not rerun`, () => {
     // A test beside one that blocks the event loop could not finish either.
-    const concurrency = problem === "waits forever" ? 2 : 1;
-    const b = `${passes} describe("suite", { concurrency: ${concurrency} }, () => { test("stuck", () => ${body}); ${passes} });`;
+    const concurrency = problem === "blocks the event loop" ? 1 : 2;
+    const b = `${passes} describe("suite", { concurrency: ${concurrency} }, () => { test("stuck", (t) => ${body}); ${passes} });`;
     for (const files of [{ b }, { a: passes, b }]) {
       const { status, stdout } = runTests(files, { flags: ["--timeout", "5"] });
       assert.equal(status, 1);

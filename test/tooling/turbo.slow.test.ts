@@ -13,13 +13,13 @@ subscribe("child_process", (message) => {
 });
 
 /** Runs `code` as a project's build, and returns the exit code. turbo gets SIGTERM if it prints "ready". */
-async function build(code: string): Promise<number> {
+async function build(code: string, script = "build"): Promise<number> {
   using folder = temporaryFolder();
   const files = {
     "package.json": {
       name: "app",
       packageManager: "npm@11.0.0",
-      scripts: { build: "node build.js" },
+      scripts: { [script]: "node build.js" },
     },
     "package-lock.json": { lockfileVersion: 3, packages: {} },
     "turbo.json": { tasks: { build: { cache: false } } },
@@ -35,6 +35,10 @@ async function build(code: string): Promise<number> {
 test("a build that passes exits with 0, and one that fails does not", async () => {
   assert.equal(await build(""), 0);
   assert.notEqual(await build("process.exit(1)"), 0);
+});
+
+test("a run in which no package has the task does not count as done", async () => {
+  assert.notEqual(await build("", "other"), 0);
 });
 
 test("an interrupted build does not count as done", async () => {
