@@ -4,7 +4,7 @@ scenario: etcd-short-outage
 title: A short etcd outage is harmless if nodes reconnect within two thirds of the TTL and no health check runs
 about: >
   Keep-alives are sent every third of the TTL, so a lease can be that old when etcd stops. A longer outage can expire
-  a lease, and a leader health check that starts during the outage stops the leader after 5 s. Reconnect backoff adds
+  a lease, and a leader check that starts during the outage stops the leader after 5 s. Reconnect backoff adds
   to the outage: lnd redials about 1, 2.6, 5.2 and 9.3 s after the first refusal.
 nodes: 2
 ttl: 8s

@@ -3,7 +3,7 @@ version: 2
 scenario: old-leader-cut-off
 title: Before lnd 0.18.3, a leader that has lost its lease never steps down
 about: >
-  The leader is partitioned from etcd until the next node has taken over. Old releases have no leader health check,
+  The leader is partitioned from etcd until the next node has taken over. Old releases have no leader check,
   so both nodes stay SERVER_ACTIVE, even after the partition has healed. Compare with --lnd-version 0.18.3.
 nodes: 2
 lndVersion: 0.18.2

@@ -67,7 +67,7 @@ export interface LeaderCheckResult {
   readonly outcome: "leader" | "notLeader" | "timeout" | "error";
 }
 
-/** lnd's leader health check. */
+/** lnd's leader check. */
 export interface LeaderCheckView {
   /**
    * `off`: the node does not serve yet, the check is disabled, or the process has stopped it.

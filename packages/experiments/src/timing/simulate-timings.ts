@@ -56,7 +56,7 @@ export interface SimulateTimingsOptions {
 
 /** Timings longer than this are not simulated. */
 const maxSimulatedMs = 6 * 3_600_000;
-/** Settings that need more leader health checks than this per failover are not simulated. */
+/** Settings that need more leader checks than this per failover are not simulated. */
 const maxChecks = 10_000;
 /** The time allowed for the steps around a fault. */
 const slackMs = 10_000;
