@@ -139,6 +139,22 @@ test("a leader that has lost its peers can use them again only after it has dial
   assert.deepEqual(await usePeer(), [1, undefined, undefined]);
 });
 
+// The leader has closed its connections after 200 ms, and may redial after 1.1 s.
+for (const elapsed of ["0s", "200ms", "3s"]) {
+  test(`the lab closes a channel ${elapsed} after a deposed leader has taken the peer`, async () => {
+    await using lab = await startCluster();
+    const [old, , alice] = getNodes(lab);
+    await old.pause();
+    await lab.waitForLeader();
+    await old.resume();
+    await lab.advance("3s");
+    assert.equal(await pay(old, alice), "SUCCEEDED");
+    await lab.advance(elapsed);
+    const closed = await lab.closeChannel(lab.status().channels[0]?.channelPoint ?? "");
+    assert.equal(closed.isForced, false);
+  });
+}
+
 test("opening a channel to a paused node waits until it resumes", async () => {
   await using lab = await startLab({ clock: "virtual" });
   const [node, alice] = [lab.node("lnd"), lab.node("alice")];

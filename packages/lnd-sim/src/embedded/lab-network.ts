@@ -149,14 +149,17 @@ export class LabNetwork {
     if (channel.status === "pending" && (confirmed || !force)) this.#confirm();
     const { txid, index } = channel.terms.point;
     const request = { channel_point: { funding_txid_str: txid, output_index: index }, force };
-    await this.#withClients((callNode) =>
-      callNode(by, async (client, metadata) => {
+    await this.#withClients(async (callNode) => {
+      // In a split brain, the channel may be active in another process of the closing node.
+      if (!force && channel.isActive)
+        await this.#connect(by, channel.peerOf(await readPubkey(by, callNode)), callNode);
+      await callNode(by, async (client, metadata) => {
         const { CloseChannel } = lnd.lightning.methods;
         for await (const update of client.serverStream(CloseChannel, request, { metadata })) {
           if (update.close_pending) break;
         }
-      }),
-    );
+      });
+    });
     if (channel.closing === undefined) throw new Error("the channel is not closing");
     if (confirmed) this.#confirm();
     return channel.closing.txid;
@@ -182,18 +185,14 @@ export class LabNetwork {
     if (!this.nodes.some(({ name }) => name === from)) throw this.#unknownNode(from);
     if (from === to) throw new TypeError(`${from} cannot open a channel to itself`);
     const identity = await readPubkey(to, callNode);
-    const open = () =>
-      callNode(from, async (client, metadata) => {
-        const { methods } = lnd.lightning;
-        const peers = await client.unary(methods.ListPeers, {}, { metadata });
-        if (!peers.peers.some(({ pub_key }) => pub_key === identity)) {
-          const addr = { pubkey: identity, host: this.#ledger.nodeOf(identity)?.address };
-          await client.unary(methods.ConnectPeer, { addr }, { metadata });
-        }
-        const order = { node_pubkey: Buffer.from(identity, "hex"), push_sat: pushed };
-        const request = { ...order, local_funding_amount: capacity, private: isPrivate };
-        return client.unary(methods.OpenChannelSync, request, { metadata });
-      });
+    const open = async () => {
+      await this.#connect(from, identity, callNode);
+      const order = { node_pubkey: Buffer.from(identity, "hex"), push_sat: pushed };
+      const request = { ...order, local_funding_amount: capacity, private: isPrivate };
+      return callNode(from, (client, metadata) =>
+        client.unary(lnd.lightning.methods.OpenChannelSync, request, { metadata }),
+      );
+    };
     // lnd refuses these amounts unless its flags allow them, and then the funder must not get coins.
     const isUnusual =
       capacity < usualCapacity.min || capacity > usualCapacity.max || pushed >= capacity;
@@ -208,6 +207,17 @@ export class LabNetwork {
     const channel = this.#ledger.channelAt(`${txid}:${point.output_index}`);
     if (channel === undefined) throw new Error("the new channel is not in the ledger");
     return channel;
+  }
+
+  /** Connects the node `name` to the peer with this key, unless it is connected already. */
+  #connect(name: string, pubkey: string, callNode: CallNode): Promise<void> {
+    return callNode(name, async (client, metadata) => {
+      const { ListPeers, ConnectPeer } = lnd.lightning.methods;
+      const { peers } = await client.unary(ListPeers, {}, { metadata });
+      if (peers.some(({ pub_key }) => pub_key === pubkey)) return;
+      const addr = { pubkey, host: this.#ledger.nodeOf(pubkey)?.address };
+      await client.unary(ConnectPeer, { addr }, { metadata });
+    });
   }
 
   /** Ends all lag, so that a lab's channels are ready for payments. Gossip takes one round per hop. */
