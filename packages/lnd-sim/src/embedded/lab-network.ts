@@ -150,14 +150,18 @@ export class LabNetwork {
     const { txid, index } = channel.terms.point;
     const request = { channel_point: { funding_txid_str: txid, output_index: index }, force };
     await this.#withClients(async (callNode) => {
-      // In a split brain, the channel may be active in another process of the closing node.
-      if (!force && channel.isActive)
+      const close = () =>
+        callNode(by, async (client, metadata) => {
+          const { CloseChannel } = lnd.lightning.methods;
+          for await (const update of client.serverStream(CloseChannel, request, { metadata })) {
+            if (update.close_pending) break;
+          }
+        });
+      await close().catch(async (error: Error) => {
+        // In a split brain, the channel may be active in another process of the closing node.
+        if (!channel.isActive || !error.message.includes("peer is offline")) throw error;
         await this.#connect(by, channel.peerOf(await readPubkey(by, callNode)), callNode);
-      await callNode(by, async (client, metadata) => {
-        const { CloseChannel } = lnd.lightning.methods;
-        for await (const update of client.serverStream(CloseChannel, request, { metadata })) {
-          if (update.close_pending) break;
-        }
+        await close();
       });
     });
     if (channel.closing === undefined) throw new Error("the channel is not closing");
@@ -216,7 +220,10 @@ export class LabNetwork {
       const { peers } = await client.unary(ListPeers, {}, { metadata });
       if (peers.some(({ pub_key }) => pub_key === pubkey)) return;
       const addr = { pubkey, host: this.#ledger.nodeOf(pubkey)?.address };
-      await client.unary(ConnectPeer, { addr }, { metadata });
+      await client.unary(ConnectPeer, { addr }, { metadata }).catch((error: Error) => {
+        // The node may have reconnected by itself in the meantime.
+        if (!error.message.includes("already connected")) throw error;
+      });
     });
   }
 
