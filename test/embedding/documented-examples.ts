@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { cpSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
+import { freePort } from "../harness/free-port.ts";
 import { projectFiles, root, type SourceFile } from "../tidy/source-files.ts";
 
 /** A complete file for one test runner: a code block of a page, or a file in examples/. */
@@ -60,15 +61,31 @@ export function applyDiff(code: string, diff: string): string {
 }
 
 /**
+ * Replaces the fixed ports of examples/check/own-proxy.test.js with free ones, because several test
+ * files run the examples at the same time.
+ */
+export async function moveToFreePorts(code: string): Promise<string> {
+  let moved = code;
+  for (const port of new Set(code.match(/\b26_90\d\b/g))) {
+    moved = moved.replaceAll(port, String(await freePort()));
+  }
+  return moved;
+}
+
+/**
  * Copies examples/ into `folder`, so that an example finds the files beside it, and writes each
  * example to its stem plus `extension`.
  */
-export function writeExamples(folder: string, examples: readonly Example[], extension: string) {
+export async function writeExamples(
+  folder: string,
+  examples: readonly Example[],
+  extension: string,
+) {
   const source = join(root, "examples");
   if (existsSync(source)) cpSync(source, join(folder, "examples"), { recursive: true });
   for (const { stem, code } of examples) {
     mkdirSync(dirname(join(folder, stem)), { recursive: true });
-    writeFileSync(join(folder, stem + extension), code);
+    writeFileSync(join(folder, stem + extension), await moveToFreePorts(code));
   }
 }
 

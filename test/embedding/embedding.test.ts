@@ -12,6 +12,7 @@ import {
   assertTestsPassed,
   extractExamples,
   findExamples,
+  moveToFreePorts,
   writeExamples,
 } from "./documented-examples.ts";
 
@@ -34,7 +35,7 @@ const runnersFolder = join(root, ".cache", "test-runners");
 mkdirSync(runnersFolder, { recursive: true });
 const folder = mkdtempSync(join(runnersFolder, "examples-"));
 after(() => rmSync(folder, { recursive: true }));
-writeExamples(folder, examples, ".test.mjs");
+await writeExamples(folder, examples, ".test.mjs");
 
 interface Runner {
   readonly parts: readonly Part[];
@@ -61,6 +62,17 @@ test("the manual has examples for node:test, Vitest and Jest", () => {
   const used = new Set(current.map(({ runner }) => runner));
   for (const runner of ["node:test", "vitest", "jest"]) assert.ok(used.has(runner), runner);
   assert.ok(old.length > 0);
+});
+
+test("each copy of an example with fixed ports gets its own", async () => {
+  const { code } = current.find(({ name }) => name.includes("own-proxy")) ?? assert.fail();
+  const listPorts = async () =>
+    [...(await moveToFreePorts(code)).matchAll(/(?:port: |listen\()([\d_]+)/gi)].map(
+      ([, port]) => port,
+    );
+  const [first, second] = [await listPorts(), await listPorts()];
+  // The proxy's port appears twice.
+  assert.deepEqual([first.length, new Set([...first, ...second]).size], [6, 10]);
 });
 
 // These tests mostly wait, so they run concurrently.

@@ -12,8 +12,6 @@ export async function isFree(port: number): Promise<boolean> {
  * etcd's own test suite, which start at 20000.
  */
 const blocks = { firstPort: 21_000, size: 50, count: 230 } as const;
-/** The block whose ports examples/check/own-proxy.test.js listens on. */
-const exampleBlock = 26_900;
 
 /**
  * Yields the ports of one block after another. A process reserves a block by listening on its first
@@ -24,7 +22,6 @@ export async function* reservePorts(): AsyncGenerator<number, void> {
   const start = Math.floor(createSystemRandom().nextFloat() * blocks.count);
   for (let index = 0; index < blocks.count; index++) {
     const first = blocks.firstPort + ((start + index) % blocks.count) * blocks.size;
-    if (first === exampleBlock) continue;
     const reservation = await holdPort(first).catch(() => undefined);
     if (reservation === undefined) continue;
     reservation.unref();

@@ -7,7 +7,12 @@ import { listOldExamples, readRelease, writeFiles } from "../compatibility/old-e
 import { testOldLabCommands } from "../compatibility/old-lab-commands.ts";
 import { testOldPrograms } from "../compatibility/old-programs.ts";
 import { testOldRoutes } from "../compatibility/old-routes.ts";
-import { type Example, findExamples, writeExamples } from "../embedding/documented-examples.ts";
+import {
+  type Example,
+  findExamples,
+  moveToFreePorts,
+  writeExamples,
+} from "../embedding/documented-examples.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import type { InstalledCopy } from "./installed-copy.ts";
 import { installWithExamples, runExamples } from "./installed-examples.ts";
@@ -23,12 +28,14 @@ before(
   async () => {
     if (needed.skip !== false) return;
     copy = await installWithExamples(examples);
-    writeExamples(join(copy.folder, "typed"), examples, ".ts");
+    await writeExamples(join(copy.folder, "typed"), examples, ".ts");
     for (const [release, own] of oldExamples) {
-      const copies = own.flatMap(({ stem, code }) =>
-        [".test.mjs", ".ts"].map((extension) => ({ path: stem + extension, text: code })),
-      );
-      writeFiles(join(copy.folder, release), [...readRelease(release), ...copies]);
+      const files = [...readRelease(release)];
+      for (const { stem, code } of own) {
+        const text = await moveToFreePorts(code);
+        files.push({ path: `${stem}.test.mjs`, text }, { path: `${stem}.ts`, text });
+      }
+      writeFiles(join(copy.folder, release), files);
     }
   },
   { timeout },

@@ -21,7 +21,7 @@ export async function installWithExamples(examples: readonly Example[]): Promise
   const copy = await install(process.execPath, { spec: pack(folder.path), flags: [] });
   symlinkSync(runners, join(copy.folder, "../node_modules"));
   symlinkSync(join(root, "node_modules/.bin/tsc"), join(copy.folder, "node_modules/.bin/tsc"));
-  writeExamples(join(copy.folder, "as-written"), examples, ".test.mjs");
+  await writeExamples(join(copy.folder, "as-written"), examples, ".test.mjs");
   return copy;
 }
 

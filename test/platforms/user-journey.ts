@@ -82,7 +82,7 @@ async function runExamples(context: TestContext, runNode: RunNode): Promise<void
     ({ name, runner }) => runner === "node:test" && /^(docs\/guides\/failover|examples)/.test(name),
   );
   assert.ok(examples.length > 10);
-  writeExamples(folder, examples, ".test.mjs");
+  await writeExamples(folder, examples, ".test.mjs");
   const files = examples.map(({ stem }) => `${stem}.test.mjs`);
   const { code, output } = await runNode(["--test", ...files], folder);
   assert.equal(code, 0, output);
