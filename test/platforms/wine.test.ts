@@ -16,7 +16,8 @@ const quirks = fileURLToPath(new URL("wine-quirks.cjs", import.meta.url));
 const env = {
   ...process.env,
   WINEPREFIX: join(machine.path, "prefix"),
-  WINEDEBUG: "-all",
+  // About one start of Wine 8 in a few thousand fails to map its memory. Only this channel says so.
+  WINEDEBUG: "-all,err+virtual",
   // Otherwise Wine offers to download its .NET runtime and its browser engine.
   WINEDLLOVERRIDES: "mscoree,mshtml=",
   NODE_OPTIONS: `--require ${JSON.stringify(`Z:${quirks}`)}`,
