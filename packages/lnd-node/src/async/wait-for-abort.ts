@@ -1,11 +1,10 @@
 import { LinkedAbortController } from "@leaderlab/clock";
+import { untilAborted } from "@leaderlab/rpc";
 
-/** Resolves when the signal aborts, or at once if it has. */
-export function waitForAbort(parent: AbortSignal): Promise<void> {
-  // Linked signals share one listener on their parent. Node warns of a leak above ten.
-  const { signal } = new LinkedAbortController(parent);
-  return new Promise((resolve) => {
-    if (signal.aborted) resolve();
-    else signal.addEventListener("abort", () => resolve(), { once: true });
-  });
+/**
+ * Like `untilAborted`, but all waits on a signal share one listener. Node warns of a leak when a
+ * signal has more than ten.
+ */
+export function waitForAbort(signal: AbortSignal): Promise<void> {
+  return untilAborted(new LinkedAbortController(signal).signal);
 }
