@@ -68,6 +68,7 @@ export {
   profileAdvice,
   profiles,
   recommendedProbe,
+  recommendedReleases,
   timingAdvice,
 } from "./recommendations.ts";
 export {

@@ -19,6 +19,12 @@ export const profiles = {
   withoutHandover: { ttlSeconds: 180, checkSeconds: 45 },
 } as const satisfies Record<string, Profile>;
 
+/**
+ * The releases that our files deploy, and that the manual says to install. A test holds the examples
+ * and the manual to them, and the nightly workflow fails once either program has a newer one.
+ */
+export const recommendedReleases = { lnd: "0.21.8", etcd: "3.7.5" } as const;
+
 /** The readiness probe to recommend. It needs only programs that lnd's image has. */
 export const recommendedProbe = {
   command: "timeout 4 lncli state | grep -q SERVER_ACTIVE",

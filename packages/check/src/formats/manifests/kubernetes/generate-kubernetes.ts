@@ -1,4 +1,4 @@
-import { recommendedProbe, statesWithTraffic } from "@leaderlab/lnd-timing";
+import { recommendedProbe, recommendedReleases, statesWithTraffic } from "@leaderlab/lnd-timing";
 import type { GenerateOptions } from "../../generate/generate-options.ts";
 import { getPeerPort } from "../../generate/peer-port.ts";
 import { containerSecurity, podSecurity } from "./generate-security.ts";
@@ -119,7 +119,8 @@ function buildContainer(
 ): string {
   return `${storage.initContainers ?? ""}      containers:
       - name: lnd
-        image: docker.io/lightninglabs/lnd:v0.21.2-beta
+        # In a running cluster, a new release cannot be rolled back. Follow docs/guides/upgrade-a-cluster.md.
+        image: docker.io/lightninglabs/lnd:v${recommendedReleases.lnd}-beta
         ${containerSecurity}
         # A standby needs as much as the leader, because it can take over at any time. A node without channels
         # peaks at about 430 MiB. Raise these to your leader's peak. Reaching a memory limit kills lnd, so none is set.

@@ -1,4 +1,9 @@
-import { listProfileOptions, type Profile, profiles } from "@leaderlab/lnd-timing";
+import {
+  listProfileOptions,
+  type Profile,
+  profiles,
+  recommendedReleases,
+} from "@leaderlab/lnd-timing";
 import type { FenceFiles } from "../../generate/generate-options.ts";
 import { containerSecurity, podSecurity } from "./generate-security.ts";
 
@@ -68,7 +73,7 @@ const fencedHeader = `# The data is in Postgres 15 or newer, which needs TLS, an
 # Before lnd first starts, set max_pred_locks_per_transaction to 1024 in Postgres, and restart it.
 # lnd also reads your own lnd.conf from a Secret, which applying this file never changes. The flags below override it.
 #   kubectl create secret generic lnd-conf --from-file=lnd.conf
-# For an empty database, put the line db.use-native-sql=true into it, which keeps failovers short as the node ages.
+# For an empty database, put db.use-native-sql=true into it, under [db]. Otherwise a failover on mainnet can take minutes.
 # Never add that line for a database that has a wallet: it starts a one-way migration. See docs/guides/native-sql.md.
 # A restart of Postgres during payments can close channels, so scale the StatefulSet to 0 for Postgres's maintenance.
 # Any Postgres replica that can be promoted must be synchronous, which is not the default in CloudNativePG or Patroni.
@@ -99,7 +104,7 @@ ${toFlagLines(profiles.withHandover)}`,
 ${smallContainer}        command: [cp, /bin/cp, /tools/cp]
         volumeMounts: [{ name: tools, mountPath: /tools }]
       - name: copy-etcdctl
-        image: quay.io/coreos/etcd:v3.6.5
+        image: quay.io/coreos/etcd:v${recommendedReleases.etcd}
 ${smallContainer}        command: [/tools/cp, /usr/local/bin/etcdctl, /tools/etcdctl]
         volumeMounts: [{ name: tools, mountPath: /tools }]
       # Without the Secret lnd-conf, this link leads nowhere, which lnd accepts. It would refuse such a --configfile.
