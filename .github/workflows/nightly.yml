@@ -1,5 +1,5 @@
 # Runs the randomized tests with new seeds, and every area of `.ci/run --full`. Each log ends with a command that
-# reproduces each failure.
+# reproduces each failure. It also fails when lnd or etcd has a newer release than the one that we recommend.
 name: Nightly
 
 on:
@@ -18,6 +18,20 @@ concurrency:
   group: nightly
 
 jobs:
+  releases:
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - run: npm run check-releases
+
   seeds:
     runs-on: ubuntu-latest
     timeout-minutes: 240
