@@ -5,3 +5,37 @@ export const timingCaveats = {
   postgres: "If Postgres is unreachable, a start or shutdown can hang without a limit.",
   watchdog: "A paused virtual machine can serve for longer when it wakes.",
 } as const;
+
+/**
+ * Where a node keeps the graph and its history. `key-value-graph` and `key-value-payments` are
+ * releases whose native SQL lacks that data.
+ */
+export type TableKind = keyof typeof tableCaveats;
+
+const tooShort = "A new node's times are far too short for";
+const graphCost = "With mainnet's graph and 1 ms to Postgres, a takeover lasted about 4 minutes";
+
+/** How much longer than a new node's the takeover can be, measured on lnd 0.21.2. */
+export const tableCaveats = {
+  "key-value": `${tooShort} these key-value tables, from which a successor reads the whole graph, and every invoice and payment. ${graphCost}, against 7 s with native SQL.`,
+  "key-value-graph": `${tooShort} this lnd release, which keeps the graph and the payments in key-value tables even with native SQL. ${graphCost} on such tables.`,
+  "key-value-payments":
+    "This lnd release keeps the payments in key-value tables even with native SQL. A successor reads them all, so with many payments a new node's times are far too short.",
+  etcd: `${tooShort} data in etcd, from which a successor reads the whole graph, and every invoice and payment. On the same key-value tables in Postgres, 1 ms away, mainnet's graph took about 4 minutes. Native SQL avoids that, and needs Postgres.`,
+  "native-sql":
+    "With native SQL and lnd 0.21 or later, the graph and the history add little: with mainnet's graph and 1 ms to Postgres, a takeover lasted 7 s.",
+  unknown: `It is not known whether lnd uses native SQL. Without it, a new node's times are far too short. ${graphCost}, against 7 s with native SQL.`,
+} as const;
+
+/** How a cluster's tables affect its takeover. */
+export interface TakeoverCaveat {
+  readonly tables: TableKind;
+  /** Full sentences, which end with the page that has the measurements. */
+  readonly caveat: string;
+}
+
+/** Returns the caveat for these tables, as the commands report it. */
+export function describeTables(tables: TableKind): TakeoverCaveat {
+  const guide = "docs/guides/native-sql.md#how-long-a-takeover-lasts";
+  return { tables, caveat: `${tableCaveats[tables]} See ${guide}.` };
+}

@@ -7,7 +7,13 @@
  * @module
  */
 
-export { timingCaveats } from "./caveats.ts";
+export {
+  describeTables,
+  type TableKind,
+  type TakeoverCaveat,
+  tableCaveats,
+  timingCaveats,
+} from "./caveats.ts";
 export {
   explainNeedlessFailovers,
   failedCheckChance,
