@@ -1,18 +1,11 @@
 import type { LndConfig } from "../config/lnd-config.ts";
 import { postgresTexts } from "../errors/postgres-texts.ts";
-import { hasChange } from "../versions/version-changes.ts";
+import { getDatabaseFormat } from "../versions/database-changes.ts";
 import { type BucketPath, updateBuckets, viewBuckets } from "./buckets.ts";
 import type { PostgresPool } from "./postgres-pool.ts";
 import { type PostgresDeps, PostgresStore } from "./postgres-store.ts";
 
 const tracker: BucketPath = ["channeldb", "migration-tracker"];
-
-/** How many SQL migrations each release has, newest first. Counted in sqldb at lnd's tags. */
-const migrationCounts = [
-  ["migrations21", 18],
-  ["migrations20", 10],
-  ["migrations19", 7],
-] as const;
 
 /**
  * Goes through the schema migrations of `--db.use-native-sql`, and records each as applied.
@@ -28,7 +21,7 @@ export async function migrateNativeSql(
   release: LndConfig["release"],
   deps: PostgresDeps,
 ): Promise<void> {
-  const latest = migrationCounts.find(([change]) => hasChange(release, change))?.[1] ?? 0;
+  const latest = getDatabaseFormat(release).sqlMigrations;
   const store = new PostgresStore(pool, { ...deps, timeoutMs: 0 });
   const current = Number((await viewBuckets(store, (view) => view.get(tracker, "version"))) ?? 0);
   if (current >= latest) return;

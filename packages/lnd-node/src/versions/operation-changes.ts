@@ -50,14 +50,5 @@ export const operationChanges = {
     "0.21",
     "The graph cache loads in the background, so `SERVER_ACTIVE` comes earlier.",
   ),
-  migrations19: notSimulated(
-    "0.19",
-    "The first start migrates mission control, and with native SQL also the invoices. An older standby that is elected afterwards finds a newer database.",
-  ),
-  migrations20: notSimulated("0.20", "With native SQL, the first start migrates the graph."),
-  migrations21: notSimulated(
-    "0.21",
-    "The first start migrates waiting proofs, and with native SQL also the payments. On SQLite and Postgres, a channel that 0.21 closed looks open to older versions.",
-  ),
   submitPackage: notSimulated("0.21.2", "WalletKit has `SubmitPackage`."),
 } as const;

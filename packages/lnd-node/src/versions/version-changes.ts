@@ -1,5 +1,6 @@
 import { type ApiKey, type ApiStatus, apiStatus } from "@leaderlab/proto/lnd-history";
 import { additionChanges } from "./addition-changes.ts";
+import { databaseChanges } from "./database-changes.ts";
 import { electionChanges } from "./election-changes.ts";
 import { operationChanges } from "./operation-changes.ts";
 import { refusalChanges } from "./refusal-changes.ts";
@@ -11,6 +12,7 @@ const table = {
   ...refusalChanges,
   ...responseChanges,
   ...operationChanges,
+  ...databaseChanges,
   ...additionChanges,
 };
 

@@ -1,0 +1,159 @@
+import {
+  isSince,
+  methodsOf,
+  notSimulated,
+  type ReleaseNumber,
+  simulated,
+  type VersionChange,
+} from "./version-change.ts";
+
+/** The data that `db.use-native-sql` can keep out of the key-value tables. */
+type SqlData = "invoices" | "graph" | "payments";
+
+/** How a release treats its database. */
+export interface DatabaseFormat {
+  /** The version of the channel database. lnd refuses a database that records a higher one. */
+  readonly channelDbVersion: number;
+  /** Whether lnd records that version in a database that has none. It always updates a recorded one. */
+  readonly addsVersion: "onCreation" | "never" | "always";
+  /** How many numbered migrations native SQL has. */
+  readonly sqlMigrations: number;
+  readonly sqlData: readonly SqlData[];
+}
+
+/** What a release changed about the database. */
+interface DatabaseChange extends VersionChange {
+  readonly format?: Partial<DatabaseFormat>;
+  /** What goes wrong if an earlier release serves from the database afterwards, as clauses about it. */
+  readonly afterRollback?: { readonly always?: string; readonly withNativeSql?: string };
+}
+
+/** The format of 0.17, the oldest release that is simulated. */
+const firstFormat: DatabaseFormat = {
+  channelDbVersion: 31,
+  addsVersion: "onCreation",
+  sqlMigrations: 0,
+  sqlData: [],
+};
+
+/**
+ * What each release does to a database, oldest first. The facts are from `channeldb` and `sqldb` at
+ * lnd's tags up to 0.21.2, and master has no further change.
+ */
+export const databaseChanges = {
+  migrations18: { ...notSimulated("0.18", ""), format: { sqlData: ["invoices"] } },
+  migrations19: {
+    ...notSimulated(
+      "0.19",
+      "The first start migrates mission control. Turning native SQL on migrates the invoices.",
+    ),
+    format: { channelDbVersion: 33, sqlMigrations: 7 },
+    afterRollback: {
+      always: "it finds mission control's data in a newer format",
+      withNativeSql: "it finds a newer SQL schema than it knows, and may not start",
+    },
+  },
+  addIndexRenumbered: notSimulated(
+    "0.19",
+    "Turning native SQL on renumbers `add_index` from 1, so a stored one is too high if an earlier invoice was deleted. `settle_index` is kept.",
+    { methods: methodsOf.lightning("ListInvoices", "SubscribeInvoices") },
+  ),
+  versionOmitted: {
+    ...simulated(
+      "0.19.2",
+      "A new database does not record its version, so nothing keeps an older release from opening it.",
+    ),
+    format: { addsVersion: "never" },
+  },
+  migrations20: {
+    ...notSimulated("0.20", "With native SQL, the first start migrates the graph."),
+    format: { sqlMigrations: 10, sqlData: ["invoices", "graph"] },
+    afterRollback: { withNativeSql: "it uses the graph as it was before 0.20 migrated it" },
+  },
+  migrations21: {
+    ...notSimulated(
+      "0.21",
+      "The first start migrates waiting proofs, if the database records its version. With native SQL, it migrates the payments, and renumbers `payment_index`.",
+    ),
+    format: { channelDbVersion: 35, sqlMigrations: 18, sqlData: ["invoices", "graph", "payments"] },
+    afterRollback: {
+      always: "on Postgres and SQLite, it takes a channel that 0.21 closed for open",
+      withNativeSql: "it does not know the payments that 0.21 made, and can pay a keysend twice",
+    },
+  },
+  paymentIndexRenumbered: notSimulated(
+    "0.21",
+    "With native SQL, the upgrade renumbers `payment_index` from 1. A program that resumes `ListPayments` from a stored index then misses new payments.",
+    {
+      methods: [
+        ...methodsOf.lightning("ListPayments"),
+        ...methodsOf.router("SendPaymentV2", "TrackPaymentV2", "TrackPayments"),
+      ],
+    },
+  ),
+  versionRestored: {
+    ...simulated(
+      "0.21.2",
+      "The first start records the database's version if it has none. Releases before 0.21 then refuse to open it.",
+    ),
+    format: { addsVersion: "always" },
+  },
+} as const satisfies Record<string, DatabaseChange>;
+
+/** The releases after which an older one always refuses the database. */
+export const alwaysVersioned = `${databaseChanges.versionRestored.since[0]} or later`;
+
+const changes: readonly DatabaseChange[] = Object.values(databaseChanges);
+
+/** Returns how a release treats its database. An undefined release is master. */
+export function getDatabaseFormat(release: ReleaseNumber | undefined): DatabaseFormat {
+  const included = changes.filter(({ since }) => release === undefined || isSince(release, since));
+  return Object.assign({}, firstFormat, ...included.map(({ format }) => format));
+}
+
+/** Returns the version that a database records after `release` has opened it, if it records one. */
+export function getRecordedVersion(
+  release: ReleaseNumber,
+  before: "new" | "unversioned" | "versioned",
+): number | undefined {
+  const { channelDbVersion, addsVersion } = getDatabaseFormat(release);
+  const isAdded = addsVersion === "always" || (addsVersion === "onCreation" && before === "new");
+  return isAdded || before === "versioned" ? channelDbVersion : undefined;
+}
+
+/** Two releases that use one database. */
+export interface ReleasePair {
+  readonly older: ReleaseNumber;
+  readonly newer: ReleaseNumber;
+  /** Whether they use native SQL. Undefined if that is not known. */
+  readonly usesNativeSql?: boolean | undefined;
+}
+
+/** Lists what goes wrong if the older release serves after the newer one, as clauses about the older. */
+export function listRollbackEffects({ older, newer, usesNativeSql }: ReleasePair): string[] {
+  const effects = changes
+    .filter(({ since }) => isSince(newer, since) && !isSince(older, since))
+    .flatMap(({ afterRollback }) => afterRollback ?? [])
+    .toReversed();
+  const isPossible = usesNativeSql !== false && getDatabaseFormat(older).sqlData.length > 0;
+  const sqlEffects = isPossible ? effects.flatMap((effect) => effect.withNativeSql ?? []) : [];
+  return [
+    ...sqlEffects.map((effect) => `with native SQL, ${effect}`),
+    ...effects.flatMap(({ always }) => always ?? []),
+  ];
+}
+
+/**
+ * Describes what the older release does on a database that the newer one has used, as a text that
+ * follows its name. Returns undefined if the table has no change between them that matters.
+ */
+export function describeRollback(pair: ReleasePair): string | undefined {
+  const [older, newer] = [getDatabaseFormat(pair.older), getDatabaseFormat(pair.newer)];
+  const effects = listRollbackEffects(pair).join("; ");
+  if (older.channelDbVersion >= newer.channelDbVersion)
+    return effects === "" ? undefined : `still serves, but ${effects}`;
+  const exits = `looks healthy as a standby, but exits with "cannot revert to prior version" whenever it is elected`;
+  if (newer.addsVersion !== "never") return exits;
+  const [omittedSince] = databaseChanges.versionOmitted.since;
+  return `${exits}, if the database is from before ${omittedSince} or ${alwaysVersioned} has used it. Otherwise it serves, but ${effects}`;
+}
