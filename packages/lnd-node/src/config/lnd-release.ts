@@ -1,6 +1,8 @@
 import { lndReleases, lndVersions } from "@leaderlab/proto/lnd-history";
 import { lndBuild } from "./lnd-version.ts";
 
+export { classifyTables } from "../versions/classify-tables.ts";
+export { describeRollback } from "../versions/database-changes.ts";
 export { isSince, type VersionChange } from "../versions/version-change.ts";
 export { hasChange, versionChanges } from "../versions/version-changes.ts";
 
