@@ -26,7 +26,7 @@ Fields in bold are required. Durations are strings such as \`500ms\`, \`5s\` or 
 
 ${fieldTable({ ...file, properties: settings })}
 
-For a rolling upgrade, write \`lndVersion: { lnd-1: 0.18.2, "*": 0.19 }\`.
+For a cluster in the middle of an upgrade, write \`lndVersion: { lnd-1: 0.21.2, "*": 0.20.3 }\`. An older node [may refuse the database](../fidelity.md#the-database-across-releases) that a newer one has used.
 
 Two lists are required as well: **\`steps\`** (below) and **\`expect\`** ([expectations](scenario-results.md#expectations)).
 
@@ -105,6 +105,7 @@ ${table(["kind", "fields"], eventRows())}
 - In \`killed\`, \`killedBy\` is \`watchdog\` if the node's watchdog did it, and \`reason\` then says why. Otherwise \`handover\` is \`true\` if the watchdog will try to revoke the lease.
 - \`campaigning\` means that a node has a lease and has begun its campaign, and \`queued\` that its election key has appeared in etcd.
 - \`deposedWrite\` means that a node wrote to the database after it lost its election key.
+- \`notSimulated\` means that a node opened a database that a newer release has used, and that the real lnd would behave as \`message\` says.
 - \`changeSeen\` is an update from the \`watch\` of an \`etcd\` step. \`proxyTurned\` means that the proxy switched nodes, and \`knobsTurned\` that a node's \`--sim.*\` settings changed.
 - When a step removes an election key, the event is \`leaseExpired\`, and \`removedBy\` is \`revokeLease\`, \`deleteKey\` or \`wipe\`. After a handover it is \`watchdog\`. Passwords never appear in events.
 - A \`failover\` counts from when the leader was killed, began to stop or lost its lease. After a pause or a partition, clients can be down for longer than that.

@@ -17,3 +17,8 @@ export function formatEvidence(runs: readonly ScenarioEvidence[]): string {
   ];
   return `Exercised: ${parts.join("; ")}.`;
 }
+
+/** Formats what the real lnd would have done differently, one line each. */
+export function formatNotSimulated(messages: readonly string[]): readonly string[] {
+  return messages.map((message) => `Not simulated: ${message}`);
+}

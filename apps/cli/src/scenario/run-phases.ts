@@ -11,7 +11,7 @@ import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { formatMissing, verdictCodes } from "../terminal/verdict-text.ts";
 import { wrapColumns } from "../terminal/wrap-columns.ts";
 import { saveWorstRun } from "../timing/save-worst-run.ts";
-import { formatEvidence } from "./format-evidence.ts";
+import { formatEvidence, formatNotSimulated } from "./format-evidence.ts";
 import type { ScenarioOptions } from "./scenario-options.ts";
 
 type RunOptions = Extract<ScenarioOptions, { verb: "run" }>;
@@ -55,6 +55,7 @@ export async function runPhases(
   const worst = worstHarm(results);
   const verdict = findWorstVerdict(results);
   const missing = [...new Set(results.flatMap((result) => result.missing))];
+  const notSimulated = [...new Set(results.flatMap((result) => result.notSimulated ?? []))];
   const conclusion = {
     pass: [
       formatEvidence(results.map(({ evidence }) => evidence)),
@@ -76,11 +77,13 @@ export async function runPhases(
       holds: verdict === "pass",
       verdict,
       missing,
+      ...(notSimulated.length > 0 && { notSimulated }),
     },
     style.bold(formatRow("worst", ...formatCells(worst, scenario))),
     "",
     `Split brain in ${splitBrainRuns} of ${pluralize(count, "run")}.`,
     ...(results.every(({ leader }) => leader === "first") ? [firstLeaderNote] : []),
+    ...formatNotSimulated(escapeStrings(notSimulated)),
     ...conclusion,
   );
   if (worstRunPath !== undefined) await saveWorstRun(results, worstRunPath, terminal);

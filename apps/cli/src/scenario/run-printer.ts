@@ -10,7 +10,7 @@ import { createStyle } from "../terminal/style.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { formatMissing, formatSplitBrain } from "../terminal/verdict-text.ts";
 import { wrapColumns } from "../terminal/wrap-columns.ts";
-import { formatEvidence } from "./format-evidence.ts";
+import { formatEvidence, formatNotSimulated } from "./format-evidence.ts";
 import { RunStory } from "./run-story.ts";
 
 const defaultTtlMs = leaderDefaults.ttlSeconds * 1000;
@@ -49,7 +49,7 @@ export function createRunPrinter(
     outcome(outcome: ScenarioOutcome, events: readonly TimelineEvent[], details?: object) {
       if (isJson)
         return terminal.out(formatJsonReport({ ...outcome, ...details }, outcome.verdict));
-      const { verdicts, verdict, evidence, missing } = escapeStrings(outcome);
+      const { verdicts, verdict, evidence, missing, notSimulated = [] } = escapeStrings(outcome);
       const lines = verdicts.flatMap(({ expectation, problem, missing }) => {
         if (problem !== undefined) return `  ${style.bad("broken")}  ${expectation}: ${problem}`;
         if (missing !== undefined) return `  unknown ${expectation}`;
@@ -63,7 +63,8 @@ export function createRunPrinter(
       }[verdict];
       const splitBrain = formatSplitBrain(longestWindowMs(events, "overlap", 0), story.mostServing);
       const harms = [...story.describeEnding(), ...splitBrain].map(style.bad);
-      print(`\n${[...lines, ...harms, ...conclusion].join("\n")}\n`);
+      const caveats = formatNotSimulated(notSimulated);
+      print(`\n${[...lines, ...harms, ...caveats, ...conclusion].join("\n")}\n`);
     },
   };
 }

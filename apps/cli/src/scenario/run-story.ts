@@ -19,6 +19,8 @@ const details: ReadonlySet<TimelineEvent["kind"]> = new Set([
   "walletCreated",
   "resigned",
   "leadershipLost",
+  // The outcome reports it.
+  "notSimulated",
   "failover",
   "windowOpened",
   "windowClosed",

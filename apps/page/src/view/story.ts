@@ -102,6 +102,8 @@ function describe(
       return [`${event.node} wrote to the database without a key`, "problem"];
     case "fenced":
       return [`The fence refused ${event.node}, which began shutting down`];
+    case "notSimulated":
+      return [`Not simulated on ${event.node}: ${event.message}`, "problem"];
     case "exited":
       return [`${event.node} exited`];
     default:

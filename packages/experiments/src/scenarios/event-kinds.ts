@@ -94,6 +94,7 @@ export const eventFields: EventFields = {
   memberStarted: { ...member, endpoint: string },
   memberStopped: member,
   nodeStarted: { ...node, ...member },
+  notSimulated: { ...node, message: string },
   paused: node,
   paymentEnded: { payment: string, isSettled: boolean },
   paymentRouted: { payment: string, route: object, satoshis: number, feeMsat: number },

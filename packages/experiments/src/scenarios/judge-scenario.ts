@@ -19,6 +19,8 @@ export interface ScenarioOutcome {
   readonly evidence: ScenarioEvidence;
   /** For an inconclusive verdict, the evidence that is missing and how to obtain it. */
   readonly missing: readonly string[];
+  /** What the real lnd would have done differently, if anything. It does not affect the verdict. */
+  readonly notSimulated?: readonly string[];
 }
 
 /** What a scenario exercised. */
@@ -88,7 +90,14 @@ export function judgeScenario(run: FinishedScenario): ScenarioOutcome {
     verdicts.some(({ problem }) => problem !== undefined),
     missing,
   );
-  return { verdicts, holds: verdict === "pass", verdict, evidence, missing };
+  const outcome = { verdicts, holds: verdict === "pass", verdict, evidence, missing };
+  const notSimulated = listNotSimulated(run.events);
+  return notSimulated.length === 0 ? outcome : { ...outcome, notSimulated };
+}
+
+function listNotSimulated(events: readonly TimelineEvent[]): readonly string[] {
+  const messages = events.flatMap((event) => (event.kind === "notSimulated" ? event.message : []));
+  return [...new Set(messages)];
 }
 
 function collectEvidence({ cluster, events, log }: FinishedScenario): ScenarioEvidence {

@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { startMemoryCluster } from "@leaderlab/lnd-cluster/memory";
 import { readScenario } from "./read-scenario.ts";
+import { runScenario, scenarioCluster } from "./run-scenario.ts";
 import { scenarioFlags } from "./scenario-flags.ts";
-import { filterEvents, runUntil } from "./testing/run-until.ts";
+import { buildScenario, filterEvents, runUntil } from "./testing/run-until.ts";
 
 const read = (line: string) =>
   readScenario(`scenario: a\ntitle: a\nsteps: []\nexpect: []\n${line}`, "a.yaml");
@@ -32,4 +34,41 @@ test("before 0.18.3 a stopping leader waits for etcd without a limit", async () 
   const countExits = async (lndVersion: string) =>
     filterEvents(await runUntil(100_000, { lndVersion, steps }), "exited").length;
   assert.deepEqual([await countExits("0.18.2"), await countExits("0.18.3")], [0, 1]);
+});
+
+const handOver = [firstLeads, { after: "5s", stop: "lnd-1" }, { after: "60s" }];
+
+for (const database of [{}, { database: "postgres" }, { database: "postgres", fence: true }]) {
+  test(`0.20.3 waits as a standby of 0.21.2, and then exits at each election: ${JSON.stringify(database)}`, async () => {
+    const lndVersion = { "lnd-1": "0.21.2", "lnd-2": "0.20.3" };
+    const fields = { ...database, lndVersion, supervised: true, steps: handOver };
+    const run = await runUntil(60_000, fields);
+    const own = run.events.filter((event) => "node" in event && event.node === "lnd-2");
+    const exits = filterEvents({ events: own }, "exited");
+    assert.ok(exits.length > 1 && exits.every(({ atMs }) => atMs > 5000));
+    assert.deepEqual(
+      new Set(exits.map(({ code, message }) => `${code} ${message}`)),
+      new Set([
+        "1 unable to open databases: unable to open graph DB: channel db cannot revert to prior version",
+      ]),
+    );
+    assert.deepEqual(filterEvents({ events: own }, "state"), []);
+  });
+}
+
+test("0.20.3 serves after 0.21.1, and the result says what is not simulated", async () => {
+  const scenario = buildScenario({
+    database: "postgres",
+    lnd: { "*": ["--db.use-native-sql"] },
+    lndVersion: { "lnd-1": "0.21.1", "lnd-2": "0.20.3" },
+    steps: handOver,
+    expect: [
+      { state: { "lnd-2": "SERVER_ACTIVE" } },
+      { event: { kind: "notSimulated", node: "lnd-2" } },
+    ],
+  });
+  await using cluster = await startMemoryCluster({ seed: 1, ...scenarioCluster(scenario) });
+  const { verdict, notSimulated } = await runScenario(scenario, cluster);
+  assert.equal(verdict, "pass");
+  assert.match(notSimulated?.join() ?? "", /0\.20\.3 .* 0\.21\.1 .*pay a keysend twice/);
 });

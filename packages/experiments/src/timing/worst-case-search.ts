@@ -35,7 +35,8 @@ import { longestWindowMs } from "./longest-window.ts";
 import { planRun, type RunPlan } from "./run-plans.ts";
 
 /** The result of one phase: a run of a scenario with its first fault shifted in time. */
-export interface PlayedPhase extends Pick<ScenarioOutcome, "verdict" | "evidence" | "missing"> {
+export interface PlayedPhase
+  extends Pick<ScenarioOutcome, "verdict" | "evidence" | "missing" | "notSimulated"> {
   /** How much later the first fault began than it could have, in milliseconds. */
   readonly shiftMs: number;
   readonly harm: Harm;

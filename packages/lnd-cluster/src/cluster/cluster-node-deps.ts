@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import type { LightningNetwork, NodeMonitor } from "@leaderlab/lnd-sim";
+import type { LightningNetwork, LndRelease, NodeMonitor } from "@leaderlab/lnd-sim";
 import type { DatabaseFence } from "@leaderlab/lnd-sim/postgres";
 import type { HistoryLimits } from "@leaderlab/rpc";
 import type { Host } from "../runtimes/cluster-runtime.ts";
@@ -18,6 +18,8 @@ export interface ClusterNodeDeps {
   readonly fence?: DatabaseFence | undefined;
   /** @internal The etcd endpoints for the node's watchdog. Omit it to run without a watchdog. */
   readonly watchdogEndpoints?: readonly string[] | undefined;
+  /** @internal Returns the current releases of the cluster's leaders so far. */
+  readonly listLeaderReleases?: () => readonly LndRelease[];
   readonly password: string;
   /** Returns whether to create a wallet when the node finds none. Default: always. */
   readonly createsWallet?: () => boolean;

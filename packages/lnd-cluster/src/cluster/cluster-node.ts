@@ -182,6 +182,7 @@ export class ClusterNode extends ConnectableNode {
           ...(this.#deps.history !== false && this.recorder.nodeOptions),
           lightning: this.#deps.lightning,
           isPartitioned: this.#deps.isPartitioned,
+          listLeaderReleases: this.#deps.listLeaderReleases,
           createCallHook: (call) => this.createCallHook?.(call),
         },
         fence: this.#deps.fence,
@@ -391,7 +392,7 @@ export class ClusterNode extends ConnectableNode {
         }
         return;
       default:
-        timeline.append({ kind: event.kind, node });
+        timeline.append({ ...event, node });
     }
   }
 }

@@ -6,6 +6,7 @@ import type {
   OverrideChanges,
   OverrideSettings,
 } from "@leaderlab/lnd-sim";
+import { type LndRelease, masterRelease } from "@leaderlab/lnd-sim/release";
 import { toGrpcHost } from "@leaderlab/rpc";
 
 /** The members that a cluster's node has in common with the node that `startLnd` returns. */
@@ -110,7 +111,12 @@ export abstract class ConnectableNode {
 
   /** The lnd version that the node simulates, such as `0.20` or `master`. */
   get version(): string {
-    return this.config.release?.api ?? "master";
+    return this.lndRelease.api;
+  }
+
+  /** @internal The lnd release of the node's next start. */
+  get lndRelease(): LndRelease {
+    return this.config.release ?? masterRelease;
   }
 
   /** Reads a file that lnd writes. Without it or a fallback, the error says why and keeps the code ENOENT. */

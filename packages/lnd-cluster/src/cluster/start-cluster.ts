@@ -6,6 +6,7 @@ import {
   createLightningNetwork,
   createMemoryStore,
   type LightningNetwork,
+  type LndRelease,
 } from "@leaderlab/lnd-sim";
 import { DatabaseFence } from "@leaderlab/lnd-sim/postgres";
 import {
@@ -32,6 +33,11 @@ import { createTimeline, type Timeline } from "../timeline/timeline.ts";
 import type { Cluster } from "./cluster-api.ts";
 import { ClusterNode } from "./cluster-node.ts";
 import { ClusterPeers, type PeerSettings } from "./cluster-peers.ts";
+import {
+  createWalletPolicy,
+  forwardLeaseExpiries,
+  trackLeaderReleases,
+} from "./follow-timeline.ts";
 import { getNodeFlags } from "./get-node-flags.ts";
 import { toNodeName } from "./node-name.ts";
 import { type ClusterDatabase, openClusterDatabase } from "./open-cluster-database.ts";
@@ -175,12 +181,13 @@ export async function startClusterOn(
     const lightning = options.lightning ?? (await createNetwork(options, runtime));
     if (options.history) lightning.deliveries?.start(getAppClock(runtime));
     const createsWallet = createWalletPolicy(timeline, backend);
+    const listLeaderReleases = trackLeaderReleases(timeline, nodes);
     const members = etcd?.members ?? [];
     const getFaults = () => cluster?.faults ?? [];
     const sharedContext = { getFaults, endpoints, members, timeline, lightning, createsWallet };
     for (let index = 0; index < (options.nodes ?? 3) && canCreateNode?.(index) !== false; index++) {
       const context = { ...sharedContext, name: toNodeName(index), index, database, fence };
-      nodes.push(createNode(runtime, options, context));
+      nodes.push(createNode(runtime, options, { ...context, listLeaderReleases }));
     }
     forwardLeaseExpiries(timeline, nodes);
     const peers = createPeers(runtime, options, { ...sharedContext, index: nodes.length });
@@ -206,10 +213,9 @@ export async function startClusterOn(
       for (const node of nodes) await startInTurn(node, cluster, { database, campaignTimeoutMs });
     return cluster;
   } catch (error) {
+    const stops = cluster ? [cluster.stop()] : [startedDatabase?.postgres?.stop(), etcd?.close()];
     // Ignore cleanup errors, so that they do not hide the startup error.
-    await Promise.allSettled(
-      cluster ? [cluster.stop()] : [startedDatabase?.postgres?.stop(), etcd?.close()],
-    );
+    await Promise.allSettled(stops);
     throw error;
   }
 }
@@ -254,7 +260,7 @@ function chooseStorage({ db, fence, watchdog, handover }: CommonClusterOptions) 
 function createPeers(
   runtime: ClusterRuntime,
   options: CommonClusterOptions,
-  context: Omit<NodeContext, "name" | "database">,
+  context: Omit<NodeContext, "name" | "database" | "listLeaderReleases">,
 ): ClusterPeers {
   const peers: ClusterPeers = new ClusterPeers({
     clock: runtime.clock,
@@ -266,6 +272,7 @@ function createPeers(
         name,
         index: context.index + peers.nodes.length,
         database: { backend: "bolt", hasElection: false },
+        listLeaderReleases: () => [],
       }),
   });
   return peers;
@@ -282,26 +289,6 @@ function createHistoryRetention(
         .flatMap(({ keyRevision }) => keyRevision || []),
     retentionMs: 120_000 + 10_000 * ttlSeconds,
   };
-}
-
-/** Notifies each node when its lease expires. */
-function forwardLeaseExpiries(timeline: Timeline, nodes: readonly ClusterNode[]): void {
-  timeline.onEvent((event) => {
-    if (event.kind !== "leaseExpired") return;
-    nodes.find(({ name }) => name === event.node)?.noteExpired(event.lease);
-  });
-}
-
-/**
- * Returns whether a node that finds no wallet gets a new one. That ends when the database is wiped,
- * because nobody would replace a lost wallet unasked.
- */
-function createWalletPolicy(timeline: Timeline, database: string): () => boolean {
-  let isWiped = false;
-  timeline.onEvent((event) => {
-    if (event.kind === "wiped" && event.process === database) isWiped = true;
-  });
-  return () => !isWiped;
 }
 
 /** An app keeps real time while the cluster's clock is paused or fast, unless it is simulated too. */
@@ -337,6 +324,7 @@ interface NodeContext {
   /** The etcd members, in the same order as `endpoints`. Empty for a single-member etcd. */
   readonly members: readonly ManagedMember[];
   readonly database: DatabaseChoice;
+  readonly listLeaderReleases: () => readonly LndRelease[];
   readonly fence?: DatabaseFence | undefined;
   readonly timeline: Timeline;
   readonly lightning: LightningNetwork;
@@ -347,19 +335,10 @@ interface NodeContext {
 function createNode(
   runtime: ClusterRuntime,
   options: CommonClusterOptions,
-  {
-    name,
-    index,
-    endpoints,
-    members,
-    database,
-    fence,
-    timeline,
-    lightning,
-    createsWallet,
-    getFaults,
-  }: NodeContext,
+  context: NodeContext,
 ): ClusterNode {
+  const { name, index, endpoints, members, database, fence, listLeaderReleases } = context;
+  const { timeline, lightning, createsWallet, getFaults } = context;
   const etcd = endpoints[index % endpoints.length];
   const { unlockPassword = walletPassword, ...hostOptions } = options.hosts?.(index) ?? {};
   const host = runtime.createHost(name, index, { ...hostOptions, unlockPassword });
@@ -385,6 +364,7 @@ function createNode(
     clock: runtime.clock,
     fence,
     watchdogEndpoints: options.watchdog ? endpoints.map(({ address }) => address) : undefined,
+    listLeaderReleases,
     password: walletPassword,
     createsWallet,
     // This is narrower than `isPartition`, because a node notices a connection that is reset.

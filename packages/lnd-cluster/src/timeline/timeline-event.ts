@@ -105,6 +105,8 @@ export type EventBody =
   | { readonly kind: "leadershipLost"; readonly node: string }
   /** The fence refused a node, because another one has opened the database since. The node stops. */
   | { readonly kind: "fenced"; readonly node: string }
+  /** A node opened a database on which the real lnd would behave differently, as `message` says. */
+  | { readonly kind: "notSimulated"; readonly node: string; readonly message: string }
   /**
    * A node wrote to the database after losing its election key. No fence stopped it, or its
    * successor had not opened the database yet. Recorded once per lost key.

@@ -27,6 +27,10 @@ export const startupTexts = {
   databases: (reason: string) => `unable to open databases: ${reason}`,
   graphDatabase: (reason: string) =>
     `unable to open graph DB: unable to create new channeldb: ${reason}`,
+  /** This text and the next, which lnd logs before it, were observed on v0.20.3. */
+  newerDatabase: "unable to open graph DB: channel db cannot revert to prior version",
+  refusingToRevert: (recorded: number, own: number) =>
+    `Refusing to revert from db_version=${recorded} to lower version=${own}`,
   /** From lnd's source, not observed. */
   boltBackend: (reason: string) =>
     `unable to open databases: unable to obtain database backends: error opening bolt DB: ${reason}`,

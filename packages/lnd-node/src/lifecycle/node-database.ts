@@ -9,6 +9,7 @@ import { GoPanic } from "../errors/go-panic.ts";
 import { startupTexts } from "../errors/index.ts";
 import type { HostEnvironment, SimulatedLink } from "../host/host-environment.ts";
 import type { Log } from "../log/log.ts";
+import type { SimulationOverrides } from "../overrides/simulation-overrides.ts";
 import { type OpenStoreDeps, openStore } from "./open-store.ts";
 import { type StartupStep, startupSteps } from "./startup-plan.ts";
 
@@ -56,17 +57,18 @@ export class NodeDatabase {
   }
 
   /**
-   * Runs `migrate`, then opens the database. Rejects with a `DatabaseError` that has lnd's message.
-   * `stopping` interrupts only the opening of a local database, which may wait for a file lock.
+   * Opens the database, after any simulated migration. Rejects with a `DatabaseError` that has lnd's
+   * message. `stopping` interrupts only that migration, and the opening of a local database, which
+   * may wait for a file lock.
    */
-  async open(stopping: AbortSignal, migrate: () => Promise<void>): Promise<void> {
+  async open(stopping: AbortSignal, overrides: SimulationOverrides): Promise<void> {
     const { clock, log, onCommit } = this.#deps;
     const startMs = clock.now();
     log("INF", "LTND", "Opening the main database, this might take a few minutes...");
     log("INF", "LTND", openingText(this.#config.db.backend));
     const step = startupSteps.openDatabases;
     if (!this.isRemote) await this.run(step, stopping);
-    await migrate();
+    await this.#migrate(overrides.settings.migrationMs, stopping);
     const cancelOpening = () => this.#closing.abort(stopping.reason);
     if (!this.isRemote) stopping.addEventListener("abort", cancelOpening, { once: true });
     try {
@@ -79,6 +81,14 @@ export class NodeDatabase {
     if (this.isRemote) await this.run(step, stopping);
     const elapsedMs = (clock.now() - startMs).toFixed(2);
     log("INF", "LTND", `Database(s) now open (time_to_open=${elapsedMs}ms)!`);
+  }
+
+  /** Simulates a database migration. The node stays in WAITING_TO_START, like a follower. */
+  async #migrate(migrationMs: number, stopping: AbortSignal): Promise<void> {
+    if (migrationMs === 0) return;
+    const { clock, log } = this.#deps;
+    log("INF", "CHDB", "Performing database schema migration (--sim.migration-time)");
+    await clock.sleep(migrationMs, stopping);
   }
 
   /**

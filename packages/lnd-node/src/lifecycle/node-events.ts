@@ -10,6 +10,8 @@ export type NodeEvent =
   | { readonly kind: "committed" }
   /** The database refused the node, because another one has opened it since. */
   | { readonly kind: "fenced" }
+  /** The node has opened a database on which the real lnd would behave as `message` says. */
+  | { readonly kind: "notSimulated"; readonly message: string }
   /** The node is about to resign voluntarily. */
   | { readonly kind: "resigning" }
   | { readonly kind: "resigned" }

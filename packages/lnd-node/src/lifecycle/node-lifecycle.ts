@@ -20,7 +20,7 @@ import { hasChange } from "../versions/version-changes.ts";
 import { type UnlockResult, WalletLoader } from "../wallet/wallet-loader.ts";
 import { awaitWallet } from "./await-wallet.ts";
 import { type MacaroonService, openMacaroonService } from "./macaroon-service.ts";
-import { NodeDatabase } from "./node-database.ts";
+import { NodeDatabase, type NodeDatabaseDeps } from "./node-database.ts";
 import type { NodeEvent, NodeExit } from "./node-events.ts";
 import type { Server, ServerHooks } from "./server.ts";
 import { startElector } from "./start-elector.ts";
@@ -38,7 +38,7 @@ const killedExitCode = 137;
 const canceledError = new Error(startupTexts.contextCanceled);
 
 /** The dependencies of a `NodeLifecycle`. */
-export interface NodeLifecycleDeps {
+export interface NodeLifecycleDeps extends Pick<NodeDatabaseDeps, "listLeaderReleases"> {
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
@@ -84,10 +84,13 @@ export class NodeLifecycle {
     this.#deps = deps;
     this.startedAt = Math.floor(deps.clock.unixNow() / 1000);
     this.overrides = new SimulationOverrides(config.knobs, deps.clock);
-    const onCommit = () => this.#report({ kind: "committed" });
-    const onFenced = () => this.#report({ kind: "fenced" });
-    const requestShutdown = () => this.requestShutdown("Received shutdown request.");
-    this.#database = new NodeDatabase(config, { ...deps, onCommit, onFenced, requestShutdown });
+    this.#database = new NodeDatabase(config, {
+      ...deps,
+      onCommit: () => this.#report({ kind: "committed" }),
+      onFenced: () => this.#report({ kind: "fenced" }),
+      onNotSimulated: (message) => this.#report({ kind: "notSimulated", message }),
+      requestShutdown: () => this.requestShutdown("Received shutdown request."),
+    });
     const deriveKey: DeriveKey = async (...args) => {
       await this.#deriveKeys(1);
       return deps.machine.deriveKey(...args);
@@ -220,7 +223,7 @@ export class NodeLifecycle {
 
   async #openDatabase(): Promise<void> {
     await this.#beforeLeaving("WAITING_TO_START");
-    await this.#database.open(this.#stopping.signal, () => this.#migrate());
+    await this.#database.open(this.#stopping.signal, this.overrides);
   }
 
   /** Waits until the wallet is unlocked. A shutdown ends only the wait for a client's password. */
@@ -381,15 +384,6 @@ export class NodeLifecycle {
   #beforeLeaving(state: WalletState, released?: Promise<void>): Promise<void> {
     const onHeld = () => this.#deps.log("INF", "LTND", `Held in ${state} by --sim.hold-in`);
     return this.overrides.beforeLeaving(state, this.#stopping.signal, onHeld, released);
-  }
-
-  /** Simulates a database migration. The node stays in WAITING_TO_START, like a follower. */
-  async #migrate(): Promise<void> {
-    const { migrationMs } = this.overrides.settings;
-    if (migrationMs === 0) return;
-    const { clock, log } = this.#deps;
-    log("INF", "CHDB", `Performing database schema migration (--sim.migration-time)`);
-    await clock.sleep(migrationMs, this.#stopping.signal);
   }
 
   #report(event: NodeEvent): void {

@@ -1,5 +1,6 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import type { LndConfig } from "../config/lnd-config.ts";
+import { type LndRelease, masterRelease } from "../config/lnd-release.ts";
 import { updateBuckets } from "../db/buckets.ts";
 import { routeByDatabase } from "../db/etcd-clients.ts";
 import { createEtcdStore } from "../db/etcd-store.ts";
@@ -9,13 +10,13 @@ import type { HostEnvironment } from "../host/host-environment.ts";
 import { logIn } from "../host/log-in.ts";
 import type { Log } from "../log/log.ts";
 import { hasChange } from "../versions/version-changes.ts";
+import { syncVersion, type VersionCheck } from "./database-version.ts";
 
 /**
  * How many reads of lnd's first transaction on etcd must fail before it gives up, because it takes
  * the first two failures for missing data. Each read has a 30-second timeout.
  */
 const etcdOpenAttempts = 3;
-const databaseVersion = Buffer.from([0, 0, 0, 35]);
 
 /** Options for opening a database. */
 export interface OpenStoreDeps {
@@ -27,6 +28,10 @@ export interface OpenStoreDeps {
   readonly requestShutdown?: () => void;
   /** Called when the fence first refuses the node. */
   readonly onFenced?: () => void;
+  /** Called if the real lnd would behave differently on this database, with what it would do. */
+  readonly onNotSimulated?: (message: string) => void;
+  /** Returns the current releases of the cluster's leaders so far. Default: they are not known. */
+  readonly listLeaderReleases?: (() => readonly LndRelease[]) | undefined;
 }
 
 /**
@@ -39,14 +44,36 @@ export async function openStore(
   signal: AbortSignal,
 ): Promise<KeyValueStore> {
   const store = await createStore(config, deps, signal);
+  const { refusal, notSimulated } = await checkVersion(store, config, deps, signal);
+  if (refusal !== undefined) {
+    deps.log?.("ERR", "CHDB", startupTexts.refusingToRevert(refusal.recorded, refusal.own));
+    await store.close();
+    deps.log?.("ERR", "LTND", startupTexts.newerDatabase);
+    throw new DatabaseError(startupTexts.databases(startupTexts.newerDatabase));
+  }
+  if (notSimulated !== undefined) {
+    deps.log?.("WRN", "LTND", `Not simulated: ${notSimulated}`);
+    deps.onNotSimulated?.(notSimulated);
+  }
+  return store;
+}
+
+/** Runs lnd's first transaction, and closes the store if it fails. */
+async function checkVersion(
+  store: KeyValueStore,
+  config: LndConfig,
+  deps: OpenStoreDeps,
+  signal: AbortSignal,
+): Promise<VersionCheck> {
+  const user = {
+    release: config.release ?? masterRelease,
+    usesNativeSql: config.db.postgres.usesNativeSql ?? false,
+    leaderReleases: deps.listLeaderReleases?.(),
+  };
   const attempts = config.db.backend === "etcd" ? etcdOpenAttempts : 1;
   for (let attempt = 1; ; attempt++) {
     try {
-      await updateBuckets(store, async (tx) => {
-        const path = ["channeldb", "metadata"] as const;
-        if ((await tx.get(path, "dbp")) === undefined) await tx.put(path, "dbp", databaseVersion);
-      });
-      return store;
+      return await updateBuckets(store, (tx) => syncVersion(tx, user));
     } catch (error) {
       if (!signal.aborted && attempt < attempts) continue;
       await store.close();

@@ -1,7 +1,7 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import { type CreateInterceptor, createRouter, type Router } from "@leaderlab/rpc";
 import type { LndConfig } from "../config/lnd-config.ts";
-import { masterRelease } from "../config/lnd-release.ts";
+import { type LndRelease, masterRelease } from "../config/lnd-release.ts";
 import { resolveConfig } from "../config/resolve-config.ts";
 import { configTexts } from "../errors/config-texts.ts";
 import type { HostEnvironment, OpenPorts } from "../host/host-environment.ts";
@@ -30,6 +30,8 @@ export interface NodeOptions {
   readonly interceptors?: readonly CreateInterceptor[];
   /** @internal Decides which messages of the app's calls are lost. Default: none. */
   readonly createCallHook?: CreateCallHook;
+  /** @internal Returns the current releases of the cluster's leaders so far. Default: they are not known. */
+  readonly listLeaderReleases?: (() => readonly LndRelease[]) | undefined;
   /** Called for each life cycle event, in order. */
   readonly onEvent?: (event: NodeEvent) => void;
 }

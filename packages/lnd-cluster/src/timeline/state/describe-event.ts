@@ -156,6 +156,8 @@ function describeNode(event: NodeEvent): EventWords | undefined {
       return line("could not confirm leadership; stopping", "bad");
     case "fenced":
       return line("refused by the database, which another node has opened; stopping", "good");
+    case "notSimulated":
+      return line(`not simulated: ${event.message}`, "bad");
     case "leaseExpired":
       if (event.removedBy === "watchdog") return line("lease revoked by its watchdog");
       return line(event.removedBy === undefined ? "lease expired" : "lost its election key", "bad");
