@@ -1,4 +1,5 @@
 import type { ApiUsage, ApiUse } from "@leaderlab/lnd-sim";
+import { describeRollback, formatRelease } from "@leaderlab/lnd-sim/release";
 import {
   isSince,
   type LndRelease,
@@ -57,7 +58,7 @@ export function withMethodChanges(usage: ApiUsage, path: UpgradePath): ApiUsage 
 
 /** Lists the changes that no call reveals, such as those to the election and to operations. */
 export function listOtherChanges(path: UpgradePath): readonly OtherChange[] {
-  return listChanges(path)
+  const changes = listChanges(path)
     .filter(
       ({ methods, summary, isApiChange }) =>
         methods === undefined && summary !== "" && !isApiChange,
@@ -67,4 +68,14 @@ export function listOtherChanges(path: UpgradePath): readonly OtherChange[] {
       note: change.summary,
       isSimulated: change.isSimulated,
     }));
+  return [...changes, ...warnOfRollback(path)];
+}
+
+/** Says what the old release does on the upgraded database, if the upgrade changes that. */
+function warnOfRollback({ from, to }: UpgradePath): readonly OtherChange[] {
+  const consequence = describeRollback({ older: from, newer: to });
+  if (consequence === undefined) return [];
+  const since = formatRelease(to);
+  const note = `There is no rollback. Once ${since} has used the database, a node with ${formatRelease(from)} ${consequence}. For a cluster, follow docs/guides/upgrade-a-cluster.md.`;
+  return [{ since, note, isSimulated: false }];
 }

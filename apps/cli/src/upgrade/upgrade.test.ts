@@ -136,3 +136,22 @@ test("flags with which only the old version starts break the upgrade", () => {
     ["breaks", "lnd 0.21 does not start with these flags: unknown flag"],
   );
 });
+
+test("the report names the renumbered indexes and the lack of a rollback", () => {
+  const describe = (from: string, to: string, name: string) => {
+    const [older, newer] = [from, to].map((text) => parseLndRelease(text) ?? assert.fail(text));
+    const path = { from: older ?? assert.fail(), to: newer ?? assert.fail() };
+    const used = methods.map((method) => ({ ...method, name }));
+    const { uses } = withMethodChanges({ calls: 1, uses: [], methods: used }, path);
+    return [uses, listOtherChanges(path)].map((list) => list.map(({ note }) => note).join(" "));
+  };
+  for (const to of ["0.21", "0.21.8", "master"]) {
+    const [finding = "", others = ""] = describe("0.20.3", to, "lnrpc.Lightning.ListPayments");
+    assert.match(finding, /renumbers `payment_index`/);
+    assert.match(others, /no rollback.*cannot revert.*upgrade-a-cluster\.md/);
+  }
+  assert.match(describe("0.20", "0.21", "routerrpc.Router.TrackPaymentV2")[0] ?? "", /renumbers/);
+  assert.match(describe("0.18", "0.19", "lnrpc.Lightning.ListInvoices")[0] ?? "", /`add_index`/);
+  const patch = describe("0.21.2", "0.21.8", "lnrpc.Lightning.ListPayments");
+  assert.doesNotMatch(patch.join(), /renumbers|rollback/);
+});
