@@ -68,6 +68,7 @@ const ids = [
   "ROUTE007",
   "ROUTE008",
   "ROUTE009",
+  "ROUTE010",
 ] as const;
 
 /** The stable ID of a rule. IDs are never reused. */

@@ -1,14 +1,15 @@
 import { type CheckReport, severalReadyMeasure, splitBrainMeasure } from "../model/check-report.ts";
 import { formatDuration } from "../model/format.ts";
+import type { Route } from "../model/route/route.ts";
 import { overallOutcome } from "./conclusion.ts";
 import { isWithinLimit } from "./report-case.ts";
 import { visibleText } from "./visible-text.ts";
 
 /** What the cluster guides require and no rule covers. docs/reference/check-inputs.md lists the same. */
 const uncheckedRequirements =
-  "Not checked in a cluster: Postgres's synchronous replicas and lock limit, that the fence's SQL has been run in lnd's database, that its logins have no other grants, that etcd is private and has three members, that the nodes have one lnd release and separate chain backends, that peers reach the leader, that wallet-unlock-allow-create is gone once there is a wallet, that the lease file survives a restart, native SQL, and channel backups.";
+  "Not checked in a cluster: Postgres's synchronous replicas and lock limit, that the fence's SQL has been run in lnd's database, that its logins have no other grants, that etcd is private and has three members, that the nodes have separate chain backends, and one lnd release where no image tag shows it, that peers reach the leader, that wallet-unlock-allow-create is gone once there is a wallet, that the lease file survives a restart, and channel backups.";
 
-const newNodeRemark = "The failover times are for a new node; history lengthens them.";
+const newNodeRemark = "The failover times are for a new node.";
 
 /**
  * Lists the remarks that the text, Markdown and HTML reports print after their findings. A failed
@@ -16,13 +17,25 @@ const newNodeRemark = "The failover times are for a new node; history lengthens 
  */
 export function listRemarks(reports: readonly CheckReport[]): readonly string[] {
   if (overallOutcome(reports) === "broken") return [];
-  const hasCluster = reports.some(({ routes = [] }) => routes.length > 0);
+  const routes = reports.flatMap((report) => report.routes ?? []);
   const hasTimes = reports.some(({ survivals = [] }) => survivals.length > 0);
   return [
     ...describeOverlap(reports),
     ...(hasTimes ? [newNodeRemark] : []),
-    ...(hasCluster ? [uncheckedRequirements] : []),
+    ...describeTakeovers(routes),
+    ...(routes.length > 0 ? [uncheckedRequirements] : []),
   ];
+}
+
+/** Says how each cluster's tables affect its takeover. Names the clusters only if they differ in that. */
+function describeTakeovers(routes: readonly Route[]): readonly string[] {
+  const caveats = [...new Set(routes.flatMap(({ takeover }) => takeover?.caveat ?? []))];
+  if (caveats.length < 2) return caveats;
+  return caveats.map((caveat) => {
+    const affected = routes.filter(({ takeover }) => takeover?.caveat === caveat);
+    const subjects = new Set(affected.map(({ subject }) => visibleText(subject)));
+    return `For ${[...subjects].join(", ")}: ${caveat}`;
+  });
 }
 
 /**

@@ -1,8 +1,10 @@
+import { classifyTables } from "@leaderlab/lnd-sim/release";
+import { describeTables, type TableKind } from "@leaderlab/lnd-timing";
 import type { Facts } from "../facts/establish-facts.ts";
 import { breakLink } from "../facts/route/create-link.ts";
 import type { Survival } from "../model/check-report.ts";
 import type { Linted } from "../model/file-kind.ts";
-import type { ResolvedLink } from "../model/route/resolved-route.ts";
+import type { NodeGroup, ResolvedLink } from "../model/route/resolved-route.ts";
 import { linkRules, type RouteLink } from "../model/route/route.ts";
 import type { SubjectTree } from "../model/subject.ts";
 import { isError } from "../rules/rule.ts";
@@ -41,6 +43,7 @@ export async function describeRoutes(facts: Facts, results: ScenarioResults) {
       subject: group.subject,
       links: links.map(toRouteLink),
       ...(isPartial && { isPartial }),
+      takeover: describeTables(findSlowestTables(group)),
     })),
     unjudged: unreadable.map(({ kind, text, advice, position }) => ({
       rule: linkRules[kind],
@@ -48,6 +51,17 @@ export async function describeRoutes(facts: Facts, results: ScenarioResults) {
       ...(position && { position }),
     })),
   };
+}
+
+/** Any node may be the successor, so one that is known to be slow decides, then an unknown one. */
+function findSlowestTables({ nodes }: NodeGroup): TableKind {
+  const kinds = nodes.map(({ effective }) =>
+    effective?.database
+      ? classifyTables({ ...effective.database, release: effective.release })
+      : "unknown",
+  );
+  const slow = kinds.filter((kind) => kind !== "native-sql");
+  return slow.find((kind) => kind !== "unknown") ?? slow[0] ?? "native-sql";
 }
 
 /** Runs the rules on a link. An error breaks it, and an assumption or unread value makes it unknown. */

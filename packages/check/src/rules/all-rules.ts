@@ -45,6 +45,7 @@ import { unnamedStandbys } from "./rollout/unnamed-standbys.ts";
 import { updateOutage } from "./rollout/update-outage.ts";
 import { changingCertificate } from "./route/changing-certificate.ts";
 import { lockedLeader } from "./route/locked-leader.ts";
+import { mixedReleases } from "./route/mixed-releases.ts";
 import { notListening } from "./route/not-listening.ts";
 import { separateDatabases } from "./route/separate-databases.ts";
 import { separateElections } from "./route/separate-elections.ts";
@@ -140,6 +141,7 @@ export const allRules: readonly CheckRule[] = [
   sharedLogin,
   unfencedHandover,
   unguardedFence,
+  mixedReleases,
   // This one is last, because it reports only what no other rule explains.
   neverPasses,
 ];

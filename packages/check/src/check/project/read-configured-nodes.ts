@@ -17,6 +17,8 @@ export interface ConfiguredNode extends Guard {
   readonly options: { readonly [name: string]: string };
   /** The version to simulate, such as `0.18.5`. Undefined if the image tag has no version. */
   readonly version: string | undefined;
+  /** Whether `db.use-native-sql` is on. Undefined if a part that was not read may set it. */
+  readonly usesNativeSql?: boolean | undefined;
   /** The timings of its readiness probe or healthcheck. */
   readonly probe: ProbeTimings | undefined;
 }
@@ -59,7 +61,14 @@ export async function readConfiguredNodes(path: string): Promise<readonly Config
         ?.probes.find((item) => item.probe.role === "readiness")?.probe.timings;
       found.push({
         hasElection: effective.election === "yes",
-        node: { name: `${source.file}: ${subject}`, options, version, probe, ...effective.guard },
+        node: {
+          name: `${source.file}: ${subject}`,
+          options,
+          version,
+          usesNativeSql: effective.database?.usesNativeSql,
+          probe,
+          ...effective.guard,
+        },
       });
     }
   }

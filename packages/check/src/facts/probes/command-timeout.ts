@@ -5,10 +5,10 @@ import { isLocalHost } from "../../harness/scripts/target-host.ts";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import { hasBusyBoxWget } from "../../model/deployment/image-programs.ts";
 import { isOfficialImage } from "../../model/deployment/lnd-image.ts";
+import { isEnabled } from "../../model/deployment/lnd-settings.ts";
 import type { Edit } from "../../model/finding.ts";
 import { baseName } from "../../model/route/file-mount.ts";
 import { apis, listSockets } from "../route/entry/sockets.ts";
-import { isEnabled } from "../route/members.ts";
 import type { CalledCommand } from "./called-command.ts";
 import type { ProbeResults } from "./probe-results.ts";
 

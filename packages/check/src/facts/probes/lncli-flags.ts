@@ -3,10 +3,10 @@ import { hasPlaceholder } from "../../model/deployment/launch.ts";
 import {
   type ConfEntry,
   findLastEntry,
+  isEnabled,
   type StartedReplica,
 } from "../../model/deployment/lnd-settings.ts";
 import { apis, listSockets } from "../route/entry/sockets.ts";
-import { isEnabled } from "../route/members.ts";
 
 /** The lncli commands that advice and fixes use. Only `getinfo` needs a macaroon. */
 export type LncliVerb = "state" | "getinfo";

@@ -1,4 +1,5 @@
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
+import { isEnabled } from "../../model/deployment/lnd-settings.ts";
 import type { Position } from "../../model/finding.ts";
 import type { Infrastructure } from "../../model/route/infrastructure.ts";
 import type { ClientAccess, ResolvedLink } from "../../model/route/resolved-route.ts";
@@ -10,7 +11,6 @@ import {
   findOutlier,
   getEntry,
   getValue,
-  isEnabled,
   locateOption,
   type Member,
 } from "./members.ts";

@@ -1,4 +1,5 @@
 import { hasPlaceholder, hasUnknownOutput } from "../../model/deployment/launch.ts";
+import { isEnabled } from "../../model/deployment/lnd-settings.ts";
 import type { DeployedProgram, Infrastructure } from "../../model/route/infrastructure.ts";
 import type { ResolvedLink } from "../../model/route/resolved-route.ts";
 import { parseDsn } from "./addresses.ts";
@@ -14,7 +15,6 @@ import {
   getEntry,
   getMissingOptionUncertainty,
   getValue,
-  isEnabled,
   locateOption,
   quoteValue,
 } from "./members.ts";

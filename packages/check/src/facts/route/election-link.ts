@@ -4,6 +4,7 @@ import {
   type ConfEntry,
   enablesElection,
   getElectionPrefix,
+  isEnabled,
   type LndSettings,
 } from "../../model/deployment/lnd-settings.ts";
 import type { Uncertainty } from "../../model/policy.ts";
@@ -22,7 +23,6 @@ import {
   getEntry,
   getMissingOptionUncertainty,
   getValue,
-  isEnabled,
   locateOption,
   type Member,
   quoteValue,

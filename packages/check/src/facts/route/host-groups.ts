@@ -2,6 +2,7 @@ import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import {
   enablesElection,
   getElectionPrefix,
+  isEnabled,
   type LndSettings,
 } from "../../model/deployment/lnd-settings.ts";
 import type { SharedId } from "../../model/route/resolved-route.ts";
@@ -10,7 +11,7 @@ import { parseDsn } from "./addresses.ts";
 import { findDatabase, networks } from "./database-link.ts";
 import { type Dialed, dialServer } from "./dial-server.ts";
 import { dialEtcd } from "./election-link.ts";
-import { getEntry, getValue, isEnabled, listMembers, type Member } from "./members.ts";
+import { getEntry, getValue, listMembers, type Member } from "./members.ts";
 
 /** Nodes on plain hosts that are taken to be one cluster. */
 export interface HostGroup {

@@ -62,11 +62,6 @@ export function getMissingOptionUncertainty(
     : undefined;
 }
 
-/** Returns whether a boolean option is on. An option without a value counts as on. */
-export function isEnabled({ entries }: Pick<Member, "entries">, name: string): boolean {
-  return /^(?:1|t|true|)$/i.test(findLastEntry(entries, name)?.value ?? "false");
-}
-
 /** Returns the position of the first of these options that a member has, or else of its election. */
 export function locateOption(member: Member, ...names: readonly string[]): Position | undefined {
   const entries = [...names, "cluster.enable-leader-election"].map((name) =>

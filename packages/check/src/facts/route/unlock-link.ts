@@ -1,3 +1,4 @@
+import { isEnabled } from "../../model/deployment/lnd-settings.ts";
 import type { DeployedProgram, Infrastructure } from "../../model/route/infrastructure.ts";
 import type { ResolvedLink } from "../../model/route/resolved-route.ts";
 import { brokenLink, type Defect, soundLink, supplyOption, unknownLink } from "./create-link.ts";
@@ -8,7 +9,6 @@ import {
   getEntry,
   getMissingOptionUncertainty,
   getValue,
-  isEnabled,
   locateFile,
   locateOption,
   type Member,

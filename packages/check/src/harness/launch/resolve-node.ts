@@ -13,6 +13,7 @@ import {
   createEntry,
   enablesElection,
   findLastEntry,
+  isEnabled,
   isNodeOption,
 } from "../../model/deployment/lnd-settings.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
@@ -86,6 +87,7 @@ export async function resolveNode(
     electionKey: [launch.scope ?? "", ...keyParts].join(" "),
     version,
     release,
+    database: readDatabase(replica, toStartedReplica(replica, node)),
     flags: [...versionFlags, ...toTimingFlags(entries, versionFlags)],
     guard,
     configErrors,
@@ -128,6 +130,20 @@ function toStartedReplica(replica: Replica, node: DeclaredNode): StartedReplica 
     env,
     files: entrypoint.files,
     watchdog: replica.watchdog,
+  };
+}
+
+function readDatabase(
+  { entries, conf, unverified }: Replica,
+  { unreadOptions }: StartedReplica,
+): NonNullable<EffectiveConfig["database"]> {
+  // An lnd.conf that was not read, such as one in a Secret, may turn native SQL on.
+  const hasAllOptions = unreadOptions === "none" || (conf !== undefined && unverified.length === 0);
+  const value = findLastEntry(entries, "db.use-native-sql")?.value;
+  const isKnown = value === undefined ? hasAllOptions : !hasPlaceholder(value);
+  return {
+    backend: findLastEntry(entries, "db.backend")?.value,
+    usesNativeSql: isKnown ? isEnabled({ entries }, "db.use-native-sql") : undefined,
   };
 }
 

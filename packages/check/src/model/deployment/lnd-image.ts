@@ -3,6 +3,23 @@ export function isOfficialImage(image = ""): boolean {
   return /(?:^|\/)lightninglabs\/lnd(?:-debug)?(?:[:@]|$)/.test(image);
 }
 
+/** Splits an image reference. The name leaves out the registry and the namespace. */
+function splitImage(image: string) {
+  const [reference = "", digest] = image.split("@");
+  const [name = "", tag = "latest"] = reference.replace(/.*\//, "").split(":");
+  return { name, tag, digest };
+}
+
+/**
+ * Returns whether two references may be different images. A digest overrides the tag, and an image
+ * with the same name and tag in another registry counts as a mirror.
+ */
+export function mayBeOtherImage(first: string, second: string): boolean {
+  const [a, b] = [splitImage(first), splitImage(second)];
+  if (a.digest !== undefined || b.digest !== undefined) return a.digest !== b.digest;
+  return a.name !== b.name || a.tag !== b.tag;
+}
+
 /** The version of lnd in an image. Its major version is 0. */
 export interface ImageVersion {
   readonly minor: number;
@@ -14,7 +31,7 @@ export interface ImageVersion {
  * Returns undefined if the tag may be another program's version, as for litd, which embeds lnd.
  */
 export function parseImageVersion(image = ""): ImageVersion | undefined {
-  const [, name = "", tag = ""] = /([^/:]+):([^/:]+)$/.exec(image.replace(/@.*/, "")) ?? [];
+  const { name, tag } = splitImage(image);
   const lndSuffix = /(?:^|[-_])lnd[-_]?(v?0\..*)/.exec(tag)?.[1];
   const [, minor, patch, beta] =
     /^v?0\.(\d{1,2})(?:\.(\d{1,2}))?(-beta)?(?!\.?\d)/.exec(lndSuffix ?? tag) ?? [];

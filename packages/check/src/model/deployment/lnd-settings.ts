@@ -69,6 +69,11 @@ export interface EffectiveConfig {
   readonly version?: ImageVersion | undefined;
   /** The release that is simulated for that version. Undefined means the latest. */
   readonly release?: LndRelease | undefined;
+  /** What the files show of its database. Each field is undefined if they leave it open. */
+  readonly database?: {
+    readonly backend: string | undefined;
+    readonly usesNativeSql: boolean | undefined;
+  };
   readonly flags: readonly string[];
   readonly guard: Guard;
   readonly configErrors: readonly ConfigError[];
@@ -118,9 +123,13 @@ export const getElectionPrefix = ({ entries }: Pick<LndSettings, "entries">) =>
 /** Returns whether every replica of a node runs under a watchdog that can kill it. */
 export const hasWatchdog = ({ effective }: LndSettings) => effective?.guard.hasWatchdog === true;
 
+/** Returns whether a boolean option is on. An option without a value counts as on. */
+export function isEnabled({ entries }: Pick<LndSettings, "entries">, name: string): boolean {
+  return /^(?:1|t|true|)$/i.test(findLastEntry(entries, name)?.value ?? "false");
+}
+
 export function enablesElection(entries: readonly ConfEntry[]): boolean {
-  const value = findLastEntry(entries, "cluster.enable-leader-election")?.value;
-  return value !== undefined && /^(1|t|true|)$/i.test(value);
+  return isEnabled({ entries }, "cluster.enable-leader-election");
 }
 
 /** Returns whether an option configures the node itself, rather than only its paths or logging. */

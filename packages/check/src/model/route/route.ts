@@ -1,3 +1,4 @@
+import type { TakeoverCaveat } from "@leaderlab/lnd-timing";
 import type { Position } from "../finding.ts";
 import type { RuleId } from "../rule-id.ts";
 
@@ -31,6 +32,8 @@ export interface Route {
   readonly links: readonly RouteLink[];
   /** Whether the `entry` link was not traced and so is unknown, as for nodes on plain hosts. */
   readonly isPartial?: boolean;
+  /** How the cluster's tables lengthen the times in the report, which are for a new node. */
+  readonly takeover?: TakeoverCaveat;
 }
 
 /** The rule that reports each kind of link. */

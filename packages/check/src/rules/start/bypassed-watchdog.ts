@@ -1,5 +1,4 @@
-import { isEnabled } from "../../facts/route/members.ts";
-import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
+import { findLastEntry, isEnabled } from "../../model/deployment/lnd-settings.ts";
 import type { CheckRule } from "../rule.ts";
 
 const outcome = "so lnd shuts down gracefully instead of being killed by its watchdog";

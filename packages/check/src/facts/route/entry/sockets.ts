@@ -1,9 +1,12 @@
 import type { DeclaredNode } from "../../../model/deployment/declared-node.ts";
 import { isLoopback } from "../../../model/deployment/host.ts";
 import { hasPlaceholder } from "../../../model/deployment/launch.ts";
-import { type ConfEntry, findLastEntry } from "../../../model/deployment/lnd-settings.ts";
+import {
+  type ConfEntry,
+  findLastEntry,
+  isEnabled,
+} from "../../../model/deployment/lnd-settings.ts";
 import { peerPort } from "../../../model/deployment/proxied-pool.ts";
-import { isEnabled } from "../members.ts";
 
 /** lnd's two APIs, with the options and default ports of their listeners. */
 export const apis = {
