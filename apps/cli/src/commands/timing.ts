@@ -2,6 +2,7 @@ import type { SearchedTimings } from "@leaderlab/experiments/worst-case";
 import { decideVerdict, type RunVerdict } from "@leaderlab/lnd-cluster/state";
 import {
   computeTimings,
+  describeTables,
   noticesInTime,
   splitBrainOutageMs,
   toleratedOutageMs,
@@ -103,6 +104,7 @@ function toJson(result: NodeResult) {
     name,
     settings,
     timings: computeTimings(settings),
+    takeover: describeTables(node.tables),
     splitBrainOutageMs: splitBrainOutageMs(settings),
     toleratedOutageMs: toleratedOutageMs(settings),
     simulated: { seeds: simulated.seeds, distributions: simulated.distributions },

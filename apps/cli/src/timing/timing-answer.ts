@@ -4,6 +4,7 @@ import {
   defaultTakeover,
   describeLeaseLoss,
   describeOutageHarm,
+  describeTables,
   explainAdviceLimit,
   explainLateNotice,
   explainSplitBrainOutage,
@@ -57,7 +58,7 @@ export function renderAnswer(
     style.bold(headline),
     ...(isVerbose ? [probeLag] : []),
     ...explainLongOutage(node.settings, suggestions.target),
-    describeTakeover(node.settings, isVerbose),
+    describeTakeover(node, isVerbose),
     node.settings.watchdog ? describeGuards(node) : describeDatabase(node),
     ...warnOfEtcdOutage(node.settings, isVerbose),
   ];
@@ -112,14 +113,17 @@ function describeWorstCase({ settings }: TimedNode): [headline: string, probeLag
 }
 
 /** Describes the assumed takeover time, which a real node can far exceed. */
-function describeTakeover({ takeover }: TimingSettings, isVerbose: boolean): string {
+function describeTakeover(
+  { settings: { takeover }, tables }: TimedNode,
+  isVerbose: boolean,
+): string {
+  const { caveat } = describeTables(tables);
   const assumption = `This assumes a takeover of up to ${seconds(takeover.maxMs)}`;
-  if (takeover.maxMs !== defaultTakeover.maxMs)
-    return `${assumption}. It grows with the node's history.`;
+  if (takeover.maxMs !== defaultTakeover.maxMs) return `${assumption}. ${caveat}`;
   const evidence = isVerbose
     ? " lnd made 637 etcd calls when empty, and 8,756 with 10 channels, 300 invoices and 200 payments."
     : "";
-  return `${assumption}, as for a new node. With history it can take minutes: see docs/guides/native-sql.md, and pass --takeover.${evidence}`;
+  return `${assumption}, as for a new node. ${caveat} To use your own time, pass --takeover.${evidence}`;
 }
 
 /** Says which safeguards the times are for. */

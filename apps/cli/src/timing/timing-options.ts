@@ -3,17 +3,18 @@ import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import type { ConfiguredNode } from "@leaderlab/check/check";
 import { goReadError } from "@leaderlab/golang";
-import { parseLndRelease } from "@leaderlab/lnd-sim";
 import {
   leaderSettingFlags,
   readConfSettings,
   readLeaderSettings,
 } from "@leaderlab/lnd-sim/leader-settings";
+import { classifyTables, type LndRelease, parseLndRelease } from "@leaderlab/lnd-sim/release";
 import {
   defaultProbe,
   defaultTakeover,
   explainBadCheck,
   handoverOptions,
+  type TableKind,
   type TimingSettings,
   type TimingTarget,
   takeoverUpTo,
@@ -47,6 +48,7 @@ export interface TimedNode {
   readonly lacksElection: boolean;
   /** The value of `db.backend`. Undefined if it is not set. */
   readonly backend: string | undefined;
+  readonly tables: TableKind;
   /** The lnd options left at their defaults, plus `probe` if no probe was given. */
   readonly defaults: readonly string[];
 }
@@ -235,7 +237,14 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
       const settings: TimingSettings = { ttlSeconds: sessionTtlSeconds, leaderCheck, ...fromFlags };
       const problem = explainBadCheck(settings);
       const isFile = path !== undefined;
-      const source = { name: path ?? "flags", isFile, isConf: isFile, hasProbe: false };
+      const usesNativeSql = isFile ? options["db.use-native-sql"] === true : undefined;
+      const source = {
+        name: path ?? "flags",
+        isFile,
+        isConf: isFile,
+        hasProbe: false,
+        usesNativeSql,
+      };
       if (problem === undefined) return completeNode(settings, { ...source, options }, values);
       throw new UsageError(problem);
     });
@@ -269,18 +278,20 @@ function toGuards(hasWatchdog: boolean, hasHandover: boolean) {
 
 /** Combines a deployed node with the command line, whose flags take precedence. */
 function toTimedNode(
-  { name, options, version = "master", probe, hasWatchdog, hasHandover }: ConfiguredNode,
+  node: ConfiguredNode,
   values: Values,
   givenFlags: GivenFlags,
   fromFlags: Pick<TimingSettings, "probe" | "takeover" | "etcdLatencyMs" | "watchdog" | "handover">,
 ): TimedNode {
+  const { name, options, usesNativeSql, probe, hasWatchdog, hasHandover } = node;
+  const release = parseLndRelease(node.version ?? "master");
   const pick = (key: keyof typeof defaultProbe, flagName: keyof Values) =>
     probe === undefined || givenFlags.has(flagName) ? fromFlags.probe[key] : probe[key];
   try {
     const { sessionTtlSeconds: ttlSeconds, leaderCheck } = readLeaderSettings(
       undefined,
       { ...options, ...leaderFlags(values), ...(hasHandover && handoverOptions) },
-      parseLndRelease(version),
+      release,
     );
     const timings = {
       periodMs: pick("periodMs", "probe.period"),
@@ -293,7 +304,7 @@ function toTimedNode(
     const problem = explainBadCheck(settings);
     if (problem !== undefined) throw new Error(problem);
     const source = { name, isFile: true, isConf: false, hasProbe: probe !== undefined, options };
-    return completeNode(settings, source, values);
+    return completeNode(settings, { ...source, usesNativeSql, release }, values);
   } catch (error) {
     throw new InputError(`${name}: ${(error as Error).message}`);
   }
@@ -304,6 +315,8 @@ interface Source extends Pick<TimedNode, "name" | "isConf"> {
   readonly options: Readonly<Record<string, unknown>>;
   readonly isFile: boolean;
   readonly hasProbe: boolean;
+  readonly usesNativeSql: boolean | undefined;
+  readonly release?: LndRelease | undefined;
 }
 
 const enablesElection = (options: Source["options"]) =>
@@ -326,6 +339,7 @@ function completeNode(settings: TimingSettings, source: Source, values: Values):
     name,
     isConf,
     backend,
+    tables: classifyTables({ ...source, backend }),
     lacksElection,
     lacksSettings: lacksElection && !leaderSettingFlags.some((option) => option in options),
     settings: { ...settings, database: backend === "postgres" ? backend : "etcd" },

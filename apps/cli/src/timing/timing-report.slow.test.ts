@@ -190,3 +190,12 @@ test("a guarded cluster's worst run is saved with its safeguards, and passes", a
   assert.match(readFileSync(path, "utf8"), /^fence: true\nwatchdog: true\nhandover: true$/m);
   assert.deepEqual((await runAt(["scenario", "run", path])).ending, { code: 0 });
 });
+
+test("the takeover's caveat depends on what is known of the tables", () => {
+  assert.match(report(writeConf("postgres")), /too short for these key-value tables/);
+  assert.match(report(writeConf("etcd")), /too short for data in etcd/);
+  assert.match(report("--handover"), /not known whether lnd uses native SQL/);
+  const native = write("lnd.conf", `[db]\ndb.backend=postgres\ndb.use-native-sql=1\n${election}`);
+  assert.doesNotMatch(report(native), /too short/);
+  assert.match(report(native), /add little.*native-sql\.md#how-long-a-takeover-lasts/);
+});

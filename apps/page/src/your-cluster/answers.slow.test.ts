@@ -14,6 +14,10 @@ import { judgeProbe } from "./judge-probe.ts";
 import { readForm } from "./read-form.ts";
 
 const format = ({ lead, rest, fix = "no fix" }: Answer) => `${lead}. ${rest} | ${fix}`;
+const failover = async (changes: Partial<ClusterForm>) => {
+  const { settings, tables } = await readForm({ ...exampleForm, probe: "", ...changes });
+  return answerFailover(settings, tables);
+};
 const read = async (changes: Partial<ClusterForm>) =>
   (await readForm({ ...exampleForm, probe: "", ...changes })).settings;
 
@@ -76,8 +80,8 @@ test("the fix for a missing program uses lncli as it says, and raises no finding
 test("a failover has the bound that `timing` prints, plus the lag of the user's probe", async () => {
   const probe =
     "exec: { command: [sh, -c, lncli state | grep -q SERVER_ACTIVE] }\nperiodSeconds: 30";
-  assert.match(format(answerFailover(await read({ probe }))), /^Up to 93\.5 s .* up to 31 s/);
-  assert.match(format(answerFailover(await read({ takeover: "600.2" }))), /^Up to 690\.7 s/);
+  assert.match(format(await failover({ probe })), /^Up to 93\.5 s .* up to 31 s/);
+  assert.match(format(await failover({ takeover: "600.2" })), /^Up to 690\.7 s/);
 });
 
 test("the answer on split brain names the worse fault, and the safeguards that apply", async () => {
@@ -110,16 +114,26 @@ test("a conflict is named as `timing` names it, also one that remains once the c
 
 test("on Postgres, the answers add the times that `timing --handover` prints", async () => {
   const settings = await read({ conf: "db.backend=postgres\ncluster.leader-session-ttl=45" });
-  assert.match(format(answerFailover(settings)), /handover.* 3\.5 s, and a lost machine 51\.5 s\./);
+  assert.match(
+    format(answerFailover(settings, "key-value")),
+    /handover.* 3\.5 s, and a lost machine 51\.5 s\./,
+  );
   assert.match(
     format(answerSplitBrain(settings)),
     /then lasts up to 0\.5 s after a freeze\. A paused virtual machine/,
   );
-  assert.doesNotMatch(format(answerFailover(await read({}))), /handover/);
+  assert.doesNotMatch(format(await failover({})), /handover/);
 });
 
 test("a split brain's length comes with the caveat for its database", async () => {
   const caveat = async (conf: string) => answerSplitBrain(await read({ conf })).caveat ?? "";
   assert.match(await caveat("cluster.leader-session-ttl=180"), /channels, a partitioned leader/);
   assert.match(await caveat("db.backend=postgres"), /Postgres is unreachable/);
+});
+
+test("the failover's caveat depends on the tables that lnd.conf selects", async () => {
+  const caveat = async (conf: string) => (await failover({ conf })).caveat ?? "";
+  assert.match(await caveat("db.backend=postgres"), /too short for these key-value tables/);
+  assert.match(await caveat("db.backend=etcd"), /too short for data in etcd/);
+  assert.match(await caveat("db.backend=postgres\ndb.use-native-sql=true"), /^With native SQL/);
 });

@@ -7,7 +7,9 @@ import {
   noticesInTime,
   recommendedProbe,
   seconds,
+  type TableKind,
   type TimingSettings,
+  tableCaveats,
   takeoverRange,
   timingCaveats,
   toleratedOutageMs,
@@ -100,7 +102,7 @@ function getStatesInImage({ finding, states }: ProbeVerdict): ProbeVerdict["stat
 }
 
 /** Answers "How long is a failover?" with the bounds of `timing`. */
-export function answerFailover(settings: TimingSettings): Answer {
+export function answerFailover(settings: TimingSettings, tables: TableKind): Answer {
   const outageMs = upperBoundMs(settings, "outageAfterCrash");
   const leaseEnd = seconds(upperBoundMs(settings, "leaseEnd"));
   const takeover = seconds(takeoverRange(settings).maxMs);
@@ -113,6 +115,7 @@ export function answerFailover(settings: TimingSettings): Answer {
       ...describeHandover(settings),
     ].join(" "),
     isProblem: false,
+    caveat: tableCaveats[tables],
   };
 }
 

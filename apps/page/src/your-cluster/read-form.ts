@@ -1,9 +1,11 @@
 import { readLeaderSettings } from "@leaderlab/lnd-cluster/memory";
+import { classifyTables } from "@leaderlab/lnd-sim/release";
 import {
   defaultProbe,
   explainBadCheck,
   maxEtcdLatencyMs,
   readConfLines,
+  type TableKind,
   type TimingSettings,
   takeoverUpTo,
 } from "@leaderlab/lnd-timing";
@@ -18,6 +20,7 @@ export interface ReviewedCluster {
   readonly probe: ProbeVerdict | undefined;
   /** Where the answers assume something other than what lnd.conf says. */
   readonly notes: readonly string[];
+  readonly tables: TableKind;
 }
 
 /** Why the form was refused. */
@@ -68,6 +71,10 @@ export async function readForm(form: ClusterForm): Promise<ReviewedCluster> {
     },
     probe,
     notes: listAssumptions(options),
+    tables: classifyTables({
+      backend: options.get("db.backend"),
+      usesNativeSql: isOn(options.get("db.use-native-sql")),
+    }),
   };
 }
 
@@ -114,9 +121,11 @@ function parseConf(text: string) {
   }
 }
 
+const isOn = (value = "false") => !/^(0|f)/i.test(value);
+
 function listAssumptions(options: ReadonlyMap<string, string>): readonly string[] {
   const notes: string[] = [];
-  if (/^(0|f)/i.test(options.get("cluster.enable-leader-election") ?? "false")) {
+  if (!isOn(options.get("cluster.enable-leader-election"))) {
     notes.push(
       "This lnd.conf does not enable the election, so every node would lead. Set cluster.enable-leader-election=true, which the answers assume.",
     );

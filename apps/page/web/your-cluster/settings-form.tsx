@@ -2,6 +2,7 @@ import { program } from "@leaderlab/options";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { ClusterForm } from "../../src/your-cluster/cluster-link.ts";
 import type { Refusal } from "../../src/your-cluster/read-form.ts";
+import { hasManual } from "../screens/host.ts";
 import { classes } from "../ui/classes.ts";
 import { Form } from "../ui/fields.tsx";
 import type { BindField } from "../ui/use-fields.ts";
@@ -35,7 +36,13 @@ export function SettingsForm({ onSubmit, ...form }: SettingsFormProps) {
       </button>
       <p class="quiet">
         The takeover lasts from winning the election to serving: 3 s for a new node, and up to
-        minutes for one with many payments. “{program} drill” measures it on a staging cluster.
+        minutes for one with mainnet’s graph or many payments. “{program} drill” measures it on a
+        staging cluster.{" "}
+        {hasManual && (
+          <a href="manual/guides/native-sql.html#how-long-a-takeover-lasts">
+            See the measurements.
+          </a>
+        )}
       </p>
     </Form>
   );

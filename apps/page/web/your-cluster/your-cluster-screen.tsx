@@ -68,7 +68,7 @@ export function YourClusterScreen({ hash }: { hash: string }) {
         </Question>
         <Question
           text="How long is a failover?"
-          answer={cluster ? answerFailover(cluster.settings) : pending}
+          answer={cluster ? answerFailover(cluster.settings, cluster.tables) : pending}
         />
         <Question
           text="Can two nodes lead at once, and what prevents that?"
