@@ -34,6 +34,7 @@ for (const [first, others, expected] of [
   [official("0.21.2") + digest("a"), official("0.20.3") + digest("b"), /cannot revert/],
   [official("0.21.2"), official("0.21.8"), /knows of no migration/],
   [official("0.21.2"), official("0.22.0"), /knows of no migration/],
+  [official("0.20.3"), official("0.22.0"), /cannot revert/],
   ["lightninglabs/lnd:v0.20", "lightninglabs/lnd:v0.21", /runs lnd 0\.20 and .* 0\.21\./],
   ["lightninglabs/lnd:v0.21", official("0.21.2"), unknown],
   ["lightninglabs/lnd:latest", official("0.21.2"), unknown],

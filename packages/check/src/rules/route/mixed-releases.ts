@@ -1,4 +1,4 @@
-import { describeRollback, parseLndRelease } from "@leaderlab/lnd-sim/release";
+import { describeRollback, masterRelease } from "@leaderlab/lnd-sim/release";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
 import { type ImageVersion, mayBeOtherImage } from "../../model/deployment/lnd-image.ts";
@@ -54,9 +54,12 @@ function compareReleases(nodes: readonly DeclaredNode[]): RuleMatch | undefined 
   const [oldName, newName] = [getOwner(older.node), getOwner(newer.node)];
   const difference = `${oldName} runs lnd ${format(older)} and ${newName} runs ${format(newer)}`;
   const position = older.node.launch?.position;
-  const [from, to] = [older, newer].map((version) => parseLndRelease(format(version)));
-  const usesNativeSql = older.node.effective?.database?.usesNativeSql;
-  const consequence = from && to && describeRollback({ older: from, newer: to, usesNativeSql });
+  // A release outside the table stands for the nearest one in it.
+  const consequence = describeRollback({
+    older: older.node.effective?.release ?? masterRelease,
+    newer: newer.node.effective?.release ?? masterRelease,
+    usesNativeSql: older.node.effective?.database?.usesNativeSql,
+  });
   if (consequence !== undefined)
     return {
       message: `${difference}. Once ${format(newer)} has led, ${oldName} ${consequence}`,
@@ -64,7 +67,7 @@ function compareReleases(nodes: readonly DeclaredNode[]): RuleMatch | undefined 
     };
   const impact = toImpact("the newer release changes the database");
   return {
-    message: `${difference}, and leaderlab knows of no migration between them`,
+    message: `${difference}, and leaderlab knows of no migration that affects them`,
     position,
     impact,
   };
