@@ -2,8 +2,8 @@
 export const plantedBugs = {
   "no-resubscribe": ["deposits", "kill unpaid", /Subscribe again/],
   "resubscribe-on-error-only": ["deposits", "stop unpaid", /Subscribe again/],
-  "no-catch-up": ["deposits", "kill lost:SubscribeInvoices:SETTLED#2", /settle_index/],
-  "settle-index-only": ["deposits", "kill unpaid", /settle_index/],
+  "no-catch-up": ["deposits", "kill lost:SubscribeInvoices:SETTLED#2", /Look up your open/],
+  "settle-index-only": ["deposits", "kill unpaid", /Look up your open/],
   "credit-twice": ["deposits", "kill unpaid#2", null],
   "refund-on-broken-call": ["withdrawal", "stop in-flight", /TrackPaymentV2/],
   "pending-forever": ["withdrawal", "kill before:SendPaymentV2", /NOT_FOUND/],

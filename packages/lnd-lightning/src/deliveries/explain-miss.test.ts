@@ -73,7 +73,7 @@ test("the cause says why a later subscription did not replay the change", () => 
     [end("CANCELLED"), { globalStream: stream() }, /subscribed again at/],
     [end("OK"), {}, /subscribed at/],
     [end("UNKNOWN", "server shutting down"), {}, /subscribed at/],
-    [{ settleIndex: 6 }, {}, /settle_index 6\.$/],
+    [{ settleIndex: 6 }, {}, /settle_index 6\. No lookup/],
     [{ settleIndex: 7 }, {}, /settle_index 7, which skips/],
     [{}, held, /but SubscribeInvoices reports only/],
     [{ kind: "payment" }, {}, /TrackPayments does not replay/],

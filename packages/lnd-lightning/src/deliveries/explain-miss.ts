@@ -10,6 +10,7 @@ import {
 } from "./tracked-item.ts";
 
 const maxMemoLength = 60;
+const neverRead = "No lookup or list has returned it since.";
 
 const outcomes = {
   invoice: {
@@ -78,13 +79,13 @@ function describeStreamsSince(
   const { globalStream, nextGlobalStream: next } = change;
   if (next !== undefined && !(next.end && isRefusal(next.end.code, next.end.message))) {
     const verb = globalStream === undefined ? "subscribed" : "subscribed again";
-    return `The app ${verb} at ${formatTime(next.openedUnixMs)}${describeReplay(next, change)}.`;
+    return `The app ${verb} at ${formatTime(next.openedUnixMs)}${describeReplay(next, change)}. ${neverRead}`;
   }
   const [last] = [ownStream, next ?? globalStream]
     .filter((stream) => stream !== undefined)
     .filter((stream) => findOmission(stream, change) === undefined)
     .sort((a, b) => b.openedUnixMs - a.openedUnixMs);
-  if (last?.end === undefined) return "No lookup or list has returned it since.";
+  if (last?.end === undefined) return neverRead;
   const { unixMs, code, message } = last.end;
   const time = formatTime(unixMs);
   const ending =

@@ -54,6 +54,7 @@ async function startLab() {
   return { ...lab, node, peer, log, readMissed, addOrder, payOrder, restart, payHeld, receiveHeld };
 }
 
+const neverRead = "No lookup or list has returned it since.";
 const orderPaid = `Your app was never told that invoice "Order 1043" (18,000 sat) was paid. It was paid at T, while no stream was open for it.`;
 
 test("a settlement is reported after five seconds, until any lookup, list or stream sends it", async () => {
@@ -104,7 +105,7 @@ for (const [settle_index, text] of [
     await restart("kill");
     await payOrder(order);
     node.stream(ln.SubscribeInvoices, { settle_index });
-    const expected = [`${orderPaid} The app subscribed again at T, ${text}.`];
+    const expected = [`${orderPaid} The app subscribed again at T, ${text}. ${neverRead}`];
     assert.deepEqual(await readMissed(), expected);
     await restart("kill");
     node.stream(ln.SubscribeInvoices, { settle_index: 9 });
@@ -125,7 +126,7 @@ test("the outcome of a payment whose stream broke is reported until it is tracke
   await node.stream(router.TrackPayments, {}).take();
   await restart("stop");
   assert.deepEqual(await readMissed(), [
-    `${start} The app subscribed at T, but TrackPayments does not replay final payments.`,
+    `${start} The app subscribed at T, but TrackPayments does not replay final payments. ${neverRead}`,
   ]);
   node.stream(router.TrackPaymentV2, { payment_hash: hash });
   assert.deepEqual(await readMissed(), []);
