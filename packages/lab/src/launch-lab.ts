@@ -95,7 +95,7 @@ async function attemptStart(
     const started = await startNodes(settings, { ...deps, stored });
     cleanup.defer(started.stop);
     if (!isTransient) {
-      for (const notice of listFlagNotices(settings.lndFlags, folder)) context.warn(notice);
+      for (const notice of listFlagNotices(settings, folder)) context.warn(notice);
     }
     const { bitcoind } = started.nodes.deps;
     await bitcoind.serve(settings, started.cluster.lightning, deps.random);

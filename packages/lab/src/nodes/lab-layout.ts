@@ -5,7 +5,7 @@ import { getPeerSlot, type LabManifest, type NodeSettings } from "../folder/lab-
 import { OptionError } from "../messages/lab-error.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
 import { listCertificateFlags } from "../options/listen-hosts.ts";
-import { checkLndFlags, withExternalIp } from "../options/lnd-flags.ts";
+import { checkLndFlags, listPeerFlags, withExternalIp } from "../options/lnd-flags.ts";
 import { findOwnPort, type PortOption } from "../options/own-ports.ts";
 import type { StoredLab } from "../storage/stored-lab.ts";
 import { listNames, listPortRanges } from "../storage/stored-options.ts";
@@ -76,12 +76,12 @@ export class LabLayout {
   /** Returns the alias and version that settings result in. Throws an OptionError for a bad flag. */
   resolve(settings: NodeSettings): ResolvedSettings {
     const lndFlags = this.#listLndFlags(settings);
+    const isPeer = settings.slot !== undefined;
     // Parsing takes milliseconds, and most nodes have the same flags.
-    const key = JSON.stringify(lndFlags);
-    const resolved = this.#resolved.get(key) ?? this.#parse(lndFlags);
+    const key = JSON.stringify([isPeer, lndFlags]);
+    const resolved = this.#resolved.get(key) ?? this.#parse(lndFlags, isPeer);
     if (this.#resolved.size >= maxResolved) this.#resolved.clear();
     this.#resolved.set(key, resolved);
-    const isPeer = settings.slot !== undefined;
     return { ...resolved, alias: resolved.alias || (isPeer ? settings.name : "") };
   }
 
@@ -122,12 +122,13 @@ export class LabLayout {
    */
   #listLndFlags(settings: NodeSettings): readonly string[] {
     const { defaults, lndFlags } = this.#options;
-    const alias = settings.slot === undefined ? defaults.alias : undefined;
-    return [...(alias ? [`--alias=${alias}`] : []), ...lndFlags, ...listOwnFlags(settings)];
+    const ownFlags = listOwnFlags(settings);
+    if (settings.slot !== undefined) return [...listPeerFlags(this.#options), ...ownFlags];
+    return [...(defaults.alias ? [`--alias=${defaults.alias}`] : []), ...lndFlags, ...ownFlags];
   }
 
-  #parse(lndFlags: readonly string[]): ResolvedSettings {
-    const config = checkLndFlags({ ...this.#options, lndFlags }, this.#folder);
+  #parse(lndFlags: readonly string[], isPeer: boolean): ResolvedSettings {
+    const config = checkLndFlags({ ...this.#options, lndFlags }, this.#folder, isPeer);
     return { alias: config.alias, version: formatRelease(config.release ?? masterRelease) };
   }
 

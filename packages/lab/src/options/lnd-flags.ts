@@ -9,11 +9,34 @@ const pathFlags = /^(lnddir|datadir|b|tls(cert|key)path|.*macaroonpath|backupfil
 const storedFlags =
   /^(configfile|C|(rpc|rest)listen|norest|noseedbackup|wallet-unlock-.*|db\.backend|cluster\..*|bitcoin\.(mainnet|testnet4?|simnet|signet)|sim\.lightning-network)$/;
 
+const nativeSqlFlag = /^--db\.use-native-sql(=|$)/;
+
+/** Flags that stand in for those with which the lab chooses a node's database. */
+const databaseFlags = {
+  bolt: [],
+  etcd: ["--db.backend=etcd", "--db.etcd.host=127.0.0.1"],
+  postgres: ["--db.backend=postgres", "--db.postgres.dsn=postgres://127.0.0.1"],
+} as const;
+
+type Backend = keyof typeof databaseFlags;
+
+/** Returns the `--db.backend` of a lab's nodes. That of a peer is always bolt. */
+function getBackend({ nodes, postgres, dir, hasFence }: LabSettings): Backend {
+  if (postgres !== undefined) return "postgres";
+  return nodes === 0 || dir !== undefined || hasFence ? "bolt" : "etcd";
+}
+
+/** Returns the lab's lnd flags for a peer, which is on bolt even if the nodes use native SQL. */
+export function listPeerFlags({ lndFlags, postgres }: LabSettings): readonly string[] {
+  return postgres ? lndFlags.filter((flag) => !nativeSqlFlag.test(flag)) : lndFlags;
+}
+
 /**
- * Parses the lnd flags that every node and peer gets. Throws an OptionError if lnd would reject them,
- * or if they cannot apply to this lab.
+ * Parses the lnd flags of a lab's nodes, or with `isPeer` those of a peer. Throws an OptionError if
+ * lnd would reject them, or if they cannot apply to this lab.
  */
-export function checkLndFlags({ lndFlags, dir, network }: LabSettings, folder: string): LndConfig {
+export function checkLndFlags(settings: LabSettings, folder: string, isPeer = false): LndConfig {
+  const { lndFlags, dir, network } = settings;
   for (const flag of lndFlags) {
     const [, long, short] = /^--([\w.-]+)|^-(.)/.exec(flag) ?? [];
     const name = long ?? short ?? "";
@@ -30,16 +53,19 @@ export function checkLndFlags({ lndFlags, dir, network }: LabSettings, folder: s
       );
     }
   }
-  const parsed = parseFlags(lndFlags, folder);
+  const parsed = parseFlags(lndFlags, folder, isPeer ? "bolt" : getBackend(settings));
   if (parsed.outcome === "config") return parsed.config;
+  const reason = maskMessage(parsed.stderr.at(-1) ?? "it exits at once with them", lndFlags);
+  const message = `lnd rejects its flags: ${reason}`;
+  if (isPeer || !reason.includes("cannot use native SQL")) throw new OptionError(message);
   throw new OptionError(
-    `lnd rejects its flags: ${maskMessage(parsed.stderr.at(-1) ?? "it exits at once with them", lndFlags)}`,
+    (spell) => `${message}. Leave that flag out, or start a lab with ${spell("db", "postgres")}`,
   );
 }
 
-/** Returns a notice for each of these lnd flags that is accepted, but has no effect here. */
-export function listFlagNotices(flags: readonly string[], folder: string): readonly string[] {
-  const parsed = parseFlags(flags, folder);
+/** Returns a notice for each of a lab's lnd flags that is accepted, but has no effect here. */
+export function listFlagNotices(settings: LabSettings, folder: string): readonly string[] {
+  const parsed = parseFlags(settings.lndFlags, folder, getBackend(settings));
   return parsed.outcome === "config" ? parsed.notices : [];
 }
 
@@ -60,6 +86,7 @@ export function withExternalIp(flags: readonly string[], index: number): readonl
   return [...flags, `--externalip=127.0.0.1:${9735 + index}`];
 }
 
-function parseFlags(flags: readonly string[], folder: string) {
-  return parseLndConfig([`--lnddir=${folder}`, "--bitcoin.regtest", ...flags]);
+function parseFlags(flags: readonly string[], folder: string, backend: Backend) {
+  const labFlags = [`--lnddir=${folder}`, "--bitcoin.regtest", ...databaseFlags[backend]];
+  return parseLndConfig([...labFlags, ...flags]);
 }

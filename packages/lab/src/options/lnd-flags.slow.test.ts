@@ -1,0 +1,31 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startLab } from "../start-lab.ts";
+
+const lndFlags = ["--db.use-native-sql"];
+
+test("a lab on Postgres accepts native SQL for its nodes, and its peers stay on bolt", async (t) => {
+  const { mock } = t.mock.method(process, "emitWarning", () => {});
+  await using lab = await startLab({
+    web: false,
+    db: "postgres",
+    lndFlags: [...lndFlags, "--keysend-hold-time=1m"],
+  });
+  assert.deepEqual(
+    mock.calls.map((call) => call.arguments[0]),
+    ["--keysend-hold-time is an lnd flag that has no effect here."],
+  );
+  await lab.addPeer("bob");
+  await lab.setNode("lnd-1", { alias: "shop" });
+  await assert.rejects(lab.setNode("alice", { lndFlags }), /native SQL with bolt backend$/);
+});
+
+test("a lab refuses the flags that lnd refuses with the database of its nodes", async () => {
+  for (const [options, message] of [
+    [{ lndFlags }, /native SQL with bolt backend\. .*`db: "postgres"`/],
+    [{ lndFlags, db: "etcd" }, /native SQL with etcd backend\. .*`db: "postgres"`/],
+    [{ lndFlags: ["--db.no-graph-cache"], db: "postgres" }, /rejects its flags: .*'postgres'$/],
+  ] as const) {
+    await assert.rejects(startLab(options), message);
+  }
+});
