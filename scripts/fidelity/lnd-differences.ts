@@ -34,6 +34,8 @@ export const lndDifferences: Differences = {
     "Transactions have fewer statements than lnd's, so a restart of Postgres under traffic shuts a node down with a different probability. With `--db.use-native-sql`, invoices and payments are in one key-value table, `nativesql_kv`, instead of lnd's relational tables, and the graph stays in `channeldb_kv`. The built-in Postgres (PGlite) runs one transaction at a time.",
   "The migration to native SQL":
     "It keeps every index of an invoice or a payment. Real lnd [numbers them again](guides/native-sql.md#migrate-to-native-sql), and restarts `settle_index` at 1, so rehearse the migration on real lnd.",
+  "Native SQL's invoices and payments":
+    "Every simulated release has [the behaviour of 0.21.2](reference/simulated-lnd.md#native-sql), except that payments use the key-value store's before 0.21. AMP payments are replayed in the order of their settlement, where lnd's query defines no order. Judging by lnd's source, a transaction that Postgres rolls back also leaves a gap in `add_index` or `payment_index`, and concurrent payments can be stored out of order. Neither happens here.",
   "An outage of Postgres":
     "It closes no channel, and a node misses no block. On real lnd, [both happen](guides/operations.md#what-fails-over).",
   "Postgres DSNs":

@@ -33,6 +33,7 @@ const otherLabs: readonly LabOptions[] = [
   { fence: true, watchdog: true },
   { fence: true, watchdog: true, handover: true },
   { db: "etcd", etcdMembers: 3 },
+  { db: "postgres", lndFlags: ["--db.use-native-sql"] },
 ];
 for (const options of otherLabs) {
   test(`a sweep waits for no lease in a lab with ${JSON.stringify(options)}`, async () => {

@@ -54,4 +54,6 @@ export const knownDifferences: Readonly<Record<string, readonly KnownDifference[
   "stuck-payments": [],
   "bug-reports": [],
   "repeated-forwards": [],
+  "key-value": [],
+  "native-sql": [],
 };

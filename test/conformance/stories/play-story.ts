@@ -12,6 +12,8 @@ export interface StoryDefinition {
 /** Defines a story. Its chapters run in order, and pass values on through one `Shared` object. */
 export function defineStory<Shared>(definition: {
   readonly flags: readonly string[];
+  /** The block height at which the first chapter begins. Default: 200. */
+  readonly startHeight?: number;
   readonly chapters: Readonly<Record<string, (story: Story, shared: Shared) => Promise<void>>>;
 }): StoryDefinition {
   return {
@@ -19,7 +21,7 @@ export function defineStory<Shared>(definition: {
     async play(network) {
       const story = new Story(network);
       const shared = {} as Shared;
-      await story.begin();
+      await story.begin(definition.startHeight);
       for (const [name, chapter] of Object.entries(definition.chapters)) {
         story.chapter = name;
         await chapter(story, shared);

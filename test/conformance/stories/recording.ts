@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import type { StepRequest } from "./exchange.ts";
 import { isObject, normalize } from "./mask.ts";
 
@@ -16,12 +16,16 @@ export interface Step {
   readonly ended?: boolean;
 }
 
-export const recordingUrl = (story: string) =>
+const recordingUrl = (story: string) =>
   new URL(`../../data/lnd-stories/${story}.jsonl`, import.meta.url);
 
 export function readRecording(story: string): readonly Step[] {
   const lines = readFileSync(recordingUrl(story), "utf8").trim().split("\n");
   return lines.map((line) => JSON.parse(line) as Step);
+}
+
+export function writeRecording(story: string, steps: readonly Step[]): void {
+  writeFileSync(recordingUrl(story), steps.map((step) => `${JSON.stringify(step)}\n`).join(""));
 }
 
 /** Returns the differences of each recorded step that has any, by ID. Requests are not compared. */

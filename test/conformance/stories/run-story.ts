@@ -1,7 +1,6 @@
 // Plays one story on leaderlab and prints its differences, or records it on a real network.
-import { writeFileSync } from "node:fs";
 import { connectRealNetwork } from "./real-network.ts";
-import { compareSteps, readRecording, recordingUrl } from "./recording.ts";
+import { compareSteps, readRecording, writeRecording } from "./recording.ts";
 import { startSimulatedNetwork } from "./simulated-network.ts";
 import { stories } from "./stories.ts";
 
@@ -19,6 +18,6 @@ if (story === undefined) {
   console.log(`${recorded.length - differing.size} of ${recorded.length} steps are equal`);
 } else {
   const steps = await story.play(connectRealNetwork(networkFile));
-  writeFileSync(recordingUrl(name), steps.map((step) => `${JSON.stringify(step)}\n`).join(""));
+  writeRecording(name, steps);
   console.log(`Recorded ${steps.length} steps`);
 }

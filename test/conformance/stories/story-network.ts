@@ -2,7 +2,7 @@ import type { Duplex } from "node:stream";
 import type { MethodDefinition, MethodTypes } from "@leaderlab/proto";
 import type { NodeName } from "./values.ts";
 
-/** Three new nodes on a chain of at most 200 blocks, simulated or real. */
+/** Three new nodes on a chain that is no higher than the story's start, simulated or real. */
 export interface StoryNetwork extends AsyncDisposable {
   /** Opens a connection to a node's REST port. */
   connect(node: NodeName): Duplex;

@@ -36,9 +36,6 @@ export interface ChannelRef {
   id: string;
 }
 
-/** Every story starts at this height, so that heights can be compared. */
-const startHeight = 200;
-
 /** A `Recorder` with the operations that stories share: mining, invoices, payments and channels. */
 export class Story extends Recorder {
   readonly key = {} as Record<NodeName, string>;
@@ -48,8 +45,8 @@ export class Story extends Recorder {
   height = 0;
   readonly #stopped = new Set<NodeName>();
 
-  /** Learns the nodes' keys, and mines up to the start height. */
-  async begin(): Promise<void> {
+  /** Learns the nodes' keys, and mines up to `startHeight`, so that heights can be compared. */
+  async begin(startHeight = 200): Promise<void> {
     for (const node of nodeNames) {
       const info = await this.ask(node, "GET", "/v1/getinfo");
       this.key[node] = this.name(node, text(info, "identity_pubkey"));

@@ -129,7 +129,7 @@ export class LabPoints {
     if (!injection.fault.kind.sparesCalls) injection.unreportedHash = payment.hash;
     const hasAsked = () =>
       injection.unreportedHash === undefined ||
-      injection.later.some(({ end }) => end?.message === lndErrors.paymentInFlight.text());
+      injection.later.some(({ end }) => end?.message.endsWith(lndErrors.paymentInFlight.text()));
     const recovery = this.#runAfterFlush(injection)
       .then(() => lifecycle.waits.poll(hasAsked, { timeoutMs: maxInFlightMs, holdsClock: true }))
       .then(flushResponses)

@@ -27,7 +27,6 @@ export const paymentFields = [
         amp_invoice_state: outputOnly,
       },
     },
-    ListPayments: { noEffect: { omit_hops: "as in lnd without native SQL" } },
   }),
   ...fieldRules(lnd.router, {
     HtlcInterceptor: { refused: ["failure_message"] },

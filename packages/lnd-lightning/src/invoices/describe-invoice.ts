@@ -10,14 +10,13 @@ import { paidMsat } from "./htlc-sets.ts";
 import { type InvoiceHtlc, type InvoiceRecord, isAmp } from "./invoice-record.ts";
 
 /**
- * Converts an invoice to its RPC message. With `setId`, includes only the HTLCs of that AMP
- * payment, and for a lookup by set also only its state. Mirrors: lnd invoicesrpc.CreateRPCInvoice.
+ * Converts an invoice to its RPC message. With `setId`, includes only the HTLCs and the state of that
+ * AMP payment. An empty one leaves out the HTLCs of all. Mirrors: lnd invoicesrpc.CreateRPCInvoice.
  */
 export function describeInvoice(
   invoice: InvoiceRecord,
   network: NetworkParams,
   setId?: string,
-  isSetLookup = false,
 ): lnd.InvoiceInput {
   // The invoice of a spontaneous payment has no payment request.
   const request =
@@ -54,7 +53,7 @@ export function describeInvoice(
     features: describeFeatures(invoice.features),
     payment_addr: Buffer.from(invoice.paymentAddr.padEnd(64, "0"), "hex"),
     is_amp: isAmp(invoice),
-    amp_invoice_state: describeSets(setId && isSetLookup ? { ...invoice, htlcs } : invoice),
+    amp_invoice_state: describeSets(setId ? { ...invoice, htlcs } : invoice),
     is_blinded: invoice.features.includes(262),
     is_keysend: invoice.isKeysend === true,
   };

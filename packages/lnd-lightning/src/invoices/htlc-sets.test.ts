@@ -184,6 +184,8 @@ test("each set of an AMP invoice has its own state; an unsettled one has Go's ze
   assertHas(describeInvoice(invoice, networkParams("regtest"), settled), {
     amt_paid_msat: "1500",
     htlcs: [{ state: "SETTLED" }, { state: "SETTLED" }],
+  });
+  assertHas(describeInvoice(invoice, networkParams("regtest")), {
     amp_invoice_state: {
       [waiting]: { ...unsettled, state: "ACCEPTED", amt_paid_msat: "500" },
       [refused]: { ...unsettled, state: "CANCELED", amt_paid_msat: "0" },

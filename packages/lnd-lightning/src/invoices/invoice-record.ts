@@ -73,13 +73,16 @@ export function isAmp({ features }: InvoiceRecord): boolean {
 export interface InvoiceUpdate {
   readonly invoice: InvoiceRecord;
   readonly setId?: string | undefined;
-  /** Whether it is a settlement from the backlog. lnd then reports the state of only that set. */
-  readonly isReplayed?: boolean;
 }
 
 /** Returns an update's settle index, or 0 if it settled nothing. */
 export function getSettleIndex({ invoice, setId = "" }: InvoiceUpdate): number {
   return invoice.settledSets?.[setId] ?? invoice.settleIndex;
+}
+
+/** Returns the settled HTLCs of one payment to an AMP invoice. */
+export function listSettledHtlcs({ htlcs }: InvoiceRecord, setId: string): readonly InvoiceHtlc[] {
+  return htlcs.filter(({ amp, state }) => amp?.setId === setId && state === "SETTLED");
 }
 
 /** Returns when an invoice expires. */

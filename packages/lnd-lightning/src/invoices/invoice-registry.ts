@@ -1,6 +1,7 @@
 import type { Clock, Timer } from "@leaderlab/clock";
 import { createBroadcast, KeyedQueue, LndError } from "@leaderlab/lnd-node";
 import type { IncomingPayment, PaymentOutcome } from "../htlc/incoming-payment.ts";
+import type { InvoiceStoreRules } from "../stores/store-rules.ts";
 import {
   addHtlc,
   cancelHtlcs,
@@ -21,6 +22,7 @@ import {
   isPending,
   type NewInvoice,
 } from "./invoice-record.ts";
+import { replayAdded, replaySettled, toNotification } from "./invoice-replay.ts";
 import type { InvoiceStore, InvoiceUpdater, ListCursor } from "./invoice-store.ts";
 
 /** How long an HTLC waits for the rest of its set. Mirrors: lnd DefaultHtlcHoldDuration. */
@@ -65,6 +67,10 @@ export class InvoiceRegistry {
     this.#serverStarted = serverStarted;
   }
 
+  get rules(): InvoiceStoreRules {
+    return this.#store.rules;
+  }
+
   /** Adds an invoice. Rejects with an `LndError` if its hash already exists. */
   async add(invoice: NewInvoice): Promise<InvoiceRecord> {
     const added = await this.#queue.run(invoice.paymentAddr || invoice.hash, () =>
@@ -74,7 +80,7 @@ export class InvoiceRegistry {
     return added;
   }
 
-  /** Returns whether no invoice has ever been added. */
+  /** Returns whether no invoice has ever been added, if the store reports that. */
   isEmpty(): Promise<boolean> {
     return this.#store.isEmpty();
   }
@@ -323,18 +329,19 @@ export class InvoiceRegistry {
     let { addIndex, settleIndex } = after;
     try {
       if (addIndex > 0) {
-        for await (const invoice of this.list({ offset: addIndex, isReversed: false })) {
+        for await (const invoice of replayAdded((from) => this.list(from), addIndex, this.rules)) {
           addIndex = invoice.addIndex;
           if (invoice.state === "OPEN" || invoice.state === "SETTLED") yield { invoice };
         }
       }
       if (settleIndex > 0) {
-        for await (const update of this.#store.listSettled(settleIndex)) {
-          settleIndex = getSettleIndex(update);
-          yield { ...update, isReplayed: true };
+        for await (const update of replaySettled(this.#store, settleIndex)) {
+          settleIndex = Math.max(settleIndex, getSettleIndex(update));
+          yield update;
         }
       }
-      yield* skipReplayed(events, { addIndex, settleIndex });
+      for await (const update of skipReplayed(events, { addIndex, settleIndex }))
+        yield toNotification(update, this.rules);
     } finally {
       events.stop();
     }

@@ -11,7 +11,13 @@ import {
   viewBuckets,
   writeRecord,
 } from "@leaderlab/lnd-node";
-import type { InvoiceRecord, InvoiceUpdate, NewInvoice } from "./invoice-record.ts";
+import { type InvoiceStoreRules, keyValueInvoices } from "../stores/store-rules.ts";
+import {
+  type InvoiceRecord,
+  type InvoiceUpdate,
+  listSettledHtlcs,
+  type NewInvoice,
+} from "./invoice-record.ts";
 
 /** lnd's buckets: invoices by number, and indexes by hash, payment address and settle index. */
 const invoices: BucketPath = ["channeldb", "invoices"];
@@ -38,9 +44,13 @@ export interface ListCursor {
 
 /** The invoices in the node's database. Each change is one transaction. */
 export interface InvoiceStore {
-  /** Adds an invoice. Rejects with an `LndError` if its hash or payment address already exists. */
+  readonly rules: InvoiceStoreRules;
+  /**
+   * Adds an invoice. Rejects with an `LndError` if its hash or payment address already exists, or if
+   * its memo cannot be stored.
+   */
   add(invoice: NewInvoice): Promise<InvoiceRecord>;
-  /** Returns whether no invoice has ever been added. */
+  /** Returns whether no invoice has ever been added, if this kind of store reports that. */
   isEmpty(): Promise<boolean>;
   find(hash: string): Promise<InvoiceRecord | undefined>;
   findByAddress(paymentAddr: string): Promise<InvoiceRecord | undefined>;
@@ -62,7 +72,7 @@ export interface InvoiceStore {
 export type InvoiceUpdater = (invoice: InvoiceRecord) => InvoiceRecord | undefined;
 
 /** Creates the invoice store on top of a database. */
-export function createInvoiceStore(store: KeyValueStore): InvoiceStore {
+export function createInvoiceStore(store: KeyValueStore, rules = keyValueInvoices): InvoiceStore {
   const findByIndex = (path: BucketPath, name: string) =>
     viewBuckets(store, async (view) => {
       const number = await view.get(path, name);
@@ -73,17 +83,34 @@ export function createInvoiceStore(store: KeyValueStore): InvoiceStore {
       );
     });
   return {
-    add: (invoice) => updateBuckets(store, (tx) => addInvoice(tx, invoice)),
-    isEmpty: () =>
+    rules,
+    async add(invoice) {
+      rules.checkMemo(invoice.memo, invoice.hash);
+      try {
+        return await updateBuckets(store, (tx) => addInvoice(tx, invoice));
+      } catch (error) {
+        if (rules.duplicateUsesIndex && isDuplicateInvoice(error))
+          await updateBuckets(store, (tx) => nextIndex(tx, "add"));
+        throw error;
+      }
+    },
+    isEmpty: async () =>
+      rules.reportsNoInvoices &&
       viewBuckets(store, async (view) => (await view.get(counters, "add")) === undefined),
     find: (hash) => findByIndex(byHash, hexKey(hash)),
     findByAddress: (paymentAddr) => findByIndex(byAddress, hexKey(paymentAddr)),
     findBySetId: (setId) => findByIndex(bySetId, hexKey(setId)),
-    update: (hash, change) => updateBuckets(store, (tx) => updateInvoice(tx, hash, change)),
+    update: (hash, change) => updateBuckets(store, (tx) => updateInvoice(tx, hash, change, rules)),
     delete: (hash) => updateBuckets(store, (tx) => deleteInvoice(tx, hash)),
     list: (from) => listInvoices(store, from),
     listSettled: (after) => listSettled(store, after),
   };
+}
+
+/** Returns whether an error says that an invoice's hash or payment address already exists. */
+export function isDuplicateInvoice(error: unknown): boolean {
+  const reason = error instanceof LndError ? error.reason : undefined;
+  return reason === "duplicateInvoice" || reason === "duplicatePaymentAddr";
 }
 
 async function addInvoice(tx: BucketTx, invoice: NewInvoice): Promise<InvoiceRecord> {
@@ -110,6 +137,7 @@ async function updateInvoice(
   tx: BucketTx,
   hash: string,
   change: InvoiceUpdater,
+  { numbersEachAmpHtlc }: InvoiceStoreRules,
 ): Promise<InvoiceRecord | undefined> {
   const number = (await tx.get(byHash, hexKey(hash)))?.toString("latin1");
   if (number === undefined) return undefined;
@@ -119,8 +147,8 @@ async function updateInvoice(
   if (changed === undefined) return before;
   const putIndexEntry = (path: BucketPath, name: string) =>
     tx.put(path, name, Buffer.from(number, "latin1"));
-  const takeSettleIndex = async () => {
-    const index = await nextIndex(tx, "settle");
+  const takeSettleIndex = async (count = 1) => {
+    const index = await nextIndex(tx, "settle", count);
     await putIndexEntry(bySettleIndex, numberKey(index));
     return index;
   };
@@ -131,7 +159,9 @@ async function updateInvoice(
     const { setId } = newHtlc.amp;
     await putIndexEntry(bySetId, hexKey(setId));
     if (newHtlc.state === "SETTLED") {
-      after = { ...after, settledSets: { ...after.settledSets, [setId]: await takeSettleIndex() } };
+      const count = numbersEachAmpHtlc ? listSettledHtlcs(changed, setId).length : 1;
+      const index = await takeSettleIndex(count);
+      after = { ...after, settledSets: { ...after.settledSets, [setId]: index } };
     }
   }
   await tx.put(invoices, number, writeRecord(after));
@@ -148,11 +178,11 @@ async function deleteInvoice(tx: BucketTx, hash: string): Promise<void> {
   for (const { amp } of invoice?.htlcs ?? []) if (amp) tx.delete(bySetId, hexKey(amp.setId));
 }
 
-/** Increments a counter and returns its new value, starting at 1. */
-async function nextIndex(tx: BucketTx, series: "add" | "settle"): Promise<number> {
+/** Takes `count` indexes from a counter that starts at 1, and returns the first. */
+async function nextIndex(tx: BucketTx, series: "add" | "settle", count = 1): Promise<number> {
   const last = await tx.get(counters, series);
   const next = (last === undefined ? 0 : last.readUInt32BE()) + 1;
-  await tx.put(counters, series, Buffer.from(numberKey(next, 4), "latin1"));
+  await tx.put(counters, series, Buffer.from(numberKey(next + count - 1, 4), "latin1"));
   return next;
 }
 

@@ -23,6 +23,7 @@ import { createPaymentStore } from "../payments/payment-store.ts";
 import { createPaymentReceiver } from "../payments/receive-payments.ts";
 import { MissionControl } from "../routing/mission-control.ts";
 import { Pathfinder, type PathfinderDeps } from "../routing/pathfinder.ts";
+import { selectStoreRules } from "../stores/store-rules.ts";
 import { resumeAndLoad, trackInvoices, trackPayments } from "./track-activity.ts";
 
 /** A node's services for sending, forwarding and receiving payments. */
@@ -63,7 +64,10 @@ export interface PaymentServicesDeps extends HtlcSenderDeps, PathfinderDeps {
 }
 
 function openInvoiceStore({ store, config, clock, activity }: PaymentServicesDeps): InvoiceStore {
-  const untracked = createInvoiceStore(selectPaymentsStore(store, config.db));
+  const untracked = createInvoiceStore(
+    selectPaymentsStore(store, config.db),
+    selectStoreRules(config).invoices,
+  );
   const stored = activity ? trackInvoices(untracked, activity) : untracked;
   const invoices = config.db.backend === "postgres" ? addingInTurn(stored) : stored;
   return config.payments.invoiceGc?.runsOnTheFly
@@ -106,7 +110,11 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
   });
   const htlcModifier = new HtlcModifier(networkParams(config.network));
   const onFault = (error: unknown) => log("ERR", "INVC", String(error));
-  const paymentStore = createPaymentStore(selectPaymentsStore(store, config.db), deps.blockHeight);
+  const paymentStore = createPaymentStore(
+    selectPaymentsStore(store, config.db),
+    deps.blockHeight,
+    selectStoreRules(config).payments,
+  );
   const payments = new PaymentRegistry({
     ...deps,
     store: activity ? trackPayments(paymentStore, activity) : paymentStore,

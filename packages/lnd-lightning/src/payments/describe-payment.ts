@@ -46,6 +46,15 @@ export function describePayment(
   };
 }
 
+/** Removes the hops of a payment's routes, and the fees that lnd computes from them. */
+export function withoutHops(payment: lnd.PaymentInput): lnd.PaymentInput {
+  const htlcs = payment.htlcs?.map((htlc) => ({
+    ...htlc,
+    route: { ...htlc.route, hops: [], total_fees: 0, total_fees_msat: 0 },
+  }));
+  return { ...payment, fee: 0, fee_sat: 0, fee_msat: 0, htlcs };
+}
+
 /** Converts a payment attempt to its RPC message. */
 export function describeAttempt(
   attempt: PaymentAttempt,

@@ -11,6 +11,7 @@ import {
 } from "../htlc/payment-record.ts";
 import { toStuckPayment } from "../htlc/stuck-payments.ts";
 import type { ListCursor } from "../invoices/invoice-store.ts";
+import type { PaymentStoreRules } from "../stores/store-rules.ts";
 import type { HtlcSender } from "./htlc-sender.ts";
 import {
   type AttemptResult,
@@ -67,6 +68,10 @@ export class PaymentRegistry {
 
   constructor(deps: PaymentRegistryDeps) {
     this.#deps = deps;
+  }
+
+  get rules(): PaymentStoreRules {
+    return this.#deps.store.rules;
   }
 
   /**

@@ -13,6 +13,7 @@ import {
 } from "@leaderlab/lnd-node";
 import type { NewPayment, PaymentAttempt, PaymentRecord } from "../htlc/payment-record.ts";
 import type { ListCursor } from "../invoices/invoice-store.ts";
+import { keyValuePayments, type PaymentStoreRules } from "../stores/store-rules.ts";
 import { changeCount, checkAttempt, liveAttempts } from "./payment-state.ts";
 import { type StoredPayment, upgradePayment } from "./stored-payment.ts";
 
@@ -28,6 +29,7 @@ const lastIndex = Number.MAX_SAFE_INTEGER;
 
 /** The payments in the node's database. Each change is one transaction. */
 export interface PaymentStore {
+  readonly rules: PaymentStoreRules;
   /**
    * Starts a payment, replacing a failed payment with the same hash. Rejects with an `LndError` if
    * a payment with that hash is in flight or has succeeded.
@@ -62,7 +64,16 @@ export interface PaymentStore {
 }
 
 /** Creates the payment store on top of a database. `blockHeight` is used to upgrade old records. */
-export function createPaymentStore(store: KeyValueStore, blockHeight: () => number): PaymentStore {
+export function createPaymentStore(
+  store: KeyValueStore,
+  blockHeight: () => number,
+  rules = keyValuePayments,
+): PaymentStore {
+  const takeIndex = createIndexCounter(rules.indexBlockSize);
+  const update = <T>(hash: string, work: (tx: BucketTx) => Promise<T>) =>
+    updateBuckets(store, work).catch((error) => {
+      throw error instanceof LndError ? rewordError(error, hash, rules) : error;
+    });
   const find = async (tx: Pick<BucketTx, "get">, hash: string) => {
     const stored = readRecord<StoredPayment>(await tx.get(byHash, hexKey(hash)), "index");
     return stored && upgradePayment(stored, blockHeight);
@@ -70,20 +81,21 @@ export function createPaymentStore(store: KeyValueStore, blockHeight: () => numb
   const write = (
     hash: string,
     change: (tx: BucketTx, before?: PaymentRecord) => Promise<PaymentRecord>,
-  ) => updateBuckets(store, async (tx) => put(tx, await change(tx, await find(tx, hash))));
-  /** Like `write`, for a new payment. As in lnd, a duplicate is refused but uses up an index. */
+  ) => update(hash, async (tx) => put(tx, await change(tx, await find(tx, hash))));
+  /** Like `write`, for a new payment. A duplicate is refused, but can use up an index. */
   const start: typeof write = async (hash, change) => {
     try {
       return await write(hash, change);
     } catch (error) {
       const reason = error instanceof LndError && error.reason;
-      if (reason === "paymentInFlight" || reason === "alreadyPaid")
-        await updateBuckets(store, (tx) => nextIndex(tx, "index", 1));
+      if (rules.duplicateUsesIndex && (reason === "paymentInFlight" || reason === "alreadyPaid"))
+        await updateBuckets(store, takeIndex);
       throw error;
     }
   };
   return {
-    begin: (payment) => start(payment.hash, (tx, before) => begin(tx, payment, before)),
+    rules,
+    begin: (payment) => start(payment.hash, (tx, before) => begin(tx, takeIndex, payment, before)),
     readResetTime: () =>
       viewBuckets(store, async (view) =>
         Number((await view.get(counters, "reset"))?.toString() ?? 0),
@@ -102,11 +114,12 @@ export function createPaymentStore(store: KeyValueStore, blockHeight: () => numb
     attemptManually: (payment, attempt, isPart) =>
       start(payment.hash, async (tx, before) => {
         const joinsExisting = isPart && before?.status === "IN_FLIGHT";
-        if (joinsExisting) await nextIndex(tx, "index", 1);
-        return addAttempt(tx, joinsExisting ? before : await begin(tx, payment, before), attempt);
+        if (joinsExisting && rules.duplicateUsesIndex) await takeIndex(tx);
+        const current = joinsExisting ? before : await begin(tx, takeIndex, payment, before);
+        return addAttempt(tx, current, attempt);
       }),
     delete: (hash, failedAttemptsOnly) =>
-      updateBuckets(store, async (tx) => {
+      update(hash, async (tx) => {
         const before = await find(tx, hash);
         if (before === undefined) return false;
         if (before.status === "IN_FLIGHT") throw new LndError("deleteInFlight", hash);
@@ -121,6 +134,11 @@ export function createPaymentStore(store: KeyValueStore, blockHeight: () => numb
   };
 }
 
+/** Gives an error about a payment the message that this kind of store has for it. */
+export function rewordError(error: LndError, hash: string, rules: PaymentStoreRules): LndError {
+  return Object.assign(error, { message: rules.describeError(error, hash) });
+}
+
 function requirePayment(payment: PaymentRecord | undefined): PaymentRecord {
   if (payment === undefined) throw new LndError("paymentNotInitiated");
   return payment;
@@ -133,13 +151,14 @@ async function put(tx: BucketTx, payment: PaymentRecord): Promise<PaymentRecord>
 
 async function begin(
   tx: BucketTx,
+  takeIndex: (tx: BucketTx) => Promise<number>,
   payment: NewPayment,
   before?: PaymentRecord,
 ): Promise<PaymentRecord> {
   if (before?.status === "IN_FLIGHT") throw new LndError("paymentInFlight");
   if (before?.status === "SUCCEEDED") throw new LndError("alreadyPaid");
   if (before !== undefined) tx.delete(byIndex, numberKey(before.index));
-  const index = await nextIndex(tx, "index", 1);
+  const index = await takeIndex(tx);
   await tx.put(byIndex, numberKey(index), Buffer.from(payment.hash, "hex"));
   return {
     ...payment,
@@ -158,17 +177,27 @@ async function addAttempt(
 ): Promise<PaymentRecord> {
   checkAttempt(payment, attempt.route);
   // Older leaderlab versions used the payment index as the attempt id, so the counter starts there.
-  const id = await nextIndex(tx, "attempt", payment.index);
+  const id = await nextIndex(tx, "attempt", (last = payment.index - 1) => last + 1);
   const added = { ...attempt, id, status: "IN_FLIGHT", endUnixMs: 0 } as const;
   return { ...payment, attempts: [...payment.attempts, added] };
+}
+
+/** Returns the function that takes a process's payment indexes, which start at a new block. */
+function createIndexCounter(blockSize: number): (tx: BucketTx) => Promise<number> {
+  let blockStart: number | undefined;
+  return (tx) =>
+    nextIndex(tx, "index", (last = 0) => {
+      blockStart ??= Math.ceil(last / blockSize) * blockSize;
+      return Math.max(last, blockStart) + 1;
+    });
 }
 
 async function nextIndex(
   tx: BucketTx,
   series: "index" | "attempt",
-  first: number,
+  advance: (last: number | undefined) => number,
 ): Promise<number> {
-  const next = ((await tx.get(counters, series))?.readUInt32BE() ?? first - 1) + 1;
+  const next = advance((await tx.get(counters, series))?.readUInt32BE());
   await tx.put(counters, series, Buffer.from(numberKey(next, 4), "latin1"));
   return next;
 }
@@ -178,8 +207,9 @@ async function* listPayments(
   { offset, isReversed }: ListCursor,
   blockHeight: () => number,
 ): AsyncIterable<PaymentRecord> {
-  let from = isReversed ? 0 : offset + 1;
-  let to = isReversed && offset > 0 ? offset : lastIndex;
+  const start = Math.min(offset, lastIndex - 1);
+  let from = isReversed ? 0 : start + 1;
+  let to = isReversed && offset > 0 ? start : lastIndex;
   for (;;) {
     const range = { from: numberKey(from), to: numberKey(to), limit: pageSize, isReversed };
     const page = await viewBuckets(store, async (view) => {

@@ -1,6 +1,6 @@
 import { abortable, type Clock, LinkedAbortController, untilResumed } from "@leaderlab/clock";
 import type { HtlcKey, HtlcNotice, Ledger } from "@leaderlab/ledger";
-import { LndError, type Log } from "@leaderlab/lnd-node";
+import type { Log } from "@leaderlab/lnd-node";
 import { keysendType } from "../htlc/custom-records.ts";
 import {
   type IncomingPayment,
@@ -11,6 +11,7 @@ import type { ReceivePayment } from "../htlc/lightning-network.ts";
 import type { HtlcModifier } from "../invoices/htlc-modifier.ts";
 import { findHtlc } from "../invoices/htlc-sets.ts";
 import type { InvoiceRegistry } from "../invoices/invoice-registry.ts";
+import { isDuplicateInvoice } from "../invoices/invoice-store.ts";
 import { type SpontaneousSettings, spontaneousInvoice } from "../invoices/spontaneous-invoice.ts";
 
 /** What a node logs when it refuses a keysend payment only because the feature is off. */
@@ -98,7 +99,8 @@ async function processHtlc(
   // After a failover the same HTLC is replayed, and it must get the same result.
   if (existing && findHtlc(existing, payment)) return invoices.receive(payment, signal);
   if (typeof spontaneous === "string") return { outcome: "refused", detail: spontaneous };
-  if (spontaneous && !existing) await invoices.add(spontaneous).catch(ignoreDuplicate);
+  // As in lnd, every such HTLC tries to add its invoice, which can use up an index.
+  if (spontaneous) await invoices.add(spontaneous).catch(ignoreDuplicate);
   const invoice = existing ?? (await invoices.findFor(payment));
   if (invoice === undefined) return { outcome: "refused", detail: "UNKNOWN_INVOICE" };
   const decision = await modifier.intercept(invoice, payment);
@@ -110,10 +112,9 @@ async function processHtlc(
   return invoices.receive({ ...payment, totalMsat, amountMsat: decision }, signal);
 }
 
-/** Ignores the error when another part of the same payment created the invoice first. */
+/** Ignores the error when the invoice exists, such as from another part of the same payment. */
 function ignoreDuplicate(error: unknown): void {
-  const reason = error instanceof LndError ? error.reason : undefined;
-  if (reason !== "duplicateInvoice" && reason !== "duplicatePaymentAddr") throw error;
+  if (!isDuplicateInvoice(error)) throw error;
 }
 
 function notifyDirect(

@@ -8,6 +8,7 @@ import {
   createInvoice,
   invoices,
   ln,
+  nativeSqlFlags,
   pay,
   router,
   send,
@@ -18,10 +19,10 @@ const preimage = bytes(32);
 const hash = sha256(preimage);
 
 /** Starts the app's node and a peer, with a channel that has funds on both sides. */
-async function startLab() {
+async function startLab(flags: readonly string[] = []) {
   const lab = await createChainLab();
   lab.lightning.deliveries?.start(lab.clock);
-  const [node, peer] = [await lab.start("--accept-amp"), await lab.start()];
+  const [node, peer] = [await lab.start("--accept-amp", ...flags), await lab.start()];
   await lab.open(node, peer, { push_sat: 500_000 });
   const log = lab.lightning.deliveries?.logs.get(node.key) ?? assert.fail("no log");
   /** Lets time pass, and returns the reports without times of day and hashes. */
@@ -40,7 +41,7 @@ async function startLab() {
     if (how === "kill") node.cancelCalls();
     await lab.clock.advance(100 + downMs);
     await exited;
-    await lab.serve(node, []);
+    await lab.serve(node, flags);
   };
   /** Has the app pay a hold invoice of the peer. */
   const payHeld = async () => {
@@ -133,8 +134,12 @@ test("the outcome of a payment whose stream broke is reported until it is tracke
 });
 
 test("a list, or the refusal to pay twice, tells the outcome of a payment too", async () => {
-  for (const method of ["ListPayments", "SendPaymentV2"]) {
-    const { node, peer, readMissed, restart, payHeld } = await startLab();
+  for (const [method, flags] of [
+    ["ListPayments", []],
+    ["SendPaymentV2", []],
+    ["SendPaymentV2", nativeSqlFlags],
+  ] as const) {
+    const { node, peer, readMissed, restart, payHeld } = await startLab(flags);
     const payment_request = await payHeld();
     await restart("kill");
     await peer.call(invoices.SettleInvoice, { preimage });

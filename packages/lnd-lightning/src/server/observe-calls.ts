@@ -139,10 +139,8 @@ const rules: Readonly<Record<string, MethodRule>> = {
 };
 
 /** The errors that tell an app the final state of the item that it asked about. */
-const finalStateErrors = new Set(
-  (["alreadyPaid", "invoiceSettled", "invoiceCanceled"] as const).map(
-    (reason) => new LndError(reason).message,
-  ),
+const finalStateErrors = (["alreadyPaid", "invoiceSettled", "invoiceCanceled"] as const).map(
+  (reason) => new LndError(reason).message,
 );
 
 /**
@@ -189,7 +187,9 @@ export function observeCall(
       return "pass";
     },
     end(error) {
-      if (hash && error && finalStateErrors.has(error.message)) note(kind, hash, finalProgress);
+      // The SQL store puts its own words before the message.
+      const isFinal = finalStateErrors.some((text) => error?.message.endsWith(text));
+      if (hash && isFinal) note(kind, hash, finalProgress);
       if (role === "send" && hash && error && isRefusal(error.code, error.message))
         getLog()?.release(hash);
       noteEnd?.(error?.code ?? "OK", error?.message ?? "");

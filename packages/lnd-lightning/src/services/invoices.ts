@@ -40,7 +40,9 @@ export function createInvoicesService({ getServices }: HandlerDeps): Implementat
       if (found === undefined) {
         throw new LndError((await invoices.isEmpty()) ? "noInvoices" : "invoiceNotLocated");
       }
-      return describeInvoice(found, network, selectSetId(request), true);
+      const setId = selectSetId(request);
+      const invoice = describeInvoice(found, network, setId);
+      return setId === "" && invoices.rules.sumsAmpFromHtlcs ? withoutAmpAmounts(invoice) : invoice;
     },
     HtlcModifier: (responses, call) => getServices().htlcModifier.serve(responses, call.signal),
     async *SubscribeSingleInvoice({ r_hash }, call) {
@@ -79,6 +81,14 @@ function selectSetId({
 }: lnd.invoicesrpc.LookupInvoiceMsg): string | undefined {
   if (lookup_modifier === "HTLC_SET_ONLY") return set_id?.toString("hex");
   return lookup_modifier === "HTLC_SET_BLANK" && payment_addr !== undefined ? "" : undefined;
+}
+
+function withoutAmpAmounts(invoice: lnd.InvoiceInput): lnd.InvoiceInput {
+  const sets = Object.entries(invoice.amp_invoice_state ?? {});
+  const amp_invoice_state = Object.fromEntries(
+    sets.map(([setId, set]) => [setId, { ...set, amt_paid_msat: 0 }]),
+  );
+  return { ...invoice, amp_invoice_state };
 }
 
 function readHash(bytes: Buffer): Buffer {

@@ -15,6 +15,13 @@ export const [ln, kit, router, invoices] = [
   lnd.invoices.methods,
 ];
 
+/** Gives a node the stores of native SQL. Its data stays in memory. */
+export const nativeSqlFlags = [
+  "--db.backend=postgres",
+  "--db.postgres.dsn=postgres://db",
+  "--db.use-native-sql",
+];
+
 /** Returns a buffer filled with one value. */
 export const bytes = (length: number, value = 1) => Buffer.alloc(length, value);
 

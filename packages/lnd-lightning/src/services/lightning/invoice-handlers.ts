@@ -4,6 +4,7 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import { describeInvoice } from "../../invoices/describe-invoice.ts";
 import { draftInvoice, readPreimage } from "../../invoices/draft-invoice.ts";
 import { type InvoiceRecord, isPending } from "../../invoices/invoice-record.ts";
+import type { ListCursor } from "../../invoices/invoice-store.ts";
 import { describePaymentRequest } from "../../payment-request/describe-payment-request.ts";
 import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 
@@ -50,7 +51,8 @@ export function invoiceHandlers({ getServices, release }: HandlerDeps): Lightnin
     },
     async ListInvoices(request) {
       const { invoices, network } = getServices();
-      const found = await collectPage(invoices.list(readListCursor(request)), request);
+      const cursor = readListCursor(request, invoices.rules);
+      const found = await collectPage(invoices.list(cursor), request);
       if (request.reversed) found.reverse();
       return {
         invoices: await mapInTurns(found, (invoice) => describeInvoice(invoice, network)),
@@ -61,11 +63,8 @@ export function invoiceHandlers({ getServices, release }: HandlerDeps): Lightnin
     async *SubscribeInvoices({ add_index, settle_index }, call) {
       const { invoices, network } = getServices();
       const after = { addIndex: Number(add_index), settleIndex: Number(settle_index) };
-      for await (const { invoice, setId, isReplayed } of invoices.subscribeAll(
-        after,
-        call.signal,
-      )) {
-        yield describeInvoice(invoice, network, setId, isReplayed);
+      for await (const { invoice, setId } of invoices.subscribeAll(after, call.signal)) {
+        yield describeInvoice(invoice, network, setId);
       }
     },
     DecodePayReq: ({ pay_req }) => describePaymentRequest(pay_req, getServices().network, release),
@@ -73,11 +72,15 @@ export function invoiceHandlers({ getServices, release }: HandlerDeps): Lightnin
 }
 
 /** Returns the start and direction of a list request. */
-export function readListCursor(request: {
-  readonly index_offset: string;
-  readonly reversed: boolean;
-}) {
-  return { offset: Number(request.index_offset), isReversed: request.reversed };
+export function readListCursor(
+  request: { readonly index_offset: string; readonly reversed: boolean },
+  { hasSignedOffsets }: { readonly hasSignedOffsets: boolean },
+): ListCursor {
+  const { index_offset, reversed: isReversed } = request;
+  // Every entry comes after a negative offset, and none before it.
+  if (hasSignedOffsets && BigInt.asIntN(64, BigInt(index_offset)) < 0n)
+    return { offset: isReversed ? 1 : 0, isReversed };
+  return { offset: Number(index_offset), isReversed };
 }
 
 /** Throws an `LndError` if a request's date range is empty. */

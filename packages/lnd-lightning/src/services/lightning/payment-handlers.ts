@@ -1,7 +1,8 @@
 import { mapInTurns } from "@leaderlab/clock";
 import { LndError } from "@leaderlab/lnd-node";
 import type { PaymentRecord } from "../../htlc/payment-record.ts";
-import { describePayment } from "../../payments/describe-payment.ts";
+import { describePayment, withoutHops } from "../../payments/describe-payment.ts";
+import { rewordError } from "../../payments/payment-store.ts";
 import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 import { checkDateRange, defaultListLength, readListCursor } from "./invoice-handlers.ts";
 import { queryRoutes } from "./query-routes.ts";
@@ -16,34 +17,37 @@ export function paymentHandlers({ getServices }: HandlerDeps): LightningHandlers
       checkDateRange(request);
       const max = Number(request.max_payments) || defaultListLength;
       const [start, end] = [Number(request.creation_date_start), Number(request.creation_date_end)];
+      const { payments, getHopCapacity } = getServices();
+      const { rules } = payments;
+      if (!request.reversed) rules.checkOffset(BigInt(request.index_offset));
       const found: PaymentRecord[] = [];
-      for await (const payment of getServices().payments.list(readListCursor(request))) {
-        const createdUnix = Math.floor(payment.createdUnixMs / 1000);
+      for await (const payment of payments.list(readListCursor(request, rules))) {
+        const exactUnix = payment.createdUnixMs / 1000;
+        const createdUnix = rules.includesEndSecond ? Math.floor(exactUnix) : exactUnix;
         if (!request.include_incomplete && payment.status !== "SUCCEEDED") continue;
         if (createdUnix < start || (end !== 0 && createdUnix > end)) continue;
         found.push(payment);
         if (found.length >= max) break;
       }
       if (request.reversed) found.reverse();
+      const describe = (payment: PaymentRecord) => {
+        const message = describePayment(payment, getHopCapacity);
+        return request.omit_hops && rules.omitsHops ? withoutHops(message) : message;
+      };
       return {
-        payments: await mapInTurns(found, (payment) =>
-          describePayment(payment, getServices().getHopCapacity),
-        ),
+        payments: await mapInTurns(found, describe),
         first_index_offset: found.at(0)?.index ?? 0,
         last_index_offset: found.at(-1)?.index ?? 0,
-        total_num_payments: request.count_total_payments
-          ? await countPayments(getServices().payments)
-          : 0,
+        total_num_payments: request.count_total_payments ? await countPayments(payments) : 0,
       };
     },
     QueryRoutes: (request) => queryRoutes(getServices(), request),
     async DeletePayment({ payment_hash, failed_htlcs_only }) {
       if (payment_hash.length !== 32) throw new LndError("hashLength", payment_hash.length);
-      const existed = await getServices().payments.delete(
-        payment_hash.toString("hex"),
-        failed_htlcs_only,
-      );
-      if (!existed) throw new LndError("nonBucketElement");
+      const { payments } = getServices();
+      const hash = payment_hash.toString("hex");
+      if (!(await payments.delete(hash, failed_htlcs_only)))
+        throw rewordError(new LndError("nonBucketElement"), hash, payments.rules);
       return { status: "payment deleted" };
     },
     async DeleteAllPayments(request) {

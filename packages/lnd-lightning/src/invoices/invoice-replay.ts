@@ -1,0 +1,51 @@
+/** What SubscribeInvoices replays, and how it reports an AMP payment, with each kind of store. */
+import type { InvoiceStoreRules } from "../stores/store-rules.ts";
+import {
+  getSettleIndex,
+  type InvoiceRecord,
+  type InvoiceUpdate,
+  listSettledHtlcs,
+} from "./invoice-record.ts";
+import type { InvoiceStore, ListCursor } from "./invoice-store.ts";
+
+/** Yields the invoices that were added after an index, which must be positive. */
+export async function* replayAdded(
+  list: (from: ListCursor) => AsyncIterable<InvoiceRecord>,
+  afterIndex: number,
+  { skipsAfterDeletedIndex }: InvoiceStoreRules,
+): AsyncIterable<InvoiceRecord> {
+  // lnd seeks to the first invoice at or after the index, and takes it for the one that the app has.
+  let isSkipping = skipsAfterDeletedIndex;
+  const offset = isSkipping ? afterIndex - 1 : afterIndex;
+  for await (const invoice of list({ offset, isReversed: false })) {
+    if (!isSkipping) yield invoice;
+    isSkipping = false;
+  }
+}
+
+/** Yields the settlements after an index, in the store's order. */
+export async function* replaySettled(
+  store: InvoiceStore,
+  afterIndex: number,
+): AsyncIterable<InvoiceUpdate> {
+  const updates = store.listSettled(afterIndex);
+  if (!store.rules.replaysByCreation) return yield* updates;
+  const ordinary: InvoiceUpdate[] = [];
+  const amp: InvoiceUpdate[] = [];
+  for await (const update of updates) (update.setId === undefined ? ordinary : amp).push(update);
+  yield* ordinary.sort((a, b) => a.invoice.addIndex - b.invoice.addIndex);
+  for (const update of amp) {
+    const { invoice, setId = "" } = update;
+    const settledUnix = listSettledHtlcs(invoice, setId)[0]?.resolveUnix ?? 0;
+    yield { setId, invoice: { ...invoice, settleIndex: getSettleIndex(update), settledUnix } };
+  }
+}
+
+/** Returns a new settlement with the index that its notification has. */
+export function toNotification(update: InvoiceUpdate, rules: InvoiceStoreRules): InvoiceUpdate {
+  const { invoice, setId } = update;
+  if (setId === undefined || !rules.numbersEachAmpHtlc) return update;
+  const lastIndex = getSettleIndex(update) + listSettledHtlcs(invoice, setId).length - 1;
+  const settledSets = { ...invoice.settledSets, [setId]: lastIndex };
+  return { setId, invoice: { ...invoice, settledSets } };
+}
