@@ -75,6 +75,11 @@ export interface InvoiceUpdate {
   readonly setId?: string | undefined;
 }
 
+/** A change to an invoice. RPC clients are not notified of the kind "htlcs". */
+export interface InvoiceEvent extends InvoiceUpdate {
+  readonly kind: "added" | "state" | "htlcs";
+}
+
 /** Returns an update's settle index, or 0 if it settled nothing. */
 export function getSettleIndex({ invoice, setId = "" }: InvoiceUpdate): number {
   return invoice.settledSets?.[setId] ?? invoice.settleIndex;

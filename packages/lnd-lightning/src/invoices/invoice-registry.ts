@@ -16,13 +16,14 @@ import {
   applyExpiry,
   expiresAtUnixMs,
   getSettleIndex,
+  type InvoiceEvent,
   type InvoiceHtlc,
   type InvoiceRecord,
   type InvoiceUpdate,
   isPending,
   type NewInvoice,
 } from "./invoice-record.ts";
-import { replayAdded, replaySettled, toNotification } from "./invoice-replay.ts";
+import { type Indexes, notifyAfter, replayAdded, replaySettled } from "./invoice-replay.ts";
 import type { InvoiceStore, InvoiceUpdater, ListCursor } from "./invoice-store.ts";
 
 /** How long an HTLC waits for the rest of its set. Mirrors: lnd DefaultHtlcHoldDuration. */
@@ -30,11 +31,6 @@ const htlcHoldMs = 120_000;
 
 /** The metadata key with which leaderlab asks CancelInvoice to expire the invoice instead. */
 export const expireCallKey = "leaderlab-expire";
-
-/** A change to an invoice. RPC clients are not notified of the kind "htlcs". */
-interface InvoiceEvent extends InvoiceUpdate {
-  readonly kind: "added" | "state" | "htlcs";
-}
 
 /** The node's invoices and their subscribers. Mirrors: lnd invoices.InvoiceRegistry. */
 export class InvoiceRegistry {
@@ -340,8 +336,7 @@ export class InvoiceRegistry {
           yield update;
         }
       }
-      for await (const update of skipReplayed(events, { addIndex, settleIndex }))
-        yield toNotification(update, this.rules);
+      yield* notifyAfter(events, { addIndex, settleIndex }, this.rules);
     } finally {
       events.stop();
     }
@@ -376,23 +371,6 @@ export class InvoiceRegistry {
         (htlc) => htlc.state === "ACCEPTED" && htlc.expiryHeight <= this.#holdCutoff(),
       );
     return isTooLate ? cancelInvoice(invoice, nowMs) : invoice && applyExpiry(invoice, nowMs);
-  }
-}
-
-interface Indexes {
-  readonly addIndex: number;
-  readonly settleIndex: number;
-}
-
-/** Skips notifications that were already replayed. */
-async function* skipReplayed(
-  events: AsyncIterable<InvoiceEvent>,
-  { addIndex, settleIndex }: Indexes,
-): AsyncIterable<InvoiceUpdate> {
-  for await (const event of events) {
-    const isNewlyAdded = event.kind === "added" && event.invoice.addIndex > addIndex;
-    const isNewlySettled = event.kind === "state" && getSettleIndex(event) > settleIndex;
-    if (isNewlyAdded || isNewlySettled) yield event;
   }
 }
 

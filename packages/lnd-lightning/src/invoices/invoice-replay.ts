@@ -1,12 +1,19 @@
-/** What SubscribeInvoices replays, and how it reports an AMP payment, with each kind of store. */
+/** What SubscribeInvoices replays, and what it reports afterwards, with each kind of store. */
 import type { InvoiceStoreRules } from "../stores/store-rules.ts";
 import {
   getSettleIndex,
+  type InvoiceEvent,
   type InvoiceRecord,
   type InvoiceUpdate,
   listSettledHtlcs,
 } from "./invoice-record.ts";
 import type { InvoiceStore, ListCursor } from "./invoice-store.ts";
+
+/** The newest invoice and settlement that a subscriber has. */
+export interface Indexes {
+  readonly addIndex: number;
+  readonly settleIndex: number;
+}
 
 /** Yields the invoices that were added after an index, which must be positive. */
 export async function* replayAdded(
@@ -41,8 +48,21 @@ export async function* replaySettled(
   }
 }
 
+/** Yields the new invoices and settlements among `events`, except those that were replayed. */
+export async function* notifyAfter(
+  events: AsyncIterable<InvoiceEvent>,
+  { addIndex, settleIndex }: Indexes,
+  rules: InvoiceStoreRules,
+): AsyncIterable<InvoiceUpdate> {
+  for await (const event of events) {
+    const isNewlyAdded = event.kind === "added" && event.invoice.addIndex > addIndex;
+    const isNewlySettled = event.kind === "state" && getSettleIndex(event) > settleIndex;
+    if (isNewlyAdded || isNewlySettled) yield toNotification(event, rules);
+  }
+}
+
 /** Returns a new settlement with the index that its notification has. */
-export function toNotification(update: InvoiceUpdate, rules: InvoiceStoreRules): InvoiceUpdate {
+function toNotification(update: InvoiceUpdate, rules: InvoiceStoreRules): InvoiceUpdate {
   const { invoice, setId } = update;
   if (setId === undefined || !rules.numbersEachAmpHtlc) return update;
   const lastIndex = getSettleIndex(update) + listSettledHtlcs(invoice, setId).length - 1;
