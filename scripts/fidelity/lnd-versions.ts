@@ -12,7 +12,7 @@ export function renderLndVersions(): string {
   const election = Object.values(electionChanges).filter(({ isSimulated }) => isSimulated);
   return `Choose a version from 0.17 to 0.21 with \`up --lnd-version\`, \`startLab({ lndVersion })\`, \`--sim.version\` or a scenario's \`lndVersion\`.
 You can name a patch release, such as 0.18.2. A version without a patch number means 0.17.5, 0.18.5, 0.19.3, 0.20.1 or 0.21.0.
-The facts come from lnd's release notes and source. How a release treats a newer database was also seen on 0.20.3, 0.21.1 and 0.21.2. \`lncli\` and the database's format are those of master in every version.
+The facts come from lnd's release notes, and up to 0.21.2 also from its source. How a release treats a newer database was also seen on 0.20.3, 0.21.1 and 0.21.2. \`lncli\` and the database's format are those of master in every version.
 
 A method that a version lacks fails with UNIMPLEMENTED, and its REST route with 404, or 501 if the path exists with another verb.
 An unknown request field is ignored, except in a JSON body (400), and newer response fields are left out. An unknown flag stops the start.

@@ -137,21 +137,32 @@ test("flags with which only the old version starts break the upgrade", () => {
   );
 });
 
+/** Returns the notes that a program which calls one method gets: on that method, and the others. */
+function describe(from: string, to: string, name: string): string[] {
+  const parse = (text: string) => parseLndRelease(text) ?? assert.fail(text);
+  const path = { from: parse(from), to: parse(to) };
+  const used = methods.map((method) => ({ ...method, name }));
+  const { uses } = withMethodChanges({ calls: 1, uses: [], methods: used }, path);
+  return [uses, listOtherChanges(path)].map((list) => list.map(({ note }) => note).join(" "));
+}
+
+test("the report names the changes of patch releases that are known only from their notes", () => {
+  const openChannel = "lnrpc.Lightning.OpenChannelSync";
+  const [finding = "", others = ""] = describe("0.21.2", "0.21.8", openChannel);
+  assert.match(finding, /`LEGACY`/);
+  assert.match(others, /XCreateAccount.*lease.*Multipath TCP.*etcd/);
+  assert.doesNotMatch(describe("0.20.7", "0.21.8", openChannel).join(), /LEGACY|Multipath/);
+});
+
 test("the report names the renumbered indexes and the lack of a rollback", () => {
-  const describe = (from: string, to: string, name: string) => {
-    const [older, newer] = [from, to].map((text) => parseLndRelease(text) ?? assert.fail(text));
-    const path = { from: older ?? assert.fail(), to: newer ?? assert.fail() };
-    const used = methods.map((method) => ({ ...method, name }));
-    const { uses } = withMethodChanges({ calls: 1, uses: [], methods: used }, path);
-    return [uses, listOtherChanges(path)].map((list) => list.map(({ note }) => note).join(" "));
-  };
   for (const to of ["0.21", "0.21.8", "master"]) {
     const [finding = "", others = ""] = describe("0.20.3", to, "lnrpc.Lightning.ListPayments");
     assert.match(finding, /renumbers `payment_index`/);
     assert.match(others, /no rollback.*cannot revert.*upgrade-a-cluster\.md/);
   }
   assert.match(describe("0.20", "0.21", "routerrpc.Router.TrackPaymentV2")[0] ?? "", /renumbers/);
-  assert.match(describe("0.18", "0.19", "lnrpc.Lightning.ListInvoices")[0] ?? "", /`add_index`/);
+  const [invoices = ""] = describe("0.18", "0.19", "lnrpc.Lightning.SubscribeInvoices");
+  assert.match(invoices, /`add_index`.*restarts `settle_index` at 1/);
   const patch = describe("0.21.2", "0.21.8", "lnrpc.Lightning.ListPayments");
   assert.doesNotMatch(patch.join(), /renumbers|rollback/);
 });

@@ -55,7 +55,7 @@ export const databaseChanges = {
   },
   addIndexRenumbered: notSimulated(
     "0.19",
-    "Turning native SQL on renumbers `add_index` from 1, so a stored one is too high if an earlier invoice was deleted. `settle_index` is kept.",
+    "Turning native SQL on renumbers `add_index` from 1, and restarts `settle_index` at 1 for new settlements. A program that resumes from a stored index can then miss invoices.",
     { methods: methodsOf.lightning("ListInvoices", "SubscribeInvoices") },
   ),
   versionOmitted: {

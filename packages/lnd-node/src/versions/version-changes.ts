@@ -1,5 +1,6 @@
 import { type ApiKey, type ApiStatus, apiStatus } from "@leaderlab/proto/lnd-history";
 import { additionChanges } from "./addition-changes.ts";
+import { announcedChanges } from "./announced-changes.ts";
 import { databaseChanges } from "./database-changes.ts";
 import { electionChanges } from "./election-changes.ts";
 import { operationChanges } from "./operation-changes.ts";
@@ -14,6 +15,7 @@ const table = {
   ...operationChanges,
   ...databaseChanges,
   ...additionChanges,
+  ...announcedChanges,
 };
 
 /** The key of a row in `versionChanges`. */
