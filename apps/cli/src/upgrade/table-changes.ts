@@ -76,6 +76,6 @@ function warnOfRollback({ from, to }: UpgradePath): readonly OtherChange[] {
   const consequence = describeRollback({ older: from, newer: to });
   if (consequence === undefined) return [];
   const since = formatRelease(to);
-  const note = `There is no rollback. Once ${since} has used the database, a node with ${formatRelease(from)} ${consequence}. For a cluster, follow docs/guides/upgrade-a-cluster.md.`;
+  const note = `Assume that there is no rollback. Once ${since} has used the database, a node with ${formatRelease(from)} ${consequence}. For a cluster, follow docs/guides/upgrade-a-cluster.md.`;
   return [{ since, note, isSimulated: false }];
 }

@@ -30,7 +30,7 @@ for (const [releases, expected] of [
   ["master 0.18", /^refuses 35 for 31$/],
   ["0.18 0.19.3 0.18", /^refuses 33 for 31$/],
   ["0.19.1 0.21.0 0.20.3", /^refuses 35 for 33$/],
-  ["0.20.3 0.21.1 0.20.3", /serves too, but on Postgres.*After 0\.21\.2 or later, it would exit/],
+  ["0.20.3 0.21.1 0.20.3", /may serve too\. On Postgres.* exits once 0\.21\.2 or later has used/],
   ["0.21 0.20", /^lnd 0\.20\.1 opened a database that lnd 0\.21\.0 has used/],
   ["0.21.2 0.20.3 0.21.2", /^opens$/],
   ["master 0.21", /^opens$/],

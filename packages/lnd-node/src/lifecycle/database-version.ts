@@ -89,9 +89,9 @@ function decide(
   if (effects.length === 0) return {};
   const hint =
     getDatabaseFormat(newer).channelDbVersion > own
-      ? ` After ${alwaysVersioned}, it would exit instead.`
+      ? ` It exits once ${alwaysVersioned} has used the database.`
       : "";
-  return { notSimulated: `${subject} The real one serves too, but ${effects.join("; ")}.${hint}` };
+  return { notSimulated: `${subject} The real one may serve too. ${effects.join(". ")}.${hint}` };
 }
 
 /** Returns undefined for the bare version that earlier leaderlab releases stored. */

@@ -28,9 +28,11 @@ test("the consequence of a rollback depends on both releases and on the tables",
   const describe = (older: string, newer: string, usesNativeSql?: boolean) =>
     describeRollback({ older: parse(older), newer: parse(newer), usesNativeSql }) ?? "none";
   assert.match(describe("0.20.3", "0.21.2"), /exits .* whenever it is elected$/);
-  assert.match(describe("0.20.3", "0.21.1"), /exits .*, if .*Otherwise it serves.*keysend twice/);
+  assert.match(describe("0.20.3", "0.21.1"), /^may still serve\. .*keysend twice.* exits .*, if /);
+  // A database that 0.18 has created records its version.
+  assert.match(describe("0.18.5", "0.20.3"), /exits .* whenever it is elected$/);
   assert.doesNotMatch(describe("0.20.3", "0.21.1", false), /keysend/);
-  assert.match(describe("0.19.3", "0.20.3"), /^still serves, but with native SQL, .* graph/);
+  assert.match(describe("0.19.3", "0.20.3"), /^may still serve\. With native SQL, .* graph .* it$/);
   assert.equal(describe("0.19.3", "0.20.3", false), "none");
   assert.equal(describe("0.21.0", "0.21.8"), "none");
 });

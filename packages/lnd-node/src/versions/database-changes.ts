@@ -24,7 +24,7 @@ export interface DatabaseFormat {
 /** What a release changed about the database. */
 interface DatabaseChange extends VersionChange {
   readonly format?: Partial<DatabaseFormat>;
-  /** What goes wrong if an earlier release serves from the database afterwards, as clauses about it. */
+  /** What goes wrong if an earlier release serves from the database afterwards. No sentence has its period. */
   readonly afterRollback?: { readonly always?: string; readonly withNativeSql?: string };
 }
 
@@ -49,8 +49,8 @@ export const databaseChanges = {
     ),
     format: { channelDbVersion: 33, sqlMigrations: 7 },
     afterRollback: {
-      always: "it finds mission control's data in a newer format",
-      withNativeSql: "it finds a newer SQL schema than it knows, and may not start",
+      always: "It finds mission control's data in a newer format",
+      withNativeSql: "With native SQL, it finds a newer schema than it knows, and may not start",
     },
   },
   addIndexRenumbered: notSimulated(
@@ -68,7 +68,9 @@ export const databaseChanges = {
   migrations20: {
     ...notSimulated("0.20", "With native SQL, the first start migrates the graph."),
     format: { sqlMigrations: 10, sqlData: ["invoices", "graph"] },
-    afterRollback: { withNativeSql: "it uses the graph as it was before 0.20 migrated it" },
+    afterRollback: {
+      withNativeSql: "With native SQL, it uses the graph as it was before 0.20 migrated it",
+    },
   },
   migrations21: {
     ...notSimulated(
@@ -77,8 +79,9 @@ export const databaseChanges = {
     ),
     format: { channelDbVersion: 35, sqlMigrations: 18, sqlData: ["invoices", "graph", "payments"] },
     afterRollback: {
-      always: "on Postgres and SQLite, it takes a channel that 0.21 closed for open",
-      withNativeSql: "it does not know the payments that 0.21 made, and can pay a keysend twice",
+      always: "On Postgres and SQLite, it treats a channel that 0.21 closed as open",
+      withNativeSql:
+        "With native SQL, it does not know the payments that 0.21 made, and can pay a keysend twice",
     },
   },
   paymentIndexRenumbered: notSimulated(
@@ -129,7 +132,7 @@ export interface ReleasePair {
   readonly usesNativeSql?: boolean | undefined;
 }
 
-/** Lists what goes wrong if the older release serves after the newer one, as clauses about the older. */
+/** Lists what goes wrong if the older release serves after the newer one, as sentences without a period. */
 export function listRollbackEffects({ older, newer, usesNativeSql }: ReleasePair): string[] {
   const effects = changes
     .filter(({ since }) => isSince(newer, since) && !isSince(older, since))
@@ -137,23 +140,22 @@ export function listRollbackEffects({ older, newer, usesNativeSql }: ReleasePair
     .toReversed();
   const isPossible = usesNativeSql !== false && getDatabaseFormat(older).sqlData.length > 0;
   const sqlEffects = isPossible ? effects.flatMap((effect) => effect.withNativeSql ?? []) : [];
-  return [
-    ...sqlEffects.map((effect) => `with native SQL, ${effect}`),
-    ...effects.flatMap(({ always }) => always ?? []),
-  ];
+  return [...sqlEffects, ...effects.flatMap(({ always }) => always ?? [])];
 }
 
 /**
  * Describes what the older release does on a database that the newer one has used, as a text that
- * follows its name. Returns undefined if the table has no change between them that matters.
+ * follows its name, without a final period. Returns undefined if the table has no change between them that matters.
  */
 export function describeRollback(pair: ReleasePair): string | undefined {
   const [older, newer] = [getDatabaseFormat(pair.older), getDatabaseFormat(pair.newer)];
-  const effects = listRollbackEffects(pair).join("; ");
+  const effects = listRollbackEffects(pair);
+  const serves = ["may still serve", ...effects].join(". ");
   if (older.channelDbVersion >= newer.channelDbVersion)
-    return effects === "" ? undefined : `still serves, but ${effects}`;
-  const exits = `looks healthy as a standby, but exits with "cannot revert to prior version" whenever it is elected`;
-  if (newer.addsVersion !== "never") return exits;
+    return effects.length === 0 ? undefined : serves;
+  const exits = 'exits with "cannot revert to prior version"';
+  if (older.addsVersion !== "never" || newer.addsVersion !== "never")
+    return `looks healthy as a standby, but ${exits} whenever it is elected`;
   const [omittedSince] = databaseChanges.versionOmitted.since;
-  return `${exits}, if the database is from before ${omittedSince} or ${alwaysVersioned} has used it. Otherwise it serves, but ${effects}`;
+  return `${serves}. It ${exits} instead, if a release before ${omittedSince} created the database, or once ${alwaysVersioned} has used it`;
 }

@@ -33,7 +33,8 @@ for (const [first, others, expected] of [
   [official("0.20.3"), official("0.21.8"), /lnd1 runs lnd 0\.20\.3 .*cannot revert to prior/],
   [official("0.21.2") + digest("a"), official("0.20.3") + digest("b"), /cannot revert/],
   [official("0.21.2"), official("0.21.8"), /knows of no migration/],
-  [official("0.21.2"), official("0.22.0"), /knows of no migration/],
+  [official("0.21.2"), official("0.22.0"), /does not know how 0\.22\.0 treats/],
+  [official("0.16.4"), official("0.18.5"), /does not know how 0\.16\.4 treats/],
   [official("0.20.3"), official("0.22.0"), /cannot revert/],
   ["lightninglabs/lnd:v0.20", "lightninglabs/lnd:v0.21", /runs lnd 0\.20 and .* 0\.21\./],
   ["lightninglabs/lnd:v0.21", official("0.21.2"), unknown],
@@ -62,10 +63,7 @@ const secondSet = applyTextEdits(statefulSet, [
 
 test("workloads in several files of a folder are compared, with the consequence for their tables", async () => {
   const files = { "lnd.yaml": soundManifest, "next.yaml": secondSet };
-  assert.match(
-    await listMessages(files),
-    /StatefulSet lnd runs lnd 0\.20\.0 .*Otherwise it serves/,
-  );
+  assert.match(await listMessages(files), /StatefulSet lnd runs lnd 0\.20\.0 .*may still serve/);
   assert.doesNotMatch(await listMessages(files), /keysend/);
   const withSql = (text: string) =>
     applyTextEdits(text, [

@@ -1,4 +1,4 @@
-import { describeRollback, masterRelease } from "@leaderlab/lnd-sim/release";
+import { describeRollback, masterRelease, parseLndRelease } from "@leaderlab/lnd-sim/release";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
 import { type ImageVersion, mayBeOtherImage } from "../../model/deployment/lnd-image.ts";
@@ -65,12 +65,12 @@ function compareReleases(nodes: readonly DeclaredNode[]): RuleMatch | undefined 
       message: `${difference}. Once ${format(newer)} has led, ${oldName} ${consequence}`,
       position,
     };
+  const unknown = [newer, older].map(format).find((version) => !parseLndRelease(version));
+  const knowledge = unknown
+    ? `does not know how ${unknown} treats the database`
+    : "knows of no migration between them";
   const impact = toImpact("the newer release changes the database");
-  return {
-    message: `${difference}, and leaderlab knows of no migration that affects them`,
-    position,
-    impact,
-  };
+  return { message: `${difference}, and leaderlab ${knowledge}`, position, impact };
 }
 
 const format = ({ minor, patch }: ImageVersion) =>
