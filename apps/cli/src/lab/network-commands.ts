@@ -61,7 +61,7 @@ export const setNodeCommand: LabCommand<typeof settingFlags> = {
 
 The flags replace the node's own earlier ones. An empty value, as in --lnd-version=, restores the default.`,
   flags: settingFlags,
-  examples: ["lnd-1 --lnd-version 0.20 --dir .lab", "alice --lnd-flag=--accept-keysend"],
+  examples: ["alice --lnd-version 0.20 --dir .lab", "lnd-1 --lnd-flag=--accept-keysend"],
   whenStopped: "start",
   async run({ api, args, flags }) {
     const name = requireName(args, "one node or peer, such as lnd-1");
