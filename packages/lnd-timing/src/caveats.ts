@@ -12,19 +12,19 @@ export const timingCaveats = {
  */
 export type TableKind = keyof typeof tableCaveats;
 
-const tooShort = "A new node's times are far too short for";
+const readsAll = "a successor reads the network's whole graph, and every invoice and payment";
+const tooShort = "an estimate of a few seconds is far too short";
 const graphCost = "With mainnet's graph and 1 ms to Postgres, a takeover lasted about 4 minutes";
 
-/** How much longer than a new node's the takeover can be, measured on lnd 0.21.2. */
+/** How much longer the takeover can be than on an empty database, measured on lnd 0.21.2. */
 export const tableCaveats = {
-  "key-value": `${tooShort} these key-value tables, from which a successor reads the whole graph, and every invoice and payment. ${graphCost}, against 7 s with native SQL.`,
-  "key-value-graph": `${tooShort} this lnd release, which keeps the graph and the payments in key-value tables even with native SQL. ${graphCost} on such tables.`,
-  "key-value-payments":
-    "This lnd release keeps the payments in key-value tables even with native SQL. A successor reads them all, so with many payments a new node's times are far too short.",
-  etcd: `${tooShort} data in etcd, from which a successor reads the whole graph, and every invoice and payment. On the same key-value tables in Postgres, 1 ms away, mainnet's graph took about 4 minutes. Native SQL avoids that, and needs Postgres.`,
+  "key-value": `With these key-value tables, ${readsAll}, so ${tooShort}. ${graphCost}, against 7 s with native SQL.`,
+  "key-value-graph": `This lnd release keeps the graph and the payments in key-value tables even with native SQL. A successor reads them all, so ${tooShort}. ${graphCost} on such tables.`,
+  "key-value-payments": `This lnd release keeps the payments in key-value tables even with native SQL. A successor reads them all, so with many payments ${tooShort}.`,
+  etcd: `With the data in etcd, ${readsAll}, so ${tooShort}. We measured that only on Postgres's key-value tables, 1 ms away, where mainnet's graph took about 4 minutes. Native SQL avoids it, but needs Postgres.`,
   "native-sql":
     "With native SQL and lnd 0.21 or later, the graph and the history add little: with mainnet's graph and 1 ms to Postgres, a takeover lasted 7 s.",
-  unknown: `It is not known whether lnd uses native SQL. Without it, a new node's times are far too short. ${graphCost}, against 7 s with native SQL.`,
+  unknown: `It is not known whether lnd uses native SQL. Without it, ${readsAll}, so ${tooShort}. ${graphCost}, against 7 s with native SQL.`,
 } as const;
 
 /** How a cluster's tables affect its takeover. */

@@ -148,7 +148,7 @@ const flags = {
   }),
   takeover: flag({
     placeholder: "DURATION",
-    help: "The longest time from a won election to SERVER_ACTIVE, with a nearby etcd. `leaderlab drill` measures it. The default assumes a new node without channels.",
+    help: "The longest time from a won election to SERVER_ACTIVE, with a nearby etcd. `leaderlab drill` measures it. The default assumes a new node with no channels and no graph.",
     initial: toDurationFlag(defaultTakeover.maxMs),
     read: duration,
   }),

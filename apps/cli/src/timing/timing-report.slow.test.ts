@@ -48,7 +48,7 @@ test("the report has the worst cases for the file's database", () => {
     .split("\n");
   assert.match(worst, / 48\.5 s.*crash.* 77\.2 s.*partition/);
   assert.match(probeLag, / 59\.5 s.* 108\.2 s/);
-  assert.match(takeover, / 3 s.* new node.*native-sql.md.*--takeover.* 637 .* 8,756 /);
+  assert.match(takeover, / 3 s.* no graph.*native-sql.md.*--takeover.* 637 .* 8,756 /);
   const postgres = report(writeConf("postgres"));
   assert.match(postgres, /^Worst.* 48\.5 s.*crash.* 25\.1 s.*pause/m);
   assert.match(postgres, /0 s to 17\.2 s +two leaders while/);
@@ -192,8 +192,9 @@ test("a guarded cluster's worst run is saved with its safeguards, and passes", a
 });
 
 test("the takeover's caveat depends on what is known of the tables", () => {
-  assert.match(report(writeConf("postgres")), /too short for these key-value tables/);
-  assert.match(report(writeConf("etcd")), /too short for data in etcd/);
+  assert.match(report(writeConf("postgres")), /no graph.*these key-value tables.*too short/);
+  assert.match(report(writeConf("etcd")), /data in etcd.*too short/);
+  assert.doesNotMatch(report(writeConf("postgres"), "--takeover", "300s"), /new node/);
   assert.match(report("--handover"), /not known whether lnd uses native SQL/);
   const native = write("lnd.conf", `[db]\ndb.backend=postgres\ndb.use-native-sql=1\n${election}`);
   assert.doesNotMatch(report(native), /too short/);

@@ -133,7 +133,7 @@ test("a split brain's length comes with the caveat for its database", async () =
 
 test("the failover's caveat depends on the tables that lnd.conf selects", async () => {
   const caveat = async (conf: string) => (await failover({ conf })).caveat ?? "";
-  assert.match(await caveat("db.backend=postgres"), /too short for these key-value tables/);
-  assert.match(await caveat("db.backend=etcd"), /too short for data in etcd/);
+  assert.match(await caveat("db.backend=postgres"), /these key-value tables.*minutes/);
+  assert.match(await caveat("db.backend=etcd"), /data in etcd.*minutes/);
   assert.match(await caveat("db.backend=postgres\ndb.use-native-sql=true"), /^With native SQL/);
 });

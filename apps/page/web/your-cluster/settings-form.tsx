@@ -35,9 +35,9 @@ export function SettingsForm({ onSubmit, ...form }: SettingsFormProps) {
         Simulate your cluster <kbd>Enter</kbd>
       </button>
       <p class="quiet">
-        The takeover lasts from winning the election to serving: 3 s for a new node, and up to
-        minutes for one with mainnet’s graph or many payments. “{program} drill” measures it on a
-        staging cluster.{" "}
+        The takeover lasts from winning the election to serving: 3 s on a test network, and up to
+        minutes with mainnet’s graph or many payments. “{program} drill” measures it on a staging
+        cluster.{" "}
         {hasManual && (
           <a href="manual/guides/native-sql.html#how-long-a-takeover-lasts">
             See the measurements.

@@ -28,12 +28,12 @@ db.postgres.dsn=postgres://lnd@db/lnd
 const nativeSql = "--db.use-native-sql";
 
 for (const [name, file, text, tables, remark] of [
-  ["flags", "lnd.yaml", manifest("0.21.2"), "key-value", /too short for these key-value/],
+  ["flags", "lnd.yaml", manifest("0.21.2"), "key-value", /these key-value.*too short/],
   ["native SQL", "lnd.yaml", manifest("0.21.8", nativeSql), "native-sql", /add little/],
   ["lnd 0.20", "lnd.yaml", manifest("0.20.3", nativeSql), "key-value-payments", /many payments/],
   ["lnd 0.19", "lnd.yaml", manifest("0.19.3", nativeSql), "key-value-graph", /keeps the graph/],
   ["a Secret", "lnd.yaml", confInSecret, "unknown", /not known whether lnd uses native SQL/],
-  ["etcd", "compose.yaml", soundCompose, "etcd", /too short for data in etcd/],
+  ["etcd", "compose.yaml", soundCompose, "etcd", /data in etcd.*too short/],
   ["a comment", "lnd.conf", `${conf};db.use-native-sql=true\n`, "key-value", /4 minutes/],
   ["an option", "lnd.conf", `${conf}db.use-native-sql=true\n`, "native-sql", /add little/],
 ] as const) {
@@ -46,3 +46,10 @@ for (const [name, file, text, tables, remark] of [
     assert.match(takeover.caveat, remark);
   });
 }
+
+test("clusters with one name and different tables are told apart by their files", async () => {
+  const other = manifest("0.21.8", nativeSql).replaceAll("namespace: pay", "namespace: test");
+  const { text } = await checkFolder({ "a.yaml": manifest("0.21.8"), "b.yaml": other });
+  assert.match(text, /For StatefulSet lnd in \S*a\.yaml: .*too short/);
+  assert.match(text, /For StatefulSet lnd in \S*b\.yaml: With native SQL/);
+});

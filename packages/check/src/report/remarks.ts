@@ -7,9 +7,9 @@ import { visibleText } from "./visible-text.ts";
 
 /** What the cluster guides require and no rule covers. docs/reference/check-inputs.md lists the same. */
 const uncheckedRequirements =
-  "Not checked in a cluster: Postgres's synchronous replicas and lock limit, that the fence's SQL has been run in lnd's database, that its logins have no other grants, that etcd is private and has three members, that the nodes have separate chain backends, and one lnd release where no image tag shows it, that peers reach the leader, that wallet-unlock-allow-create is gone once there is a wallet, that the lease file survives a restart, and channel backups.";
+  "Not checked in a cluster: Postgres's synchronous replicas and lock limit, that the fence's SQL has been run in lnd's database, that its logins have no other grants, that etcd is private and has three members, that the nodes have separate chain backends, that they run one lnd release if no image tag shows it, that peers reach the leader, that wallet-unlock-allow-create is gone once there is a wallet, that the lease file survives a restart, and channel backups.";
 
-const newNodeRemark = "The failover times are for a new node.";
+const newNodeRemark = "The failover times are for a new node with no graph.";
 
 /**
  * Lists the remarks that the text, Markdown and HTML reports print after their findings. A failed
@@ -33,9 +33,14 @@ function describeTakeovers(routes: readonly Route[]): readonly string[] {
   if (caveats.length < 2) return caveats;
   return caveats.map((caveat) => {
     const affected = routes.filter(({ takeover }) => takeover?.caveat === caveat);
-    const subjects = new Set(affected.map(({ subject }) => visibleText(subject)));
-    return `For ${[...subjects].join(", ")}: ${caveat}`;
+    return `For ${affected.map(nameCluster).join(", and ")}: ${caveat}`;
   });
+}
+
+/** Adds the file, because clusters in different namespaces or projects often have the same name. */
+function nameCluster({ subject, links }: Route): string {
+  const file = links.find(({ kind }) => kind === "election")?.position?.file;
+  return visibleText(file === undefined ? subject : `${subject} in ${file}`);
 }
 
 /**

@@ -32,7 +32,7 @@ export interface Route {
   readonly links: readonly RouteLink[];
   /** Whether the `entry` link was not traced and so is unknown, as for nodes on plain hosts. */
   readonly isPartial?: boolean;
-  /** How the cluster's tables lengthen the times in the report, which are for a new node. */
+  /** How the cluster's tables lengthen the times in the report, which assume an empty database. */
   readonly takeover?: TakeoverCaveat;
 }
 
