@@ -40,18 +40,16 @@ apt_install() {
   done
 }
 
-# etcd, etcdctl and etcdutl 3.6, built from their modules.
-build_etcd36() {
-  local parts="$PWD/.cache/parts"
+# build_etcd VERSION FOLDER PROGRAM ...: Builds etcd's programs from the modules that test/parts/etcd-VERSION pins.
+build_etcd() {
+  local version=$1 folder="$PWD/$2" program
+  shift 2
   require go https://go.dev/dl
-  mkdir -p "$parts"
-  [ -x "$parts/etcd" ] && [ -x "$parts/etcdctl" ] && [ -x "$parts/etcdutl" ] && return 0
-  (
-    cd test/parts/etcd-3.6 &&
-      go build -o "$parts/etcd" go.etcd.io/etcd/server/v3 &&
-      go build -o "$parts/etcdctl" go.etcd.io/etcd/etcdctl/v3 &&
-      go build -o "$parts/etcdutl" go.etcd.io/etcd/etcdutl/v3
-  )
+  mkdir -p "$folder"
+  for program in "$@"; do
+    [ -x "$folder/$program" ] ||
+      go build -C "test/parts/etcd-$version" -o "$folder/$program" "go.etcd.io/etcd/${program/%etcd/server}/v3"
+  done
 }
 
 # install_conda NAME SPEC ...
@@ -122,7 +120,8 @@ done
 for tool in "$@"; do
   case $tool in
     actionlint) install_conda actionlint actionlint=1.7.12 ;;
-    etcd-3.6) build_etcd36 ;;
+    etcd-3.6) build_etcd 3.6 .cache/parts etcd etcdctl etcdutl ;;
+    etcd-3.7) build_etcd 3.7 .cache/parts/3.7 etcd etcdctl ;;
     go) require go https://go.dev/dl ;;
     jetcd) scripts/install-jetcd.sh ;;
     kubernetes) install_conda kubernetes kubernetes-server=1.34.3 kubernetes-client=1.34.3 ;;

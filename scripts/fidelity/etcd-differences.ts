@@ -2,6 +2,8 @@ import type { Differences } from "./differences.ts";
 
 /** Where our etcd differs from etcd 3.6.16, on purpose or because something is missing. */
 export const etcdDifferences: Differences = {
+  "etcd 3.7":
+    "The server imitates 3.6, so it lacks `RangeStream`, which `etcdctl get --stream` calls. Like etcd 3.6, it refuses that call with UNIMPLEMENTED.",
   Storage:
     "Data is in memory. `--snapshot-on-exit` saves it on a graceful stop, and a kill loses every change since the start. Only with that flag is `--data-dir` locked against a second server. A real etcd's data (3.5 or 3.6) is loaded and never modified, but refused if its WAL is ahead of its database, as after a kill.",
   Quota:

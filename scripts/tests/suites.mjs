@@ -236,6 +236,8 @@ function listClusterArea() {
       // These measure how soon the watchdog kills.
       quietSuite("etcd 3.6", watchdogMembers, on36),
       quietSuite("etcd 3.4", watchdogMembers, { ...on34, LEADERLAB_ETCDCTL: "etcdctl" }),
+      // The nodes have the TTL that ships, so a member must restart in time.
+      quietSuite("", named("test/interop", "etcd-upgrade")),
       // These tests' clients and nodes share an event loop, so a busy machine stretches every takeover.
       quietSuite("", named("packages/lnd-cluster/src/cluster", "proxy-failovers.slow")),
       quietSuite("", named("test/e2e", "scenarios")),
@@ -281,7 +283,7 @@ export const suiteLists = {
   },
   etcd: { tools: "etcd etcd-3.6 postgres python jetcd test-runners", listSuites: listEtcdArea },
   cluster: {
-    tools: "etcd etcd-3.6 postgres haproxy shells strace python test-runners",
+    tools: "etcd etcd-3.6 etcd-3.7 postgres haproxy shells strace python test-runners",
     listSuites: listClusterArea,
   },
   check: {

@@ -46,6 +46,14 @@ function kubernetesProgram(name: string): Part {
   };
 }
 
+/** Describes a program of etcd 3.7 that scripts/install-tools.sh builds. */
+function etcd37Program(name: string): Part {
+  return {
+    program: fileURLToPath(new URL(`../../.cache/parts/3.7/${name}`, import.meta.url)),
+    install: "scripts/install-tools.sh etcd-3.7",
+  };
+}
+
 /** Packages that the documentation's examples use. They are installed outside the workspace. */
 const installedBeside = new URL("../../.cache/test-runners/node_modules/", import.meta.url);
 
@@ -77,6 +85,8 @@ export const parts = {
     program: process.env["LEADERLAB_ETCDUTL"] ?? "etcdutl",
     install: "scripts/install-tools.sh etcd-3.6, then set LEADERLAB_ETCDUTL=.cache/parts/etcdutl",
   },
+  etcd37: etcd37Program("etcd"),
+  etcdctl37: etcd37Program("etcdctl"),
   curl: { program: "curl", install: "apt-get install curl" },
   nc: { program: "nc", install: "apt-get install netcat-openbsd" },
   jq: { program: "jq", install: "apt-get install jq" },

@@ -23,24 +23,16 @@ interface NodeOptions {
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** Starts an etcd, and returns functions that start guarded nodes on it. */
-export async function setUpGuardedNodes(t: TestContext, isSecure = false) {
+const toUrl = (port: number, isSecure: boolean) => `http${isSecure ? "s" : ""}://127.0.0.1:${port}`;
+
+/** Returns functions that start guarded nodes, by default on the etcd at `etcdPort`. */
+export function prepareGuardedNodes(t: TestContext, etcdPort: number, isSecure = false) {
   const folder = temporaryFolder();
   const processes: TestProcess[] = [];
   t.after(async () => {
     await Promise.all(processes.map((one) => one.kill("SIGKILL")));
     folder[Symbol.dispose]();
   });
-  const [etcdPort, tls] = [await freePort(), await keyPair(folder.path, "lnd")];
-  const toUrl = (port: number) => `http${isSecure ? "s" : ""}://127.0.0.1:${port}`;
-  const url = toUrl(etcdPort);
-  const etcdFlags = [`--listen-client-urls=${url}`, `--advertise-client-urls=${url}`];
-  if (isSecure) {
-    etcdFlags.push(`--cert-file=${tls.certFile}`, `--key-file=${tls.keyFile}`);
-    etcdFlags.push(`--trusted-ca-file=${tls.certFile}`, "--client-cert-auth", "--bcrypt-cost=4");
-  }
-  const etcd = await startEtcdProcess(etcdFlags, { cwd: folder.path });
-  processes.push(etcd);
   // The handover needs a binary of this name.
   const binary = join(folder.path, "lnd");
   symlinkSync(process.execPath, binary);
@@ -67,7 +59,7 @@ export async function setUpGuardedNodes(t: TestContext, isSecure = false) {
         ...["--cluster.enable-leader-election", `--cluster.id=${id}`],
         ...[`--cluster.leader-session-ttl=${ttl}`, `--db.etcd.host=127.0.0.1:${port}`, ...flags],
       ],
-      { ETCDCTL_ENDPOINTS: toUrl(port), WATCHDOG_START_TIMEOUT: "200", ...env },
+      { ETCDCTL_ENDPOINTS: toUrl(port, isSecure), WATCHDOG_START_TIMEOUT: "200", ...env },
     );
     processes.push(node);
     return node;
@@ -79,6 +71,22 @@ export async function setUpGuardedNodes(t: TestContext, isSecure = false) {
     const { key, lease } = await node.awaitKey();
     return { node, key, lease, ...node.findChildren() };
   };
+  return { folder: folder.path, processes, start, campaign };
+}
+
+/** Starts an etcd, and returns functions that start guarded nodes on it. */
+export async function setUpGuardedNodes(t: TestContext, isSecure = false) {
+  const etcdPort = await freePort();
+  const { folder, processes, start, campaign } = prepareGuardedNodes(t, etcdPort, isSecure);
+  const tls = await keyPair(folder, "lnd");
+  const url = toUrl(etcdPort, isSecure);
+  const etcdFlags = [`--listen-client-urls=${url}`, `--advertise-client-urls=${url}`];
+  if (isSecure) {
+    etcdFlags.push(`--cert-file=${tls.certFile}`, `--key-file=${tls.keyFile}`);
+    etcdFlags.push(`--trusted-ca-file=${tls.certFile}`, "--client-cert-auth", "--bcrypt-cost=4");
+  }
+  const etcd = await startEtcdProcess(etcdFlags, { cwd: folder });
+  processes.push(etcd);
   const etcdctl = new Etcdctl({ endpoint: url, signal: t.signal });
-  return { folder: folder.path, start, campaign, etcd, etcdctl, etcdPort, url, tls };
+  return { folder, start, campaign, etcd, etcdctl, etcdPort, url, tls };
 }

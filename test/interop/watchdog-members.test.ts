@@ -187,7 +187,7 @@ describe("the watchdog on three members", options, () => {
   });
 
   test("the watches recover from an outage of all members", async (t) => {
-    const { etcd, healthy, grant, campaign, revoke } = await setUp(t, "leader");
+    const { etcd, healthy, campaign, revoke } = await setUp(t, "leader");
     const nodes = [
       await campaign(healthy, 180),
       await campaign(healthy, 180),
@@ -198,8 +198,7 @@ describe("the watchdog on three members", options, () => {
     for (let check = 0; check < 12; check++) await nodes[0]?.node.nextLine(/cannot read from/);
     for (const member of etcd.members) await member.restart();
     await etcd.awaitQuorum();
-    const unrenewed = await grant(5);
-    await waitFor("5 s", async () => (await etcd.readRemaining(unrenewed)) === undefined);
+    await etcd.awaitExpiry(5);
     for (const node of nodes) await revoke(node.node.name, node);
     for (const { node } of nodes) assert.equal(node.killReason, "its lease is gone");
   });

@@ -4,10 +4,14 @@ import { waitFor } from "./wait-for.ts";
 
 /** Three real etcd members, each of which can be made to fail. */
 export class EtcdCluster implements AsyncDisposable {
-  readonly members: readonly [EtcdMember, EtcdMember, EtcdMember];
+  readonly #members: [EtcdMember, EtcdMember, EtcdMember];
 
   private constructor(members: EtcdCluster["members"]) {
-    this.members = members;
+    this.#members = [...members];
+  }
+
+  get members(): readonly [EtcdMember, EtcdMember, EtcdMember] {
+    return this.#members;
   }
 
   /** Starts the members, with their data in `folder`. */
@@ -17,6 +21,13 @@ export class EtcdCluster implements AsyncDisposable {
     for (const member of cluster.members) await member.join(cluster.members);
     await cluster.awaitQuorum();
     return cluster;
+  }
+
+  /** Starts `added` in place of `removed`. etcd must already have been told of both changes. */
+  async replace(removed: EtcdMember, added: EtcdMember): Promise<void> {
+    await removed[Symbol.asyncDispose]();
+    this.#members[this.#members.indexOf(removed)] = added;
+    await added.join(this.#members, ["--initial-cluster-state=existing"]);
   }
 
   /** Runs etcdctl on a healthy member until it succeeds, and returns its output. */
@@ -48,6 +59,12 @@ export class EtcdCluster implements AsyncDisposable {
   async readRemaining(lease: string): Promise<number | undefined> {
     const seconds = /remaining\((\d+)s\)/.exec(await this.say("lease", "timetolive", lease))?.[1];
     return seconds === undefined ? undefined : Number(seconds);
+  }
+
+  /** Waits until a new lease of `ttl` seconds has expired, as has any older one that nobody renews. */
+  async awaitExpiry(ttl: number): Promise<void> {
+    const lease = (await this.say("lease", "grant", `${ttl}`)).split(" ")[1] ?? "";
+    await waitFor(`${ttl} s`, async () => (await this.readRemaining(lease)) === undefined);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

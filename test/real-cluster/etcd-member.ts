@@ -23,6 +23,8 @@ export class EtcdMember implements AsyncDisposable {
   readonly #relays: Server[] = [];
   readonly #sockets = new Set<Socket>();
   #members: readonly EtcdMember[] = [];
+  #program: string = parts.etcd.program;
+  #flags: readonly string[] = [];
   #process: TestProcess | undefined;
   #tracer: TestProcess | undefined;
   #fault: MemberFault | undefined;
@@ -39,10 +41,21 @@ export class EtcdMember implements AsyncDisposable {
     return this.#fault === undefined;
   }
 
-  /** Starts the member for the first time. `members` includes it. */
-  async join(members: readonly EtcdMember[]): Promise<void> {
-    this.#members = members;
-    for (const peer of members) if (peer !== this) await this.#startRelay(peer);
+  get peerUrl(): string {
+    return `unix://${this.name}:1`;
+  }
+
+  /** Starts the member for the first time, with `flags` after its own. `members` includes it. */
+  async join(members: readonly EtcdMember[], flags: readonly string[] = []): Promise<void> {
+    this.#members = [...members];
+    this.#flags = flags;
+    for (const peer of members) {
+      if (peer === this) continue;
+      // A link is set up by whichever of its two members joins first.
+      if (peer.#members.includes(this)) continue;
+      await this.#startRelay(peer);
+      await peer.#startRelay(this);
+    }
     this.#start();
   }
 
@@ -85,6 +98,13 @@ export class EtcdMember implements AsyncDisposable {
     this.#start();
   }
 
+  /** Stops the member gracefully, and starts `program` on its data, without waiting for it. */
+  async upgrade(program: string): Promise<void> {
+    await this.#process?.kill("SIGTERM");
+    this.#program = program;
+    await this.restart();
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     this.#disposed.abort();
     await this.#kill();
@@ -97,14 +117,15 @@ export class EtcdMember implements AsyncDisposable {
   }
 
   #start(): void {
-    const cluster = this.#members.map(({ name }) => `${name}=unix://${name}:1`).join();
-    const peerUrl = `unix://${this.name}:1`;
+    const cluster = this.#members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join();
+    const { peerUrl } = this;
     this.#process = new TestProcess(
       [
-        parts.etcd.program,
+        this.#program,
         ...[`--name=${this.name}`, "--data-dir=data", `--initial-cluster=${cluster}`],
         ...[`--listen-client-urls=${this.url}`, `--advertise-client-urls=${this.url}`],
         ...[`--listen-peer-urls=${peerUrl}`, `--initial-advertise-peer-urls=${peerUrl}`],
+        ...this.#flags,
       ],
       { name: this.name, cwd: this.#folder },
     );
