@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { ChannelCluster } from "../channel-cluster.ts";
 import type { Environment } from "../environment.ts";
 import { query } from "../fenced-database.ts";
 import { watchdogScript } from "../guarded-process.ts";
 import { maxStartMs } from "../lnd-client.ts";
+import { readBlock } from "../operations/guide.ts";
 import type { RealLnd } from "../real-lnd.ts";
 import { clock, startStopwatch } from "../wait-for.ts";
 
@@ -16,12 +16,9 @@ const copyingPhases = [
 
 /** Reads the flags with which the guide migrates, and the SQL that it runs afterwards. */
 function readGuide() {
-  const guide = readFileSync(
-    new URL("../../../docs/guides/native-sql.md", import.meta.url),
-    "utf8",
-  );
-  const flags = /lnd --configfile=\S+ (.*)/.exec(guide)?.[1]?.split(" ") ?? assert.fail();
-  return { flags, sql: /```sql\n(.*?)```/s.exec(guide)?.[1] ?? assert.fail() };
+  const command = readBlock("native-sql", "--db.use-native-sql");
+  const flags = /lnd --configfile=\S+ (.*)/.exec(command)?.[1]?.split(" ") ?? assert.fail();
+  return { flags, sql: readBlock("native-sql", "invoice_sequences") };
 }
 
 /** Returns the size of a node's history, and the indexes of its newest invoice and payment. */
