@@ -22,3 +22,8 @@ test("a link from version 0.6 opens its settings, or its run with the suggested 
   });
   assert.equal(readRunLink(`${link}&probe=true&run=1&with=lncli+state`)?.probe, "lncli state");
 });
+
+test("a link keeps the kind of tables, on which the failover's caveat depends", () => {
+  const conf = "db.backend=postgres\ndb.use-native-sql=true";
+  assert.equal(readClusterLink(writeClusterLink({ ...exampleForm, conf })).conf, conf);
+});

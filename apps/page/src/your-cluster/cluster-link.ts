@@ -38,7 +38,7 @@ export type RunLink = ClusterForm & Readonly<typeof runDefaults>;
  * put in a link.
  */
 const shareableLinePattern =
-  /^\s*(cluster\.(leader-\S+|enable-leader-election)|healthcheck\.leader\.\w+|db\.backend)\s*=/;
+  /^\s*(cluster\.(leader-\S+|enable-leader-election)|healthcheck\.leader\.\w+|db\.(backend|use-native-sql))\s*=/;
 
 /** Returns the URL fragment for a form or a run. */
 export function writeClusterLink(values: ClusterForm | RunLink): string {
