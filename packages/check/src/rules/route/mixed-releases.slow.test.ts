@@ -83,3 +83,18 @@ test("nodes that share no database may run different releases", async () => {
   const withPeer = applyTextEdits(soundCompose, [["services:\n", peer]]);
   assert.equal(await listMessages({ "compose.yaml": withPeer }), "none");
 });
+
+test("a build argument replaces the Dockerfile's default release", async () => {
+  const Dockerfile = `ARG TAG=v0.21.8-beta\nFROM lightninglabs/lnd:\${TAG}\n`;
+  for (const [args, expected] of [
+    ["{TAG: v0.20.0-beta}", none],
+    ["[TAG=v0.20.0-beta]", none],
+    ["{TAG: v0.21.2-beta}", /lnd1 runs 0\.21\.2/],
+    ["{OTHER: a}", /lnd1 runs 0\.21\.8/],
+    ["[TAG]", unknown],
+  ] as const) {
+    const build = `build: {context: ., args: ${args}}`;
+    const text = applyTextEdits(soundCompose, [[`image: ${oldImage}`, build]]);
+    assert.match(await listMessages({ "compose.yaml": text, Dockerfile }), expected, args);
+  }
+});

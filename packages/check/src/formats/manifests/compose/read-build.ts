@@ -4,7 +4,7 @@ import { findVolume, type ProcessSpec } from "../../../model/deployment/launch.t
 import { isOfficialImage } from "../../../model/deployment/lnd-image.ts";
 import { isWatchdogPath } from "../../../model/deployment/watchdog.ts";
 import { tryParse } from "../../../model/files/source-error.ts";
-import { nodeAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import { baseName, cleanPath, resolvePath } from "../../../model/route/file-mount.ts";
 import { readFinalStage } from "../dockerfile/final-stage.ts";
 import { readImageConfig } from "../dockerfile/image-config.ts";
@@ -94,7 +94,19 @@ function readBuild(service: YamlNode, { interpolator, readFile }: MountContext) 
     readSiblingScript(build.position, cleanPath(`./${folder}/${path}`), readFile);
   const file = interpolator.at(build, "dockerfile") ?? "Dockerfile";
   const text = interpolator.at(build, "dockerfile_inline") ?? read(file)?.text;
-  // A build argument may select a different base image.
-  if (text === undefined || (nodeAt(build, "args") && /^FROM +\$/im.test(text))) return undefined;
-  return tryParse(() => ({ stage: readFinalStage({ file, text }), read, text }));
+  if (text === undefined) return undefined;
+  const args = readBuildArgs(build, interpolator);
+  return tryParse(() => ({ stage: readFinalStage({ file, text }, args), read, text }));
+}
+
+/** Reads `build.args`. An argument without a value takes that of the shell's variable. */
+function readBuildArgs(build: YamlNode, interpolator: MountContext["interpolator"]) {
+  const args = nodeAt(build, "args");
+  const pairs =
+    args?.kind === "map"
+      ? args.entries.map(({ key }) => [key, textAt(args, key)])
+      : itemsAt(args).map((item) => (textAt(item) ?? "").split(/=(.*)/s));
+  return new Map(
+    pairs.map(([name = "", value]) => [name, interpolator.expand(value ?? `\${${name}}`)]),
+  );
 }

@@ -37,8 +37,11 @@ export function toOffsets(
 /** Parsing time grows faster than the number of lines. Real Dockerfiles have a few hundred. */
 const maxLines = 10_000;
 
-/** Parses a Dockerfile and returns the stage that `docker build` produces by default. */
-export function readFinalStage(source: SourceText): Stage {
+/**
+ * Parses a Dockerfile and returns the stage that `docker build` produces by default. `givenArgs`
+ * replace the defaults of its ARG instructions.
+ */
+export function readFinalStage(source: SourceText, givenArgs?: ReadonlyMap<string, string>): Stage {
   const positions = new SourcePositions(source);
   if (source.text.split("\n").length > maxLines) {
     throw new SourceError(
@@ -64,7 +67,7 @@ export function readFinalStage(source: SourceText): Stage {
     } else if (instruction instanceof Arg) {
       // Only the arguments before the first stage are in scope in FROM.
       for (const property of instruction.getProperties()) {
-        const value = property.getValue();
+        const value = givenArgs?.get(property.getName()) ?? property.getValue();
         if (value !== null) buildArgs.set(property.getName(), value);
       }
     }
