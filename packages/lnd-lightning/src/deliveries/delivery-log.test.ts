@@ -228,3 +228,15 @@ test("a tracker keeps one log for each wallet, once it has started", () => {
   const logs = ["a", "b", "a"].map((identity) => tracker.open(identity) ?? assert.fail());
   assert.equal(new Set(logs).size, 2);
 });
+
+test("after an interrupted replay, the cause names the subscription that skipped the invoice", () => {
+  const { invoice, open, readCause } = createLog();
+  invoice("SETTLED", { settleIndex: 3 });
+  // Native SQL replays 4 before 3, and the app resumes from 4.
+  open("invoice", "SubscribeInvoices", undefined, 1)("CANCELLED", "");
+  for (const settleIndex of [4, 5]) open("invoice", "SubscribeInvoices", undefined, settleIndex);
+  assert.match(
+    readCause(),
+    /A replay from settle_index 1 did not deliver it\. The app subscribed again at \S+, with settle_index 4, which skips this invoice's 3\./,
+  );
+});

@@ -3,6 +3,7 @@ import { explainMiss } from "./explain-miss.ts";
 import { GracePeriod, minIntervalMs, PollDetector } from "./grace-period.ts";
 import {
   type AppStream,
+  asksForReplay,
   type Change,
   finalProgress,
   heldProgress,
@@ -234,9 +235,12 @@ export class DeliveryLog {
     this.#latestGlobalStreams[stream.kind] = stream;
     for (const { kind, change } of this.#unsent.values()) {
       if (kind !== stream.kind || change === undefined) continue;
-      const { end } = change.nextGlobalStream ?? {};
-      if (change.nextGlobalStream === undefined || (end && isRefusal(end.code, end.message)))
-        change.nextGlobalStream = stream;
+      const previous = change.nextGlobalStream;
+      if (previous && !(previous.end && isRefusal(previous.end.code, previous.end.message))) {
+        if (!asksForReplay(previous, change)) continue;
+        change.interruptedReplay = previous;
+      }
+      change.nextGlobalStream = stream;
     }
   }
 

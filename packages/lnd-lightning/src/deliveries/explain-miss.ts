@@ -2,6 +2,7 @@
 import { type Clock, formatTimeOfDay } from "@leaderlab/clock";
 import {
   type AppStream,
+  asksForReplay,
   finalProgress,
   isRefusal,
   type MissedEvent,
@@ -76,10 +77,13 @@ function describeStreamsSince(
   change: ObservedChange,
   formatTime: (unixMs: number) => string,
 ): string {
-  const { globalStream, nextGlobalStream: next } = change;
+  const { globalStream, nextGlobalStream: next, interruptedReplay } = change;
   if (next !== undefined && !(next.end && isRefusal(next.end.code, next.end.message))) {
-    const verb = globalStream === undefined ? "subscribed" : "subscribed again";
-    return `The app ${verb} at ${formatTime(next.openedUnixMs)}${describeReplay(next, change)}. ${neverRead}`;
+    const verb = (globalStream ?? interruptedReplay) ? "subscribed again" : "subscribed";
+    const replay = interruptedReplay
+      ? `A replay from settle_index ${interruptedReplay.settleIndex} did not deliver it. `
+      : "";
+    return `${replay}The app ${verb} at ${formatTime(next.openedUnixMs)}${describeReplay(next, change)}. ${neverRead}`;
   }
   const [last] = [ownStream, next ?? globalStream]
     .filter((stream) => stream !== undefined)
@@ -101,7 +105,7 @@ function describeReplay(stream: AppStream, change: ObservedChange): string {
   if (omission !== undefined) return `, but ${stream.method} ${omission}`;
   if (stream.settleIndex === 0) return ", without a settle_index";
   const text = `, with settle_index ${stream.settleIndex}`;
-  return stream.settleIndex < change.settleIndex
+  return asksForReplay(stream, change)
     ? text
     : `${text}, which skips this invoice's ${change.settleIndex}`;
 }

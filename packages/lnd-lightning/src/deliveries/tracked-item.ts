@@ -81,8 +81,10 @@ export interface ObservedChange extends Change {
   readonly openStream: AppStream | undefined;
   /** The latest stream for all items of this kind, open or not. */
   readonly globalStream: AppStream | undefined;
-  /** The first such stream that the app opened after the change. */
+  /** The first such stream after the change, apart from refused ones and interrupted replays. */
   nextGlobalStream?: AppStream;
+  /** The latest stream before that one whose replay included the change, but did not deliver it. */
+  interruptedReplay?: AppStream;
 }
 
 /** An invoice that the app created, or a payment that it started. */
@@ -113,6 +115,10 @@ export interface TrackedItem {
 export const heldProgress = 1;
 /** The progress of a final state. */
 export const finalProgress = Number.POSITIVE_INFINITY;
+
+/** Whether a stream has asked for a replay that includes a change. */
+export const asksForReplay = ({ settleIndex }: AppStream, change: Change): boolean =>
+  settleIndex > 0 && settleIndex < change.settleIndex;
 
 /** Whether a call failed for a reason other than a cancellation, a lost connection or a shutdown. */
 export const isRefusal = (code: string, message: string): boolean =>
