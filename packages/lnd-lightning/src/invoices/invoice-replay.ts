@@ -32,19 +32,28 @@ export async function* replayAdded(
 
 /** Yields the settlements after an index, in the store's order. */
 export async function* replaySettled(
-  store: InvoiceStore,
+  store: Pick<InvoiceStore, "rules" | "listSettled">,
   afterIndex: number,
 ): AsyncIterable<InvoiceUpdate> {
   const updates = store.listSettled(afterIndex);
   if (!store.rules.replaysByCreation) return yield* updates;
-  const ordinary: InvoiceUpdate[] = [];
-  const amp: InvoiceUpdate[] = [];
-  for await (const update of updates) (update.setId === undefined ? ordinary : amp).push(update);
-  yield* ordinary.sort((a, b) => a.invoice.addIndex - b.invoice.addIndex);
-  for (const update of amp) {
-    const { invoice, setId = "" } = update;
+  const ordinary: InvoiceRecord[] = [];
+  const ampPayments: { addIndex: number; setId: string }[] = [];
+  // Each payment comes with the HTLCs of all, so keeping every copy would take quadratic memory.
+  const ampInvoices = new Map<number, InvoiceRecord>();
+  for await (const { invoice, setId } of updates) {
+    if (setId === undefined) ordinary.push(invoice);
+    else {
+      ampPayments.push({ addIndex: invoice.addIndex, setId });
+      ampInvoices.set(invoice.addIndex, invoice);
+    }
+  }
+  for (const invoice of ordinary.sort((a, b) => a.addIndex - b.addIndex)) yield { invoice };
+  for (const { addIndex, setId } of ampPayments) {
+    const invoice = ampInvoices.get(addIndex) as InvoiceRecord;
+    const settleIndex = getSettleIndex({ invoice, setId });
     const settledUnix = listSettledHtlcs(invoice, setId)[0]?.resolveUnix ?? 0;
-    yield { setId, invoice: { ...invoice, settleIndex: getSettleIndex(update), settledUnix } };
+    yield { setId, invoice: { ...invoice, settleIndex, settledUnix } };
   }
 }
 
