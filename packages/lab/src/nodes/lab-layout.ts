@@ -128,7 +128,8 @@ export class LabLayout {
   }
 
   #parse(lndFlags: readonly string[], isPeer: boolean): ResolvedSettings {
-    const config = checkLndFlags({ ...this.#options, lndFlags }, this.#folder, isPeer);
+    const scope = isPeer ? "peer" : "node";
+    const config = checkLndFlags({ ...this.#options, lndFlags }, this.#folder, scope);
     return { alias: config.alias, version: formatRelease(config.release ?? masterRelease) };
   }
 

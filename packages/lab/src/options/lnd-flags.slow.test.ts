@@ -22,10 +22,16 @@ test("a lab on Postgres accepts native SQL for its nodes, and its peers stay on 
 
 test("a lab refuses the flags that lnd refuses with the database of its nodes", async () => {
   for (const [options, message] of [
-    [{ lndFlags }, /native SQL with bolt backend\. .*`db: "postgres"`/],
-    [{ lndFlags, db: "etcd" }, /native SQL with etcd backend\. .*`db: "postgres"`/],
+    // `upgrade`, which has no --db, prints all that follows "failed to load config".
+    [{ lndFlags }, /`db: "postgres"` and no `dir`: failed to load config: [\w ]+ bolt backend$/],
+    [{ lndFlags, db: "etcd" }, /`db: "postgres"`.* native SQL with etcd backend$/],
     [{ lndFlags: ["--db.no-graph-cache"], db: "postgres" }, /rejects its flags: .*'postgres'$/],
   ] as const) {
     await assert.rejects(startLab(options), message);
   }
+});
+
+test("setNode cannot change the database, so its refusal does not suggest another", async () => {
+  await using lab = await startLab({ web: false });
+  await assert.rejects(lab.setNode("lnd", { lndFlags }), /rejects its flags: [\w :]+ backend$/);
 });

@@ -32,10 +32,14 @@ export function listPeerFlags({ lndFlags, postgres }: LabSettings): readonly str
 }
 
 /**
- * Parses the lnd flags of a lab's nodes, or with `isPeer` those of a peer. Throws an OptionError if
+ * Parses the lnd flags with which a lab starts, or those of one node or peer. Throws an OptionError if
  * lnd would reject them, or if they cannot apply to this lab.
  */
-export function checkLndFlags(settings: LabSettings, folder: string, isPeer = false): LndConfig {
+export function checkLndFlags(
+  settings: LabSettings,
+  folder: string,
+  scope: "lab" | "node" | "peer" = "lab",
+): LndConfig {
   const { lndFlags, dir, network } = settings;
   for (const flag of lndFlags) {
     const [, long, short] = /^--([\w.-]+)|^-(.)/.exec(flag) ?? [];
@@ -53,13 +57,15 @@ export function checkLndFlags(settings: LabSettings, folder: string, isPeer = fa
       );
     }
   }
-  const parsed = parseFlags(lndFlags, folder, isPeer ? "bolt" : getBackend(settings));
+  const parsed = parseFlags(lndFlags, folder, scope === "peer" ? "bolt" : getBackend(settings));
   if (parsed.outcome === "config") return parsed.config;
   const reason = maskMessage(parsed.stderr.at(-1) ?? "it exits at once with them", lndFlags);
-  const message = `lnd rejects its flags: ${reason}`;
-  if (isPeer || !reason.includes("cannot use native SQL")) throw new OptionError(message);
+  if (scope !== "lab" || !reason.includes("cannot use native SQL"))
+    throw new OptionError(`lnd rejects its flags: ${reason}`);
+  // lnd's own words come last, because a command that has no --db prints only those.
   throw new OptionError(
-    (spell) => `${message}. Leave that flag out, or start a lab with ${spell("db", "postgres")}`,
+    (spell) =>
+      `lnd rejects its flags unless the lab has ${spell("db", "postgres")} and no ${spell("dir")}: ${reason}`,
   );
 }
 
