@@ -75,7 +75,7 @@ export function getHostOptions(deps: LabNodesDeps, name: string, index: number):
   return {
     folder: join(paths.nodes, name),
     listen: { host: options.listen, ...ports },
-    monitor: logs.createMonitor(name),
+    monitor: logs.createMonitor(name, !isPeer && options.nodes > 1),
     labEnvironment: { isSettingUp, startsQuickly, fixedRandom, onMacaroonsChanged, chainBackend },
   };
 }

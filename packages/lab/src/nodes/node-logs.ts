@@ -54,18 +54,22 @@ export class NodeLogs {
     return join(this.folder, `${name}.log`);
   }
 
-  createMonitor(name: string): NodeMonitor {
+  /** Creates the monitor of a node or peer. `sharesWallet` says whether others can take over from it. */
+  createMonitor(name: string, sharesWallet: boolean): NodeMonitor {
     const write = this.#open(name);
-    const { spell } = this.#options;
+    const { spell, dir } = this.#options;
+    const describeFix = (labOption: string, nodeFlag: string) => {
+      const fix = `To allow it, start the lab with ${labOption}`;
+      // set-node would hand over to a node without the setting, and an older standby exits when elected.
+      if (sharesWallet) return `${fix}.`;
+      const dirFlag = dir === undefined ? "" : ` --dir ${quote(dir)}`;
+      return `${fix}, or run \`${program} set-node ${name} ${nodeFlag}${dirFlag}\`.`;
+    };
     return {
       log: (level, subsystem, text) => {
         write(level, subsystem, text);
         if (text !== keysendOffText) return;
-        const fix = this.#describeFix(
-          name,
-          spell("acceptKeysend", true),
-          "--lnd-flag=--accept-keysend",
-        );
+        const fix = describeFix(spell("acceptKeysend", true), "--lnd-flag=--accept-keysend");
         this.#hint(
           name,
           `${name} refused a keysend payment, as lnd does by default. ${fix}`,
@@ -76,11 +80,7 @@ export class NodeLogs {
         write(isFailure(call) ? "ERR" : "INF", "RPCS", formatCall(call));
         const { method, notice, olderVersion } = call;
         if (notice === null || olderVersion === undefined) return;
-        const fix = this.#describeFix(
-          name,
-          spell("lndVersion", olderVersion),
-          `--lnd-version ${olderVersion}`,
-        );
+        const fix = describeFix(spell("lndVersion", olderVersion), `--lnd-version ${olderVersion}`);
         const problem = `a client called ${method}, which ${name} does not have. ${notice.text}`;
         this.#hint(name, `${problem} ${fix}`, write);
       },
@@ -112,12 +112,6 @@ export class NodeLogs {
     }, clock);
     return (level, subsystem, text) =>
       log(level, subsystem, visibleText(text.slice(0, maxLineLength)));
-  }
-
-  #describeFix(name: string, labOption: string, nodeFlag: string): string {
-    const { dir } = this.#options;
-    const dirFlag = dir === undefined ? "" : ` --dir ${quote(dir)}`;
-    return `To allow it, start the lab with ${labOption}, or run \`${program} set-node ${name} ${nodeFlag}${dirFlag}\`.`;
   }
 
   #hint(name: string, text: string, log: Log): void {
