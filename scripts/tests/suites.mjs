@@ -228,7 +228,11 @@ function listClusterArea() {
       suite("etcd 3.6", [...named("test/e2e", "lnd-split-brain"), ...nodeCrashes], on36),
       seeds(80, labSequences),
       seeds(110, named("test/embedding", "lab-advice")),
-      suite("etcd 3.6", named("test/interop", "watchdog"), on36),
+      // Our files deploy this etcdctl, whichever etcd the user has.
+      suite("etcd 3.6, etcdctl 3.7", named("test/interop", "watchdog"), {
+        ...on36,
+        LEADERLAB_ETCDCTL: fromRoot(".cache/parts/3.7/etcdctl"),
+      }),
       seeds(500, sweep),
       seeds(40, named("test/simulation", "planted-bugs.slow")),
       kills(30, nodeCrashes),
