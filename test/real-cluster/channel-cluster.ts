@@ -66,7 +66,8 @@ export class ChannelCluster {
       if (setup.snapshot) flags.push(...commonSettings);
       if (forwards) flags.push("--wtclient.active");
       const member = etcd.members[index];
-      return defer(new RealLnd({ name: `lnd-${index + 1}`, folder, etcd, member, flags }));
+      const [name, program] = [`lnd-${index + 1}`, setup.earlierLnd];
+      return defer(new RealLnd({ name, folder, etcd, member, flags, program }));
     };
     const [leader, standby] = [createNode(0), createNode(1)];
     await leader.start(scripts[0]);

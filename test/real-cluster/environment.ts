@@ -15,6 +15,8 @@ export interface Setup {
   readonly tables: Tables;
   /** The folder of a snapshot of a used node. Default: a new node. */
   readonly snapshot?: string | undefined;
+  /** The lnd that the nodes start with, before an upgrade. Default: the one under test. */
+  readonly earlierLnd?: string | undefined;
   /** The delay to add to each round trip between lnd and Postgres. Default: none. */
   readonly latencyMs?: number | undefined;
 }

@@ -31,7 +31,7 @@ export interface Wallet {
 export class LndClient implements Wallet {
   /** The routes that its invoices suggest. Default: its private channels to public nodes. */
   routeHints: readonly object[] | undefined;
-  /** `listPayments` returns only payments after this index. Set it to skip a snapshot's history. */
+  /** By default, `listPayments` returns only payments after this index. Set it to skip a snapshot's history. */
   paymentOffset = 0;
   readonly #folder: string;
   #grpcPort = 0;
@@ -115,9 +115,9 @@ export class LndClient implements Wallet {
     return reply?.result?.status === "SUCCEEDED";
   }
 
-  listPayments(): Promise<Json[]> {
+  listPayments(offset = this.paymentOffset): Promise<Json[]> {
     const path = `/v1/payments?include_incomplete=true&omit_hops=true&max_payments=${pageSize}`;
-    return this.#readPages(path, "payments", this.paymentOffset);
+    return this.#readPages(path, "payments", offset);
   }
 
   listInvoices(): Promise<Json[]> {

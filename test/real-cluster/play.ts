@@ -2,19 +2,24 @@
 import { loadavg } from "node:os";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { temporaryFolder } from "../harness/temporary-folder.ts";
-import { type Environment, type Resources, type Setup, tableKinds } from "./environment.ts";
+import { type Environment, type Setup, tableKinds } from "./environment.ts";
 import { EtcdCluster } from "./etcd-cluster.ts";
 import { watchdogScript } from "./guarded-process.ts";
 import { playKilledMigration } from "./killed-migration.ts";
 import { ldkIncidents } from "./ldk-incidents.ts";
 import { playLostBackend } from "./lost-backend/play-lost-backend.ts";
 import { playMaintenance } from "./maintenance.ts";
+import { operations } from "./operations/incidents.ts";
 import { outages } from "./outages/outages.ts";
 import { playOutage } from "./outages/play-outage.ts";
 import { playRounds } from "./play-rounds.ts";
 import { readVersions } from "./programs.ts";
 import { playRefunds } from "./refunds/play-refunds.ts";
+import { ResourceStack } from "./resource-stack.ts";
+import { playStores } from "./stores/play-stores.ts";
+import { playFailedUpgrade } from "./upgrades/play-failed-upgrade.ts";
+import { playUpgrades } from "./upgrades/play-upgrades.ts";
+import { migrateByHand, restartInTurn } from "./upgrades/upgrade-steps.ts";
 import { playMigration } from "./used-node/play-migration.ts";
 import { createSnapshot, readSnapshotSize } from "./used-node/snapshot.ts";
 
@@ -24,6 +29,10 @@ const otherIncidents: Record<string, (environment: Environment, count: number) =
     "killed-migration": playKilledMigration,
     "to-native-sql": playMigration.bind(undefined, false),
     "to-native-sql-killed": playMigration.bind(undefined, true),
+    upgrade: playUpgrades.bind(undefined, restartInTurn),
+    "upgrade-by-hand": playUpgrades.bind(undefined, migrateByHand),
+    "upgrade-failed": playFailedUpgrade,
+    ...operations,
     ...Object.fromEntries(
       Object.entries(outages).map(([name, outage]) => [name, playOutage.bind(undefined, outage)]),
     ),
@@ -31,6 +40,7 @@ const otherIncidents: Record<string, (environment: Environment, count: number) =
 
 function exitWithUsage(): never {
   console.error(`Usage: play.ts INCIDENT [ROUNDS [EARLIER_WATCHDOG]] [--snapshot FOLDER] [--tables ${tableKinds.join("|")}] [--latency MS]
+       play.ts upgrade|upgrade-by-hand|upgrade-failed [ROUNDS] --from EARLIER_LND [OPTIONS]
        play.ts snapshot SIZE --snapshot NEW_FOLDER
 Incidents: ${names.join(", ")}`);
   process.exit(2);
@@ -38,7 +48,7 @@ Incidents: ${names.join(", ")}`);
 
 function readArguments() {
   const text = { type: "string" } as const;
-  const options = { snapshot: text, tables: text, latency: text };
+  const options = { snapshot: text, tables: text, latency: text, from: text };
   try {
     return parseArgs({ options, allowPositionals: true });
   } catch {
@@ -46,27 +56,31 @@ function readArguments() {
   }
 }
 
-const names = [...Object.keys({ ...ldkIncidents, ...otherIncidents }), "refunds", "lost-backend"];
+const withoutCluster = ["refunds", "lost-backend", "stores"];
+const names = [...Object.keys({ ...ldkIncidents, ...otherIncidents }), ...withoutCluster];
 const { values, positionals } = readArguments();
 const [name = "", rounds = "1", earlierScript] = positionals;
 const [incident, playOther] = [ldkIncidents[name], otherIncidents[name]];
 const setup: Setup = {
   tables: tableKinds.find((kind) => kind === (values.tables ?? "native-sql")) ?? exitWithUsage(),
   snapshot: values.snapshot && resolve(values.snapshot),
+  earlierLnd: values.from,
   latencyMs: Number(values.latency ?? 0),
 };
 const isKnown = name === "snapshot" ? setup.snapshot : names.includes(name);
 const hasNumbers = /^[1-9]\d*$/.test(rounds) && /^\d+$/.test(values.latency ?? "0");
 if (!isKnown || !hasNumbers || (incident?.upgrades && !earlierScript)) exitWithUsage();
+if (name.startsWith("upgrade") !== (values.from !== undefined)) exitWithUsage();
 /** These incidents create their own nodes, so no option applies to them. */
-const hasOwnNodes = ["maintenance", "killed-migration", "refunds", "lost-backend"].includes(name);
+const hasOwnNodes = ["maintenance", "killed-migration", ...withoutCluster].includes(name);
 if (hasOwnNodes && Object.keys(values).length > 0) exitWithUsage();
 
 /** Plays the incident, and returns what was seen with each watchdog or database. */
-async function play(folder: string): Promise<object[]> {
+async function play({ folder, defer }: ResourceStack): Promise<object[]> {
   const { snapshot, tables } = setup;
   if (name === "refunds") return playRefunds({ folder, defer }, Number(rounds));
   if (name === "lost-backend") return playLostBackend({ folder, defer });
+  if (name === "stores") return playStores({ folder, defer });
   const scripts = [watchdogScript, earlierScript ?? watchdogScript];
   const versions = new Map(scripts.map((script) => [script, readVersions(script)]));
   if (name === "snapshot" && snapshot) {
@@ -82,26 +96,20 @@ async function play(folder: string): Promise<object[]> {
   return [...results].map(([script, seen]) => ({ programs: versions.get(script), node, seen }));
 }
 
-const folder = temporaryFolder();
-const resources: AsyncDisposable[] = [];
-const defer: Resources["defer"] = (resource) => {
-  resources.unshift(resource);
-  return resource;
-};
+const resources = new ResourceStack();
 try {
   const interrupted = new Promise<never>((_resolve, reject) => {
     for (const signal of ["SIGINT", "SIGTERM"])
       process.once(signal, () => reject(new Error(signal)));
   });
-  const results = await Promise.race([play(folder.path), interrupted]);
+  const results = await Promise.race([play(resources), interrupted]);
   const load = Math.round(loadavg()[0] ?? 0);
   for (const result of results) console.log(JSON.stringify({ incident: name, load, ...result }));
 } catch (error) {
   console.error(error);
   process.exitCode = 1;
 } finally {
-  for (const resource of resources) await resource[Symbol.asyncDispose]();
-  folder[Symbol.dispose]();
+  await resources[Symbol.asyncDispose]();
 }
 // Exit explicitly, because an interrupted incident is still running.
 process.exit();

@@ -21,6 +21,8 @@ const hash = (code: string) => createHash("sha256").update(code.trim()).digest("
 const read = (program: string, flag = "--version") =>
   /\d+\.\d+\S*/.exec(execFileSync(program, [flag], { encoding: "utf8" }))?.[0];
 
+export const readLndVersion = (program: string) => read(program);
+
 export const walletScript = fileURLToPath(
   new URL("../../examples/develop/wallet.mjs", import.meta.url),
 );

@@ -19,6 +19,8 @@ export interface RealLndOptions {
   /** The member that lnd itself uses. */
   readonly member: EtcdMember;
   readonly flags: readonly string[];
+  /** Default: the lnd under test. */
+  readonly program?: string | undefined;
 }
 
 /** A real lnd under the watchdog, on loopback. */
@@ -29,6 +31,8 @@ export class RealLnd extends LndClient implements AsyncDisposable {
   readonly flags: string[];
   /** Every process that this node has run, oldest first. */
   readonly processes: GuardedProcess[] = [];
+  /** The lnd that it runs. A change takes effect at its next start. */
+  program: string;
   readonly #options: RealLndOptions;
   readonly #passwordFlags: readonly string[];
   #supervision: AbortController | undefined;
@@ -38,6 +42,7 @@ export class RealLnd extends LndClient implements AsyncDisposable {
     this.name = options.name;
     this.member = options.member;
     this.flags = [...options.flags];
+    this.program = options.program ?? programs.lnd;
     this.#options = options;
     this.#passwordFlags = writePasswordFile(options.folder);
   }
@@ -111,7 +116,7 @@ export class RealLnd extends LndClient implements AsyncDisposable {
   async #buildCommand(files: string, flags: readonly string[]): Promise<[string, ...string[]]> {
     const { name, member } = this;
     return [
-      programs.lnd,
+      this.program,
       ...[`--configfile=${join(files, "lnd.conf")}`, ...(await this.listFlags(name))],
       ...[`--cluster.id=${name}`, `--db.etcd.host=${new URL(member.url).host}`],
       ...["--externalip=127.0.0.1", ...this.flags, ...flags],

@@ -14,7 +14,7 @@ const sudo = `sudo() { [[ $1 != -u ]] || shift 2; "$@"; }`;
  * placeholder or an example in that block, and is replaced with its value.
  */
 export function readBlock(
-  guide: "operations" | "native-sql",
+  guide: "operations" | "native-sql" | "upgrade-a-cluster",
   marker: string,
   values: Readonly<Record<string, string>> = {},
 ): string {
@@ -27,6 +27,20 @@ export function readBlock(
     assert.ok(code.includes(example), `The block with ${marker} no longer has ${example}.`);
     return code.replaceAll(example, value);
   }, block);
+}
+
+/** Returns the options with which a block runs in `folder`, and reaches Postgres as `dsn` does. */
+export function toPostgresShell(dsn: string, folder: string): ProcessOptions {
+  const { hostname, port, username } = new URL(dsn);
+  const env = { PGHOST: hostname, PGPORT: port, PGUSER: username, PGDATABASE: "postgres" };
+  return { cwd: folder, env };
+}
+
+/** Returns the flags with which the guide to native SQL migrates, and the SQL that it runs afterwards. */
+export function readMigration() {
+  const command = readBlock("native-sql", "--db.use-native-sql");
+  const flags = /lnd --configfile=\S+ (.*)/.exec(command)?.[1]?.split(" ") ?? assert.fail();
+  return { flags, sql: readBlock("native-sql", "invoice_sequences") };
 }
 
 /** Starts a block in a shell that finds etcdctl and Postgres's tools, and exits at the first error. */

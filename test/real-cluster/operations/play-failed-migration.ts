@@ -5,13 +5,14 @@ import type { Environment } from "../environment.ts";
 import { query } from "../fenced-database.ts";
 import { watchdogScript } from "../guarded-process.ts";
 import { programs } from "../programs.ts";
-import { readBlock, runBlock, startBlock } from "./guide.ts";
+import type { RealLnd } from "../real-lnd.ts";
+import { readBlock, runBlock, startBlock, toPostgresShell } from "./guide.ts";
 import type { Host } from "./host.ts";
 import { HostCluster } from "./host-cluster.ts";
 import { startPrivateEtcd } from "./private-etcd.ts";
 
 /** Gives one payment a legacy duplicate without data. lnd serves it, but can't migrate it. */
-const breakPayment = `
+export const breakPayment = `
   WITH payment AS (
     SELECT child.id FROM channeldb_kv AS child JOIN channeldb_kv AS root ON root.id = child.parent_id
     WHERE root.key = 'payments-root-bucket' AND child.value IS NULL LIMIT 1
@@ -43,7 +44,7 @@ async function prepareMigration(environment: Environment, host: Host) {
 }
 
 /** Starts a node that must exit, and returns the part of its log that matches `reason`. */
-async function readRefusal(host: Host, reason: RegExp): Promise<string> {
+export async function readRefusal(host: RealLnd, reason: RegExp): Promise<string> {
   const process = await host.launch();
   await process.ended;
   assert.doesNotMatch(process.output, /Opened wallet/);
@@ -68,9 +69,7 @@ export async function playFailedMigration(
   assert.equal(environment.setup.tables, "key-value", "Pass --tables key-value.");
   const { cluster, first, second } = await HostCluster.start(environment);
   const { admin } = cluster.database;
-  const { hostname, port, username } = new URL(admin);
-  const env = { PGHOST: hostname, PGPORT: port, PGUSER: username, PGDATABASE: "postgres" };
-  const shell = { cwd: environment.folder, env };
+  const shell = toPostgresShell(admin, environment.folder);
   const payments = await first.listPayments();
   const hash = payments.find(({ status }) => status === "SUCCEEDED").payment_hash;
   const migrate = await prepareMigration(environment, first);

@@ -4,7 +4,7 @@ import type { Environment } from "../environment.ts";
 import { query } from "../fenced-database.ts";
 import { watchdogScript } from "../guarded-process.ts";
 import { maxStartMs } from "../lnd-client.ts";
-import { readBlock } from "../operations/guide.ts";
+import { readMigration } from "../operations/guide.ts";
 import type { RealLnd } from "../real-lnd.ts";
 import { clock, startStopwatch } from "../wait-for.ts";
 
@@ -13,13 +13,6 @@ const copyingPhases = [
   { start: /Starting migration of invoices/, end: /All invoices migrated/ },
   { start: /Starting payment migration/, end: /Payment Migration Summary/ },
 ];
-
-/** Reads the flags with which the guide migrates, and the SQL that it runs afterwards. */
-function readGuide() {
-  const command = readBlock("native-sql", "--db.use-native-sql");
-  const flags = /lnd --configfile=\S+ (.*)/.exec(command)?.[1]?.split(" ") ?? assert.fail();
-  return { flags, sql: readBlock("native-sql", "invoice_sequences") };
-}
 
 /** Returns the size of a node's history, and the indexes of its newest invoice and payment. */
 async function describeHistory(node: RealLnd) {
@@ -53,7 +46,7 @@ export async function playMigration(isKilled: boolean, environment: Environment)
   await standby.stop();
   await leader.stop();
 
-  const { flags, sql } = readGuide();
+  const { flags, sql } = readMigration();
   for (const { start, end } of isKilled ? copyingPhases : []) {
     await using killed = await leader.launchByHand(flags);
     await killed.line(start);
