@@ -35,7 +35,7 @@ export const lndDifferences: Differences = {
   "The migration to native SQL":
     "It keeps every index of an invoice or a payment. Real lnd [numbers them again](guides/native-sql.md#migrate-to-native-sql), and restarts `settle_index` at 1, so rehearse the migration on real lnd.",
   "Native SQL's invoices and payments":
-    "Every simulated release has [the behaviour of 0.21.2](reference/simulated-lnd.md#native-sql), except that releases before 0.21 keep payments in the key-value store. AMP payments are replayed in the order of their settlement, where lnd's query defines no order. Judging by lnd's source, a transaction that Postgres rolls back also leaves a gap in `add_index` or `payment_index`, and concurrent payments can be stored out of order. Neither happens here.",
+    "Every simulated release has [the behaviour of 0.21.2](reference/simulated-lnd.md#native-sql), except that releases before 0.21 keep payments in the key-value store. AMP payments are replayed in the order of their settlement, where lnd's query defines no order. Judging by lnd's source, a transaction that Postgres rolls back also leaves a gap in `add_index` or `payment_index`, and concurrent payments can be stored out of order. Neither happens here. lnd also sends new AMP payments to a stream whose `settle_index` is too high, which a simulated node does not.",
   "An outage of Postgres":
     "It closes no channel, and a node misses no block. On real lnd, [both happen](guides/operations.md#what-fails-over).",
   "Postgres DSNs":
