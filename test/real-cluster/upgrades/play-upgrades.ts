@@ -8,20 +8,21 @@ import { programs, readLndVersion } from "../programs.ts";
 import { ResourceStack } from "../resource-stack.ts";
 import { clock } from "../wait-for.ts";
 import { compareBooks, findsNextPayment, readBooks } from "./books.ts";
-import { confirmRelease, type UpgradeMethod } from "./upgrade-steps.ts";
+import { confirmRelease, installRelease, type UpgradeMethod } from "./upgrade-steps.ts";
 
 /** Upgrades `count` clusters from the setup's earlier lnd. An upgrade is one-way, so each round has a new one. */
 export async function playUpgrades(method: UpgradeMethod, environment: Environment, count: number) {
-  const from = readLndVersion(environment.setup.earlierLnd ?? assert.fail("Pass --from."));
+  const earlier = environment.setup.earlierLnd ?? assert.fail("Pass --from.");
   const rounds = [];
   while (rounds.length < count) {
     // The environment disposes of it too, in case the run is interrupted.
     await using resources = environment.defer(new ResourceStack());
     const { folder, defer } = resources;
-    rounds.push(await playUpgrade(method, { ...environment, folder, defer }));
+    const setup = { ...environment.setup, earlierLnd: await installRelease(earlier, folder) };
+    rounds.push(await playUpgrade(method, { ...environment, folder, defer, setup }));
     console.error(`round ${rounds.length}: ${JSON.stringify(rounds.at(-1))}`);
   }
-  return { from, rounds };
+  return { from: readLndVersion(earlier), rounds };
 }
 
 async function playUpgrade(method: UpgradeMethod, environment: Environment) {
