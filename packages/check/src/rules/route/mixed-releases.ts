@@ -1,9 +1,12 @@
 import { describeRollback, masterRelease, parseLndRelease } from "@leaderlab/lnd-sim/release";
+import { recommendedReleases } from "@leaderlab/lnd-timing";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
 import { type ImageVersion, mayBeOtherImage } from "../../model/deployment/lnd-image.ts";
 import { getOwner } from "../../model/subject.ts";
 import type { CheckRule, RuleMatch } from "../rule.ts";
+
+const currentImage = `lightninglabs/lnd:v${recommendedReleases.lnd}-beta`;
 
 /** Sorts a tag without a patch number after the releases of its series. */
 const anyPatch = 100;
@@ -22,8 +25,8 @@ export const mixedReleases: CheckRule = {
   advice:
     "Give every node the same image, with a full version in its tag. To change the release, follow docs/guides/upgrade-a-cluster.md.",
   example: {
-    wrong: "lnd-1: lightninglabs/lnd:v0.21.2-beta\nlnd-2: lightninglabs/lnd:v0.20.3-beta",
-    right: "lnd-1: lightninglabs/lnd:v0.21.2-beta\nlnd-2: lightninglabs/lnd:v0.21.2-beta",
+    wrong: `lnd-1: ${currentImage}\nlnd-2: lightninglabs/lnd:v0.20.3-beta`,
+    right: `lnd-1: ${currentImage}\nlnd-2: ${currentImage}`,
   },
   isUnsimulated: true,
   check: {
