@@ -24,7 +24,8 @@ export const tableCaveats = {
   etcd: `With the data in etcd, ${readsAll}, so ${tooShort}. We measured that only on Postgres's key-value tables, 1 ms away, where mainnet's graph took about 4 minutes. Native SQL avoids it, but needs Postgres.`,
   "native-sql":
     "With native SQL and lnd 0.21 or later, the graph and the history add little: with mainnet's graph and 1 ms to Postgres, a takeover lasted 7 s.",
-  unknown: `It is not known whether lnd uses native SQL. Without it, ${readsAll}, so ${tooShort}. ${graphCost}, against 7 s with native SQL.`,
+  unknown:
+    "It is not known whether lnd uses native SQL. Without it, mainnet's graph or a long history can make a takeover last minutes.",
 } as const;
 
 /** How a cluster's tables affect its takeover. */

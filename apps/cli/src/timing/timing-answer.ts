@@ -123,7 +123,7 @@ function describeTakeover(
   const evidence = isVerbose
     ? " lnd made 637 etcd calls when empty, and 8,756 with 10 channels, 300 invoices and 200 payments."
     : "";
-  return `${assumption}, as for a new node with no graph. ${caveat} To use your own time, pass --takeover.${evidence}`;
+  return `${assumption}, as for a new node with no graph. ${caveat} Then pass --takeover.${evidence}`;
 }
 
 /** Says which safeguards the times are for. */
