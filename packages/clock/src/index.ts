@@ -25,7 +25,14 @@ export { createPromptClock } from "./prompt-clock.ts";
 export { createSeededRandom, createSystemRandom, type Random } from "./random.ts";
 export { createRealClock } from "./real-clock.ts";
 export { createScaledClock, type ScaledClock } from "./scaled-clock.ts";
-export { abortable, ignoreTimeout, TimeoutError, withTimeout } from "./timeout.ts";
+export {
+  abortable,
+  ignoreTimeout,
+  type TimeLimit,
+  TimeoutError,
+  withTimeLimit,
+  withTimeout,
+} from "./timeout.ts";
 export { nextTurn, settle } from "./timer-queue.ts";
 export { itemsPerTurn, mapInTurns, partsInTurns, workInTurns } from "./turns.ts";
 export { requireRealNextTick } from "./unfaked/host-process.ts";

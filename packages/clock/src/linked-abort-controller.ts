@@ -15,13 +15,17 @@ const linksByParent = new WeakMap<AbortSignal, Links>();
 export class LinkedAbortController {
   readonly #controller = new AbortController();
   readonly #parents: AbortSignal[];
-  readonly signal: AbortSignal = this.#controller.signal;
 
   constructor(...parents: (AbortSignal | undefined)[]) {
     this.#parents = parents.filter((parent) => parent !== undefined);
     const aborted = this.#parents.find((parent) => parent.aborted);
     if (aborted !== undefined) this.abort(aborted.reason);
     else for (const parent of this.#parents) getLinks(parent).children.add(this);
+  }
+
+  /** Node creates the signal on first use, which costs more than the rest of the controller. */
+  get signal(): AbortSignal {
+    return this.#controller.signal;
   }
 
   abort(reason?: unknown): void {

@@ -21,10 +21,27 @@ export interface TimeoutOptions {
  * @example
  * await withTimeout(clock, 5000, (signal) => client.get({ key }, signal));
  */
-export async function withTimeout<T>(
+export function withTimeout<T>(
   clock: Pick<Clock, "setTimer">,
   timeoutMs: number,
   work: Promise<T> | ((signal: AbortSignal) => Promise<T>),
+  options: TimeoutOptions = {},
+): Promise<T> {
+  const run = ({ signal }: TimeLimit) =>
+    typeof work === "function" ? work(signal) : abortable(work, signal);
+  return withTimeLimit(clock, timeoutMs, run, options);
+}
+
+/** Has a signal that aborts on timeout. It is created when it is first read. */
+export interface TimeLimit {
+  readonly signal: AbortSignal;
+}
+
+/** The core of `withTimeout`, for frequent work that seldom needs the signal, which is costly to create. */
+export async function withTimeLimit<T>(
+  clock: Pick<Clock, "setTimer">,
+  timeoutMs: number,
+  work: (limit: TimeLimit) => Promise<T>,
   { signal, createError }: TimeoutOptions = {},
 ): Promise<T> {
   const controller = new LinkedAbortController(signal);
@@ -32,9 +49,7 @@ export async function withTimeout<T>(
     controller.abort(createError?.() ?? new TimeoutError(`timed out after ${timeoutMs} ms`));
   });
   try {
-    return await (typeof work === "function"
-      ? work(controller.signal)
-      : abortable(work, controller.signal));
+    return await work(controller);
   } finally {
     timer.cancel();
     controller.unlink();
