@@ -78,7 +78,7 @@ export async function buildSite({
     },
     outfile: lessonReader,
     platform: "node",
-    external: ["yaml", "zod"],
+    external: ["yaml", "zod", "etcd3"],
   });
   const built = await Promise.all([buildingPage, buildingBoot, buildingSimulation, buildingReader]);
   // Stop esbuild's service, because `npm start` goes on to run the lab in this process.
@@ -167,16 +167,17 @@ function readLessons(readLesson) {
 /**
  * Marks Node's built-in modules as free of side effects, so that esbuild drops them along with the
  * unused code that imports them. `buffer` and `zlib` get browser shims. The parts of `check` that
- * start programs are left out, because the page never loads them.
+ * start programs and the gRPC clients are left out, because the page never loads them.
  * @type {Plugin}
  */
 const stubNodeModules = {
   name: "stub-node-modules",
   setup({ onResolve }) {
-    onResolve({ filter: /\/run-(proxy|in-real-shells)\.ts$/ }, ({ path }) => ({
-      path,
-      external: true,
-    }));
+    const nodeOnly =
+      /\/(run-proxy|run-in-real-shells|etcd3-connection|embedded-lab)\.ts$|\/rpc\/client$/;
+    onResolve({ filter: nodeOnly }, ({ path, kind }) =>
+      kind === "dynamic-import" ? { path, external: true } : undefined,
+    );
     onResolve({ filter: /^node:/ }, ({ path }) =>
       /^node:(buffer|zlib)$/.test(path)
         ? { path: join(page, "web", `${path.replace(":", "-")}.ts`) }

@@ -184,13 +184,13 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
 /** The only place that may import each restricted npm package. */
 export const npmHomes: { readonly [name: string]: RegExp } = {
   "@grpc/proto-loader": /^packages\/proto\//,
-  "@grpc/grpc-js": /^packages\/(rpc\/|election\/src\/ip-channel\.ts$)/,
+  "@grpc/grpc-js": /^packages\/(rpc\/|election\/src\/channel-factories\.ts$)/,
   "@peculiar/x509": /^packages\/rpc\/src\/certificate\.ts$/,
   ws: /^packages\/(rpc\/src\/gateway\/web-socket-gateway|check\/src\/harness\/proxies\/app-client)\.ts$|\.test\.ts$|^test\//,
   yaml: /^packages\/(etcd-server\/src\/command\/config\/read-yaml|lnd-cluster\/src\/formats\/read-document|experiments\/src\/timing\/worst-run-file|check\/src\/model\/files\/yaml-document)\.ts$|\/scenario-schema\.test\.ts$|^apps\/page\/src\/your-cluster\/judge-probe\.ts$|^test\//,
   jose: /^packages\/etcd-server\/src\/api\/auth\/jwt-tokens\.ts$/,
   bcryptjs: /^packages\/etcd-server\/src\/api\/auth\/bcrypt-passwords\.ts$/,
-  etcd3: /^packages\/election\/src\/(etcd3-client|load-etcd3)\.ts$|^test\//,
+  etcd3: /^packages\/election\/src\/etcd3-connection\.ts$|^test\//,
   pg: /^packages\/lnd-node\/src\/db\/|^test\//,
   "@electric-sql/pglite":
     /^packages\/lnd-cluster\/src\/runtimes\/sockets\/embedded-postgres\.ts$|\/testing\//,

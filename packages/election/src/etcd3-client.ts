@@ -1,16 +1,10 @@
-import { isIP } from "node:net";
-import { rootCertificates } from "node:tls";
+import { createSecureContext } from "node:tls";
 import type { Clock } from "@leaderlab/clock";
 import { checkOptions, is, type OptionTable, type WithDurations } from "@leaderlab/options";
-import type * as npmEtcd3 from "etcd3";
 import type { DialBackoff } from "./dial-backoff.ts";
-import { allowsProxy, type Endpoint, parseEndpoint } from "./endpoint.ts";
+import { parseEndpoint } from "./endpoint.ts";
 import type { EtcdClient } from "./etcd-client.ts";
-import type { GrpcChannel, GrpcMetadata, GrpcService } from "./grpc-calls.ts";
-import { type Connection, GrpcEtcdClient, type ServiceName } from "./grpc-etcd-client.ts";
-import { createIpChannelFactory } from "./ip-channel.ts";
-import { keepConnected } from "./keep-connected.ts";
-import { loadEtcd3, type PooledClient } from "./load-etcd3.ts";
+import { type Connection, GrpcEtcdClient } from "./grpc-etcd-client.ts";
 
 const defaultDialTimeoutMs = 5000;
 
@@ -100,109 +94,51 @@ export function createEtcd3Client(given: WithDurations<Etcd3ClientOptions>): Etc
       'createEtcd3Client: endpoints is empty. Pass one such as "127.0.0.1:2379".',
     );
   }
+  if (options.tls !== undefined) checkTls(options.tls);
   return new GrpcEtcdClient({
     ...options,
-    connections: options.endpoints.map((endpoint) => new Etcd3Connection(endpoint, options)),
+    connections: options.endpoints.map((endpoint) => createLazyConnection(endpoint, options)),
     dialTimeoutMs: options.dialTimeoutMs ?? defaultDialTimeoutMs,
     requestTimeoutMs: options.requestTimeoutMs ?? defaultRequestTimeoutMs,
   });
 }
 
-/** The connection to one endpoint. All services share one channel. */
-class Etcd3Connection implements Connection {
-  readonly backoff: DialBackoff | undefined;
-  readonly #endpoint: Endpoint;
-  readonly #options: Etcd3ClientOptions;
-  #client: PooledClient | undefined;
-  #channel: GrpcChannel | undefined;
-  #stopRedialing: (() => void) | undefined;
-
-  constructor(endpoint: string, options: Etcd3ClientOptions) {
-    this.backoff = options.createDialBackoff?.();
-    this.#endpoint = parseEndpoint(endpoint);
-    this.#options = options;
-    // Report an invalid key or certificate now rather than on the first call.
-    if (options.tls !== undefined) this.#client = this.#createClient();
+/** Reports an invalid key or certificate now, rather than on the first call. */
+function checkTls({ key, cert }: NonNullable<Etcd3ClientOptions["tls"]>): void {
+  if ((key === undefined) !== (cert === undefined)) {
+    throw new TypeError("createEtcd3Client: tls needs both a key and a cert, or neither.");
   }
-
-  async service(name: ServiceName): Promise<{ service: GrpcService; metadata: GrpcMetadata }> {
-    this.#client ??= this.#createClient();
-    return await this.#client.withConnection(name, ({ client, metadata }) => {
-      const channel = client.getChannel();
-      this.#channel = channel;
-      if (this.backoff !== undefined) {
-        this.#stopRedialing ??= keepConnected(channel, this.backoff, this.#options.clock);
-      }
-      // The methods need the client as `this`.
-      const methods = client as unknown;
-      const service = {
-        unary: methods as GrpcService["unary"],
-        duplex: methods as GrpcService["duplex"],
-        channel,
-      };
-      return { service, metadata };
-    });
-  }
-
-  close(): void {
-    this.#stopRedialing?.();
-    // A call that is still getting its channel must not start the redialing.
-    this.#stopRedialing = () => {};
-    // Close the channel first, because etcd3 waits a second for one that is still connecting.
-    this.#channel?.close();
-    this.#client?.close();
-  }
-
-  #createClient(): PooledClient {
-    const { tls, channelOptions } = this.#options;
-    const { address, host, requiresTls } = this.#endpoint;
-    const isTlsToIp = (requiresTls || tls !== undefined) && isIP(host) !== 0;
-    const channel = () => this.#channel;
-    const Etcd3 = loadEtcd3(channelOptions);
-    return new Etcd3({
-      hosts: requiresTls ? `https://${address}` : address,
-      faultHandling: { host: () => passThroughPolicy, global: passThroughPolicy },
-      ...(tls && { credentials: toCredentials(tls) }),
-      grpcOptions: {
-        // Callers do their own retries, so a call without a connection must fail fast.
-        "grpc.enable_retries": 0,
-        "grpc.initial_reconnect_backoff_ms": 100,
-        // grpc-js waits in real time, which must not add to a backoff on our own clock.
-        "grpc.max_reconnect_backoff_ms": this.backoff === undefined ? 1000 : 200,
-        // Each client has its own sockets, and they close with its channel.
-        "grpc.use_local_subchannel_pool": 1,
-        "grpc.max_receive_message_length": -1,
-        "grpc.max_send_message_length": -1,
-        "grpc.enable_http_proxy": allowsProxy(this.#endpoint, process.env) ? 1 : 0,
-        ...(isTlsToIp && { channelFactoryOverride: createIpChannelFactory(host, tls) }),
-        ...channelOptions,
-        // Called for each service's client: the first one creates the channel, the others reuse it.
-        get channelOverride() {
-          return channel();
-        },
-      },
-    });
-  }
+  if (key !== undefined) createSecureContext({ key, cert });
 }
 
-type FaultHandling = NonNullable<npmEtcd3.IOptions["faultHandling"]>;
-type Policy = NonNullable<FaultHandling["global"]>;
-
-const noopEvent = () => ({ dispose() {} });
-const neverAbortedSignal = new AbortController().signal;
-
-/** Never repeats calls and never opens a circuit, unlike npm etcd3's defaults. */
-const passThroughPolicy = {
-  onSuccess: noopEvent,
-  onFailure: noopEvent,
-  execute: async (call) => await call({ signal: neverAbortedSignal }),
-} as Partial<Policy> as Policy;
-
-function toCredentials(tls: NonNullable<Etcd3ClientOptions["tls"]>) {
-  const { ca, cert, key } = tls;
+/**
+ * Returns a connection that loads etcd3 and grpc-js on its first call. They take about 100 ms of CPU
+ * time to load, and a node that runs in memory never needs them.
+ */
+function createLazyConnection(text: string, options: Etcd3ClientOptions): Connection {
+  const endpoint = parseEndpoint(text);
+  const backoff = options.createDialBackoff?.();
+  let connection: Connection | undefined;
+  let loading: Promise<void> | undefined;
+  let isClosed = false;
+  const load = async () => {
+    const { Etcd3Connection } = await import("./etcd3-connection.ts");
+    // A caller that loads grpc-js lazily too passes a promise of its options.
+    const channelOptions = await options.channelOptions;
+    if (isClosed) return;
+    connection = new Etcd3Connection(endpoint, { ...options, backoff, channelOptions });
+  };
   return {
-    rootCertificate: ca ?? Buffer.from(rootCertificates.join("\n")),
-    ...(key && { privateKey: key }),
-    ...(cert && { certChain: cert }),
+    backoff,
+    async service(name) {
+      loading ??= load();
+      if (connection === undefined) await loading;
+      if (connection === undefined) throw new Error("the client is closed");
+      return await connection.service(name);
+    },
+    close() {
+      isClosed = true;
+      connection?.close();
+    },
   };
 }

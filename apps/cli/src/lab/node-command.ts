@@ -1,5 +1,5 @@
 import type { ClusterSnapshot } from "@leaderlab/lnd-cluster";
-import { leadingMember } from "@leaderlab/lnd-cluster/state";
+import { leadingMember } from "@leaderlab/lnd-cluster/roles";
 import { UsageError } from "../command-line/usage-error.ts";
 import { controlEtcd } from "./etcd-command.ts";
 import { LabError } from "./lab-api.ts";

@@ -1,5 +1,5 @@
 import { replaceFile, tryReadText } from "@leaderlab/files";
-import { toNodeVariables } from "@leaderlab/lnd-sim/real-files";
+import { toNodeVariables } from "@leaderlab/lnd-sim/node-variables";
 import { type BitcoindInfo, getDefaultNode, type LabInfo } from "./lab-info.ts";
 
 /** The first line of the text files that a lab writes. A file without it is never replaced. */

@@ -126,10 +126,3 @@ export function faultKind(name: unknown): FaultKind {
 export function describeFault(spec: FaultSpec): string {
   return faultKind(spec.kind).describe(spec);
 }
-
-/** Whether a fault lets nothing cross its link, be it silently or by resetting every connection. */
-export function isPartition(
-  spec: FaultSpec,
-): spec is Extract<FaultSpec, { kind: "blackhole" | "reset" }> {
-  return spec.kind === "blackhole" || spec.kind === "reset";
-}

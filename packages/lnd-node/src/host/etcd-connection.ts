@@ -3,7 +3,7 @@ import { DialBackoff } from "@leaderlab/election";
 import { createEtcd3Client } from "@leaderlab/election/etcd3";
 import { readFile } from "@leaderlab/files";
 import { goReadError } from "@leaderlab/golang";
-import { type ClientTls, channelOptionsFor } from "@leaderlab/rpc/client";
+import type { ClientTls } from "@leaderlab/rpc/client";
 import type { EtcdBackendConfig } from "../config/lnd-config.ts";
 import { startupTexts } from "../errors/index.ts";
 import { dialTimeoutMs } from "../leader/leader-elector.ts";
@@ -35,7 +35,8 @@ export function connectEtcd(
     requestTimeoutMs: purpose === "election" ? Infinity : databaseTimeoutMs,
     createDialBackoff: () => new DialBackoff(clock, createSystemRandom()),
     ...(config.user !== "" && { user: { name: config.user, password: config.password } }),
-    channelOptions: channelOptionsFor(tls),
+    // That module brings grpc-js, which a node in memory never needs.
+    channelOptions: import("@leaderlab/rpc/client").then((rpc) => rpc.channelOptionsFor(tls)),
   });
 }
 

@@ -30,7 +30,7 @@ import { type HistoryLimits, toGrpcHost } from "@leaderlab/rpc";
 import { createCallRecorder } from "./call-recorder.ts";
 import { clusterName } from "./cluster-name.ts";
 import type { Counterparty } from "./counterparty/counterparty.ts";
-import { EmbeddedLab } from "./embedded-lab.ts";
+import type { EmbeddedLab, EmbeddedLabOptions } from "./embedded-lab.ts";
 import {
   type ClockControl,
   createClockControl,
@@ -145,7 +145,7 @@ export async function startLnd(given: LndOptions = {}): Promise<Lnd> {
   const lightning =
     options.lightning ??
     (options.chain ? await createChainNetwork(clock) : createLightningNetwork());
-  const lab: EmbeddedLab = new EmbeddedLab({
+  const lab: EmbeddedLab = await createEmbeddedLab({
     clock,
     lightning,
     names: [clusterName],
@@ -154,6 +154,12 @@ export async function startLnd(given: LndOptions = {}): Promise<Lnd> {
   const lnd = await whileRunning(clock, () => startLabNode(clusterName, options, lab));
   const stop = () => lab.stop();
   return Object.assign(lnd, { stop, [Symbol.asyncDispose]: stop });
+}
+
+/** Loads the lab on demand, because it brings grpc-js, which in-memory nodes never need. */
+export async function createEmbeddedLab(options: EmbeddedLabOptions): Promise<EmbeddedLab> {
+  const { EmbeddedLab } = await import("./embedded-lab.ts");
+  return new EmbeddedLab(options);
 }
 
 /** Returns the options of a peer that the counterparty starts when the lab has none. */

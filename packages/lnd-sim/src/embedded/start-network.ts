@@ -11,7 +11,7 @@ import {
 import { parseChannelOrder } from "./channel-notation.ts";
 import type { Counterparty } from "./counterparty/counterparty.ts";
 import { failNextPayment } from "./counterparty/create-counterparty.ts";
-import { EmbeddedLab } from "./embedded-lab.ts";
+import type { EmbeddedLab } from "./embedded-lab.ts";
 import {
   type ClockControl,
   createClockControl,
@@ -20,7 +20,13 @@ import {
 } from "./lab-clock.ts";
 import { type ChannelOrder, LabNetwork } from "./lab-network.ts";
 import { nodeOptionTable } from "./option-tables.ts";
-import { type Lnd, type LndOptions, peerOptions, startLabNode } from "./start-lnd.ts";
+import {
+  createEmbeddedLab,
+  type Lnd,
+  type LndOptions,
+  peerOptions,
+  startLabNode,
+} from "./start-lnd.ts";
 
 /** Options of `startNetwork`. */
 export interface NetworkOptions
@@ -86,7 +92,7 @@ export async function startNetwork(given: StartNetworkOptions = {}): Promise<Net
   const clock = createLabClock("startNetwork", options.clock);
   const lightning = await createChainNetwork(clock);
   const nodes = new Map<string, Lnd>();
-  const embedded: EmbeddedLab = new EmbeddedLab({
+  const embedded: EmbeddedLab = await createEmbeddedLab({
     clock,
     lightning,
     names,

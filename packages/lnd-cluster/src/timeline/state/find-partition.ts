@@ -1,4 +1,5 @@
-import { type FaultSpec, isPartition } from "../../faults/fault-table.ts";
+import type { FaultSpec } from "../../faults/fault-table.ts";
+import { isPartition } from "../../faults/is-partition.ts";
 import type { ClusterState } from "./cluster-state.ts";
 
 /** Returns the fault that partitions two members, if there is one. */

@@ -6,7 +6,8 @@
  */
 
 export type { WalletState } from "@leaderlab/lnd-sim";
-export { type FaultSpec, isPartition } from "../../faults/fault-table.ts";
+export type { FaultSpec } from "../../faults/fault-table.ts";
+export { isPartition } from "../../faults/is-partition.ts";
 export { selectsEtcdLink } from "../../faults/link-name.ts";
 export { awaitEvent } from "../await-event.ts";
 export { type InvariantChecks, type InvariantName, invariantNames } from "../invariant-table.ts";

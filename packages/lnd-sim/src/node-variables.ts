@@ -1,0 +1,1 @@
+export * from "@leaderlab/lnd-node/node-variables";
