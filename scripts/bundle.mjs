@@ -2,8 +2,7 @@
 // contains the CLI and a module for each entry in `exports`. Bundled, a command loads a few files
 // instead of hundreds.
 //
-// npm packages whose types we export, or that are loaded by name, are the root package.json's
-// `dependencies`. The others are only bundled, with their licenses in dist/LICENSES.txt.
+// npm packages are bundled too, with their licenses in dist/LICENSES.txt, and are not installed.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -31,18 +30,14 @@ const modules = Object.values(manifest.exports)
 const command = { in: "apps/cli/src/main.ts", out: "command" };
 
 /**
- * Dependencies that are bundled too. Unbundled, zod loads a hundred files, most of them translations,
- * and the gRPC clients would use a test's fake timers.
+ * The packages that are loaded from the installation instead. A worker thread loads bcryptjs by its
+ * path, an example imports pg, and PGlite is optional.
  */
-const bundledDependencies = ["zod", "@grpc/grpc-js", "etcd3"];
+const externals = ["bcryptjs", "pg", "@electric-sql/pglite"];
 
 /** Bundles the source into dist/. Rejects if esbuild fails, after esbuild has printed the error. */
 export async function bundle() {
   const { build } = await import("esbuild");
-  const { dependencies, peerDependencies } = manifest;
-  const externals = Object.keys({ ...dependencies, ...peerDependencies }).filter(
-    (name) => !bundledDependencies.includes(name),
-  );
   const { outputFiles, metafile } = await build({
     absWorkingDir: root,
     entryPoints: [command, ...modules],

@@ -7,6 +7,9 @@ import { pruneDeclarations } from "./prune-declarations.mjs";
 import { replaceFiles, updateFiles } from "./replace-files.mjs";
 
 const types = join(root, "dist", "types");
+const zod = join("node_modules", "zod", sep);
+/** Since version 6, TypeScript loads Node's types only if a file or the configuration asks for them. */
+const nodeTypes = '/// <reference types="node" />\n';
 /** Matches the specifier in `from "…"`, `import "…"` and `import("…")`. */
 const specifiers = /(?<=\bfrom |\bimport |\bimport\()"([^"]+)"/g;
 
@@ -25,7 +28,7 @@ export function copyToWorkspaces() {
 
 /**
  * Writes the declarations that the npm package's exports need to dist/types. Imports of
- * `@leaderlab/…` are rewritten to relative paths, because those packages are not published.
+ * `@leaderlab/…` and zod are rewritten to relative paths, because those packages are only bundled.
  *
  * The declarations are CommonJS, which both kinds of module can import. A `.d.mts` file re-exports
  * each entry point for ES modules.
@@ -48,7 +51,7 @@ export function copyToPackage() {
   /** @type {Map<string, string>} */
   const texts = new Map();
   for (const file of queue) {
-    const text = readFileSync(join(declarationsFolder, file), "utf8");
+    const text = readFileSync(join(file.startsWith(zod) ? root : declarationsFolder, file), "utf8");
     const rewritten = text.replaceAll(specifiers, (match, specifier) => {
       const target = resolveDeclaration(specifier, file);
       if (target === undefined) return match;
@@ -59,7 +62,8 @@ export function copyToPackage() {
         `${path.startsWith(".") ? "" : "./"}${path.replace(/\.d\.ts$/, ".js")}`,
       );
     });
-    texts.set(toOutputPath(file), rewritten);
+    const path = toOutputPath(file);
+    texts.set(path, entryPaths.includes(path) ? nodeTypes + rewritten : rewritten);
   }
   for (const [path, contents] of pruneDeclarations(texts, entryPaths))
     outputs.push({ path, contents });
@@ -67,15 +71,16 @@ export function copyToPackage() {
 }
 
 /**
- * Resolves an import in `file` to its declaration file. Returns undefined for a module outside the
- * workspace.
+ * Resolves an import in `file` to its declaration file. Returns undefined for a module that is not
+ * bundled.
  * @param {string} specifier
  * @param {string} file
  */
 function resolveDeclaration(specifier, file) {
   if (specifier.startsWith(".")) {
-    return join(dirname(file), specifier.replace(/\.[jt]s$/, ".d.ts"));
+    return join(dirname(file), specifier.replace(/\.(c?)[jt]s$/, ".d.$1ts"));
   }
+  if (specifier === "zod") return join(zod, "index.d.cts");
   const [, name, subpath = ""] = /^@leaderlab\/([^/]+)(\/.*)?$/.exec(specifier) ?? [];
   if (name === undefined) return undefined;
   const folder = join(existsSync(join(root, "apps", name)) ? "apps" : "packages", name);
@@ -86,11 +91,15 @@ function resolveDeclaration(specifier, file) {
 }
 
 /**
- * Maps a declaration file such as `packages/clock/src/index.d.ts` to its path in dist/types.
+ * Maps a declaration file such as `packages/lab/src/api/routes.d.ts` to its path in dist/types, which
+ * is `packages/lab/api.routes.d.ts`. Only the entry points
+ * keep their subfolders, because each folder takes a block of the user's disk.
  * @param {string} file
  */
 function toOutputPath(file) {
-  return join(types, file.replace(/[\\/]src(?=[\\/])/, ""));
+  const [parent = "", name = "", ...rest] = file.replace(/\.d\.cts$/, ".d.ts").split(/[\\/]/);
+  if (parent === "node_modules") return join(types, name, rest.join("."));
+  return join(types, parent, name, rest.slice(1).join(parent === "apps" ? sep : "."));
 }
 
 /** @param {string[]} path */

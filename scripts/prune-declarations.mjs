@@ -1,6 +1,6 @@
-// Leaves out the declarations that no entry point needs. A workspace's index.d.ts re-exports far more
+// Leaves out the declarations that no entry point needs. A workspace re-exports far more
 // than the public types use, and each of those files would take a block of the user's disk.
-import { basename, dirname, join } from "node:path";
+import { dirname, join } from "node:path";
 
 /** Matches an import or a re-export, with its kind, its bindings and its specifier. */
 const statements = /^ *(import|export)(?: type)? (\{[^}]*\}|[^"\n{]+?) from "(\.[^"]+)";\n/gm;
@@ -12,7 +12,7 @@ const references = /\bimport ?\(?"(\.[^"]+)"\)?(?:\.(\w+))?/g;
 const all = "*";
 
 /**
- * Returns the files that the entry points reach, without the re-exports of an index that nothing imports.
+ * Returns the files that the entry points reach, without the re-exports that nothing imports.
  * @param {Map<string, string>} files The text of each declaration file, by path.
  * @param {string[]} entries
  */
@@ -32,9 +32,8 @@ export function pruneDeclarations(files, entries) {
       if (after.size !== before?.size) queue.push(target);
     };
     const own = wanted.get(path) ?? new Set();
-    const mayPrune = basename(path) === "index.d.ts" && !own.has(all);
     const original = files.get(path) ?? "";
-    const text = mayPrune ? dropUnusedExports(original, own) : original;
+    const text = own.has(all) ? original : dropUnusedExports(original, own);
     const code = text.replaceAll(comments, "");
     for (const [, , list = "", specifier = ""] of code.matchAll(statements)) {
       const names = parseBindings(list).map(({ name }) => name);

@@ -44,9 +44,10 @@ test("the package depends on the versions that the workspace is tested with", ()
   );
   const used = Object.assign({}, ...folders.map((folder) => manifestOf(folder).dependencies));
   const wanted = { ...manifest.dependencies, ...manifest.peerDependencies };
-  for (const [name, version] of Object.entries(wanted)) assert.equal(used[name], version, name);
-  const optional = Object.entries(manifest.peerDependencies).map((row) => row.join("@"));
-  assert.deepEqual([pglitePackages[0]], optional);
+  // With "*", the package shares whichever copy the user's project has.
+  const pinned = Object.entries(wanted).filter(([, version]) => version !== "*");
+  for (const [name, version] of pinned) assert.equal(used[name], version, name);
+  assert.ok(pinned.some((row) => row.join("@") === pglitePackages[0]));
 });
 
 test("TypeScript finds the same types when it ignores exports, as it does for CommonJS", () => {
@@ -65,9 +66,9 @@ test("modules that are loaded by name are dependencies of the package", () => {
       ...text.matchAll(/createRequire\(import\.meta\.url\)(?:\.resolve)?\(\s*"([^"]+)"/g),
     ])
     .map(([, name = ""]) => name);
-  assert.ok(loaded.length >= 4);
+  assert.ok(loaded.length >= 2);
   assert.deepEqual(
-    loaded.filter((name) => !(name in manifest.dependencies)),
+    loaded.filter((name) => !(name in manifest.dependencies || name in manifest.peerDependencies)),
     [],
   );
 });
@@ -81,7 +82,8 @@ test("the package's types need no package that is not installed with it", () => 
       ...readFileSync(join(folder, path), "utf8").matchAll(/(?:from |import\()"(@?[^".][^"]*)"/g),
     ])
     .map(([, name = ""]) => name)
-    .filter((name) => !name.startsWith("node:") && !name.startsWith("leaderlab/"))
+    .filter((name) => !name.startsWith("leaderlab/"))
+    .map((name) => (name.startsWith("node:") ? "@types/node" : name))
     .map((name) => /^(@[^/]+\/)?[^/]+/.exec(name)?.[0] ?? name);
   assert.ok(needed.length > 0);
   assert.deepEqual(
@@ -132,8 +134,9 @@ test("every link and picture in the package's pages leads to a file in the packa
 test("the bundle has no long lines, because Node prints the line that threw an uncaught error", () => {
   const files = packedFiles.filter((path) => /^dist\/[^/]+\.js$/.test(path));
   assert.ok(files.includes("dist/index.js"));
-  // esbuild cannot wrap a regular expression, and counts an escape sequence as one character.
-  const isLong = (line: string) => line.length > 1000;
+  // esbuild counts an escape sequence as one character. It cannot wrap a regular expression, but a
+  // line that only declares one cannot throw.
+  const isLong = (line: string) => line.length > 1000 && !/^var \w+ = \/.*\/\w*;$/.test(line);
   assert.deepEqual(
     files.filter((path) => readFileSync(join(root, path), "utf8").split("\n").some(isLong)),
     [],

@@ -31,6 +31,8 @@ before(async () => {
   if (options.skip !== false) return;
   using folder = temporaryFolder();
   copy = await install(process.execPath, { spec: pack(folder.path), flags: [] });
+  // One program creates gRPC channels, so it has installed grpc-js beside leaderlab.
+  symlinkSync(join(parts.jest30.program, "../../@grpc"), join(copy.folder, "node_modules/@grpc"));
   // Each project has its own runners, and finds leaderlab in its parent folder.
   for (const [name, { program }] of Object.entries(projects)) {
     const project = join(copy.folder, name);
