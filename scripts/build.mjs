@@ -1,8 +1,9 @@
-// Compiles every workspace package, then bundles the npm package `leaderlab` into dist/. Without the
-// development dependencies, or with `--no-types`, it skips the declarations.
-import { existsSync } from "node:fs";
-import { join, sep } from "node:path";
+// Builds the npm package `leaderlab` into dist/, and compiles every workspace package. Without the
+// development dependencies, it skips the declarations. A step that is up to date is skipped.
+import { existsSync, readdirSync } from "node:fs";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { runIfChanged } from "./build-stamp.mjs";
 import { bundle } from "./bundle.mjs";
 import { copyToPackage, copyToWorkspaces } from "./declarations.mjs";
 import { emitDeclarations } from "./emit-declarations.mjs";
@@ -10,46 +11,84 @@ import { ensureInstalled, hasDevDependencies, isInstalled, root } from "./instal
 import { linkSelf } from "./link-self.mjs";
 import { buildSite } from "./site.mjs";
 import { transpile } from "./transpile.mjs";
-import { runTurboQuietly } from "./turbo.mjs";
 
-/** Builds the workspace. Exits the process if that fails. */
-export async function build({ withTypes = true } = {}) {
-  if (isNpmCacheClone()) {
-    if (existsSync(join(root, "dist", "command.js"))) return;
-    exitOnFailure(emitDeclarations());
-    copyToPackage();
-  } else {
-    await transpile();
-    if (withTypes && hasDevDependencies()) {
-      exitOnFailure(await runTurboQuietly("declarations"));
+const dist = join(root, "dist");
+const workspaceParents = ["packages", "apps", "compat"].map((name) => join(root, name));
+const sources = [
+  ...workspaceParents,
+  ...["scripts", "package.json", "package-lock.json", "node_modules/.package-lock.json"]
+    .concat(readdirSync(root).filter((name) => name.startsWith("tsconfig")))
+    .map((name) => join(root, name)),
+];
+
+// esbuild and the compiler are Go programs that run for seconds, so frequent garbage collection is
+// wasted work.
+process.env["GOGC"] ??= "400";
+
+/** Builds everything. Exits the process if that fails. */
+export async function build() {
+  await runStep("workspaces", "compiling the workspaces and their types", {
+    inputs: sources,
+    listOutputs: () => [
+      join(dist, "types"),
+      ...workspaceParents
+        .flatMap(listEntries)
+        .map((folder) => join(folder, "dist"))
+        .filter((folder) => existsSync(folder)),
+    ],
+    async run() {
+      await transpile();
+      if (!hasDevDependencies()) return;
+      if (emitDeclarations() !== 0) throw new Error("the compiler has failed");
       copyToWorkspaces();
       copyToPackage();
-    }
-  }
-  await bundle();
-  await buildSite();
+    },
+  });
+  await buildLab();
+}
+
+/** Builds only what a lab needs: the bundle and the web UI. Exits the process if that fails. */
+export async function buildLab() {
+  await runStep("lab", "building the command and the web UI", {
+    // The site includes some of the guides.
+    inputs: [...sources, join(root, "docs")],
+    listOutputs: () => listEntries(dist).filter((path) => !/[\\/](types|executable)$/.test(path)),
+    async run() {
+      await bundle();
+      await buildSite();
+    },
+  });
   linkSelf();
 }
 
 /**
- * `npm install git+https://…` clones the repository into npm's cache, and runs `prepare` there
- * twice: after installing, and again before packing. It keeps only the published files, so in such
- * a clone the build produces only those, and only once.
+ * @param {string} name
+ * @param {string} activity
+ * @param {Omit<import("./build-stamp.mjs").BuildStep, "stampFile">} step
  */
-function isNpmCacheClone() {
-  const cache = process.env["npm_config_cache"];
-  return cache !== undefined && root.startsWith(cache + sep);
+function runStep(name, activity, step) {
+  return runIfChanged({
+    ...step,
+    stampFile: join(root, ".cache", "build", name),
+    async run() {
+      console.error(`leaderlab: ${activity} ...`);
+      await step.run().catch((error) => {
+        // esbuild has already printed its errors.
+        const cause = "errors" in error ? "see the messages above" : error.message;
+        console.error(`leaderlab: the build did not finish: ${cause}`);
+        process.exit(1);
+      });
+    },
+  });
 }
 
-/** @param {number} exitCode */
-function exitOnFailure(exitCode) {
-  if (exitCode === 0) return;
-  console.error("leaderlab: the build did not finish; see the messages above.");
-  process.exit(exitCode);
+/** @param {string} folder */
+function listEntries(folder) {
+  return existsSync(folder) ? readdirSync(folder).map((name) => join(folder, name)) : [];
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   // `npm install -g git+https://…` runs this script before it has installed any dependencies.
   if (!isInstalled()) ensureInstalled();
-  await build({ withTypes: !process.argv.includes("--no-types") });
+  await build();
 }

@@ -3,7 +3,6 @@
 import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { root } from "./install.mjs";
 
 /** The declaration of `packages/clock/src/index.ts` is at the same path in this folder. */
@@ -16,5 +15,3 @@ export function emitDeclarations() {
   const args = [compiler, "--checkers", "1", "-p", "tsconfig.declarations.json"];
   return spawnSync(process.execPath, args, { cwd: root, stdio: "inherit" }).status ?? 1;
 }
-
-if (process.argv[1] === fileURLToPath(import.meta.url)) process.exitCode = emitDeclarations();

@@ -153,7 +153,7 @@ for tool in "$@"; do
     jetcd) scripts/install-jetcd.sh ;;
     kubernetes) install_conda kubernetes kubernetes-server=1.34.3 kubernetes-client=1.34.3 ;;
     loaders) install_conda loaders kubernetes-helm=4.2.0 kustomize=5.8.1 docker-compose=5.5.1 ;;
-    jest-29 | manual | package-checks | test-environments | test-runners) scripts/install-beside.sh "$tool" ;;
+    jest-29 | manual | package-checks | package-managers | test-environments | test-runners) scripts/install-beside.sh "$tool" ;;
     nodes) install_nodes ;;
     python) install_python_packages ;;
     *) [ -n "${packages[$tool]:-}" ] || { echo "There is no tool called $tool." >&2; exit 2; } ;;

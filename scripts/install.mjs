@@ -63,11 +63,18 @@ export function hasDevDependencies() {
  */
 function npm(args) {
   const script = process.env["npm_execpath"];
-  const [command, leadingArgs] = script ? [process.execPath, [script]] : ["npm", []];
-  // During `npm install -g`, the child npm would inherit the global setting and install globally
-  // too.
-  const env = { ...process.env, npm_config_global: "false", npm_config_location: "project" };
+  // pnpm, Yarn and Bun set that variable to their own program.
+  const isNpm = script?.endsWith("npm-cli.js");
+  const [command, leadingArgs] = script && isNpm ? [process.execPath, [script]] : ["npm", []];
+  // The child npm would inherit the settings of `npm install -g` and `npm pack --dry-run`.
+  const env = {
+    ...process.env,
+    npm_config_global: "false",
+    npm_config_location: "project",
+    npm_config_dry_run: "false",
+  };
+  // Its messages go to stderr, because stdout may be read as JSON or as the name of a tarball.
   /** @type {import("node:child_process").SpawnSyncOptions} */
-  const options = { cwd: root, env, stdio: ["ignore", "inherit", "inherit"] };
+  const options = { cwd: root, env, stdio: ["ignore", process.stderr, process.stderr] };
   return spawnSync(command, [...leadingArgs, ...args], options).status ?? 1;
 }

@@ -1,13 +1,13 @@
 // `npm start` installs and builds whatever is missing, then runs the playground in the same
 // process.
-import { build } from "./build.mjs";
+import { buildLab } from "./build.mjs";
 import { ensureInstalled, requireNode } from "./install.mjs";
 
 const flags = process.argv.slice(2).join(" ");
 
 requireNode();
 ensureInstalled("run");
-await build();
+await buildLab();
 process.argv.splice(2, 0, "up", ...chooseProxyFlags(), ...chooseNetworkFlags());
 await import("../apps/cli/bin/leaderlab.js");
 

@@ -169,7 +169,7 @@ test("every dependency is pinned to one version", () => {
       .flatMap(({ path, text }) => {
         const { dependencies = {}, devDependencies = {} } = JSON.parse(text);
         return Object.entries({ ...dependencies, ...devDependencies })
-          .filter(([, version]) => !/^\d+\.\d+\.\d+(-\w+)?$/.test(String(version)))
+          .filter(([, version]) => !/^(npm:\w+@)?\d+\.\d+\.\d+(-\w+)?$/.test(String(version)))
           .map(([name, version]) => `${path}: ${name}@${version}`);
       }),
   );

@@ -110,7 +110,7 @@ function listGate() {
     suite("", named("test/browser", "course")),
     suite("", select(["packages", "apps"], leftOut).filter(isSlow)),
     suite("", select(["test/conformance", "test/compatibility"], leftOut).filter(isSlow)),
-    suite("", named("test/e2e", "playground project-lab")),
+    suite("", named("test/e2e", "playground project-lab loaded-code")),
     suite(
       "",
       named("test", "sweep/first-answer sweep/used-node package.slow tooling/cache-inputs.slow"),
@@ -283,7 +283,10 @@ function listInstallArea() {
   const paths = ["test/installation", "test/platforms", "test/tooling"];
   const installing = suite(
     "",
-    named("test/installation", "examples installation node-versions containers environments"),
+    named(
+      "test/installation",
+      "examples installation node-versions containers environments package-managers",
+    ),
     forNpm,
   );
   return listArea([...paths, ...named("test/interop", "fish-completion")], [installing]);
@@ -311,7 +314,7 @@ export const suiteLists = {
   },
   install: {
     tools:
-      "nodes wine chromium haproxy shells fish python actionlint test-runners package-checks jest-29 test-environments",
+      "nodes wine chromium haproxy shells fish python actionlint test-runners package-checks package-managers jest-29 test-environments",
     listSuites: listInstallArea,
   },
 };

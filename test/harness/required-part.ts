@@ -127,6 +127,13 @@ export const parts = {
   node22: nodeOf("22.23.3"),
   node24: nodeOf("24.21.0"),
   node26: nodeOf("26.10.0"),
+  /** Installed together with the other package managers. */
+  packageManagers: {
+    program: fileURLToPath(
+      new URL("../../.cache/package-managers/node_modules/yarn-1/bin/yarn.js", import.meta.url),
+    ),
+    install: "scripts/install-beside.sh package-managers",
+  },
   /** Installed together with are-the-types-wrong. */
   publint: {
     program: fileURLToPath(
