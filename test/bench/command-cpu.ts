@@ -8,7 +8,12 @@ if (isMainThread) process.on("exit", () => console.error(process.cpuUsage().user
 
 /** Runs the built command, which must succeed, and returns its output and CPU time. */
 export function runCommand(...args: readonly string[]) {
-  const ended = spawnSync(process.execPath, ["--import", printCpuTime, leaderlabBin, ...args], {
+  return runProgram(leaderlabBin, args);
+}
+
+/** Like `runCommand`, for the command of any build. */
+export function runProgram(bin: string, args: readonly string[]) {
+  const ended = spawnSync(process.execPath, ["--import", printCpuTime, bin, ...args], {
     maxBuffer: 2 ** 26,
     encoding: "utf8",
   });

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { execFileSync, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { cpus } from "node:os";
 import { join } from "node:path";
@@ -9,6 +9,7 @@ import { freePort } from "../harness/free-port.ts";
 import { leaderlabBin } from "../harness/leaderlab.ts";
 import { parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
+import { buildRelease } from "./build-release.ts";
 import { median } from "./lab-speed.ts";
 import { measuredWith } from "./measured-with.ts";
 
@@ -19,7 +20,10 @@ const host = "127.0.0.1";
 /** Times this version's and 0.8.0's `check` of HAProxy alternately. Returns a section of docs/performance.md. */
 export async function measureProxyCheck(isQuick: boolean, baseline?: string): Promise<string> {
   using folder = temporaryFolder();
-  const commands = [leaderlabBin, baseline ?? buildBaseline(join(folder.path, "baseline"))];
+  const commands = [
+    leaderlabBin,
+    baseline ?? buildRelease(baselineCommit, join(folder.path, "baseline")),
+  ];
   const rounds = isQuick ? 1 : 2;
   const compare = (name: string, args: readonly string[]) => {
     const runs = Array.from({ length: rounds }, () => commands.map((bin) => timeCheck(bin, args)));
@@ -60,12 +64,4 @@ function timeCheck(bin: string, args: readonly string[]): number {
   const { status, stdout } = spawnSync(process.execPath, [bin, "check", ...args]);
   assert.equal(status, 0, String(stdout));
   return (performance.now() - startMs) / 1000;
-}
-
-/** Builds 0.8.0 from this repository's history, and returns the path of its command. */
-function buildBaseline(path: string): string {
-  execFileSync("git", ["clone", "--quiet", "--no-checkout", ".", path]);
-  execFileSync("git", ["checkout", "--quiet", baselineCommit], { cwd: path });
-  execFileSync("npm", ["run", "build"], { cwd: path });
-  return join(path, "apps/cli/bin/leaderlab.js");
 }

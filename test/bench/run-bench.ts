@@ -9,6 +9,7 @@
  * - `--lab` measures only a sweep and a lab, the latter beside a real cluster if lnd and btcd are on the PATH.
  * - `--everyday` measures only lnd, `check` and the page.
  * - `--proxy [COMMAND]` times the check of a proxy against 0.8.0, which it builds unless COMMAND is its path.
+ * - `--commands [COMMAND]` prints the CPU time of `mine` and `check` against 0.9.0, which it builds in the same way.
  * - `--check` prints the accuracy of `check`. It takes half an hour, so the default run skips it.
  */
 
@@ -22,6 +23,7 @@ import { benchCases } from "./bench-cases.ts";
 import { clusterCases, startBenchCluster } from "./bench-cluster.ts";
 import { benchCommand, type Side, startBenchServer } from "./bench-server.ts";
 import { measureCheck } from "./check-accuracy.ts";
+import { compareCommands } from "./command-ratios.ts";
 import { type CostAt, notifyCosts, putCosts } from "./core-costs.ts";
 import { withCpuPerCall } from "./cpu-per-call.ts";
 import { measureEveryday } from "./everyday-speed.ts";
@@ -40,8 +42,11 @@ if (process.argv.includes("--check")) {
   process.exit(0);
 }
 if (process.argv.includes("--proxy")) {
-  const baseline = process.argv[process.argv.indexOf("--proxy") + 1];
-  report(await measureProxyCheck(isQuick, baseline?.startsWith("-") ? undefined : baseline));
+  report(await measureProxyCheck(isQuick, readBaseline("--proxy")));
+  process.exit(0);
+}
+if (process.argv.includes("--commands")) {
+  console.log(await compareCommands(isQuick, readBaseline("--commands")));
   process.exit(0);
 }
 if (process.argv.includes("--lab")) {
@@ -76,6 +81,12 @@ if (!isRealThere) {
 }
 const sides: readonly Side[] = isRealThere ? ["ours", "real"] : ["ours"];
 const rows = new Map<string, Row>();
+
+/** Returns the path of an earlier release's command, if one follows the flag. */
+function readBaseline(flag: string): string | undefined {
+  const next = process.argv[process.argv.indexOf(flag) + 1];
+  return next?.startsWith("-") ? undefined : next;
+}
 
 /** Records one side's result for one repetition. */
 function note(words: string, unit: Row["unit"], side: Side, measured: Measured): void {
