@@ -1,5 +1,6 @@
 # Runs the randomized tests with new seeds, and every area of `.ci/run --full`. Each log ends with a command that
-# reproduces each failure. It also fails when lnd or etcd has a newer release than the one that we recommend.
+# reproduces each failure. It also fails when lnd or etcd has a newer release than the one that we recommend,
+# or when one of our dependencies has a security advisory.
 name: Nightly
 
 on:
@@ -31,6 +32,20 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm run check-releases
+
+  # Most dependencies are bundled, so a user's own audit cannot see them.
+  advisories:
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          package-manager-cache: false
+      - run: npm audit --package-lock-only --omit=dev
 
   seeds:
     runs-on: ubuntu-latest
@@ -74,6 +89,6 @@ jobs:
         with:
           go-version-file: test/parts/etcd-3.6/go.mod
           cache-dependency-path: "**/go.sum"
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         if: matrix.area == 'check' || matrix.area == 'install'
       - run: .ci/run --full ${{ matrix.area }}
