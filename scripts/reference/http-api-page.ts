@@ -47,7 +47,7 @@ curl -N http://127.0.0.1:5170/api/events
 There is no authentication, and \`/api/connections\` returns the nodes' macaroons, so keep the API on loopback.
 
 An error is \`{"error": "…"}\`, usually with status 400 (invalid request, or etcd is down), 403 (the page or host name of another site), 404 (unknown route or name),
-409 (not possible in the current state), 413 (body too large) or 503 (too many event streams).
+409 (not possible in the current state), 413 (body too large), 421 ([the URL has another lab's ID](lab.md#how-commands-find-a-lab)) or 503 (too many event streams).
 
 ## Request bodies
 

@@ -5,6 +5,7 @@ import { createRunFolder, removeRunFolder } from "@leaderlab/lnd-sim/run-folder"
 import { checkOptions, formatCommand } from "@leaderlab/options";
 import { serveLabApi } from "./api/serve-lab-api.ts";
 import { writeEnvFile } from "./folder/env-file.ts";
+import { getLabId } from "./folder/lab-id.ts";
 import { readLabInfo } from "./folder/lab-info.ts";
 import { LabFolderError } from "./folder/lab-paths.ts";
 import { writeLncliScript } from "./folder/lncli-script.ts";
@@ -102,6 +103,7 @@ async function attemptStart(
     cleanup.defer(() => bitcoind.close());
 
     const lab = new RunningLab(started, {
+      id: given.dir === undefined ? undefined : getLabId(given.dir),
       realClock,
       bitcoind: bitcoind.info,
       stopping: cleanup.started,

@@ -1,15 +1,17 @@
 import { runBitcoinCli } from "@leaderlab/bitcoind/cli";
-import { withTimeout } from "@leaderlab/clock";
+import { type Clock, withTimeout } from "@leaderlab/clock";
 import {
   type BitcoindInfo,
   defaultBitcoind,
+  getLabPaths,
   LabFolderError,
   type LabInfo,
-  readRunningLab,
+  readLabInfo,
 } from "@leaderlab/lab/folder";
 import { spellFlag } from "@leaderlab/lab/messages";
 import { CommandError, toCommandError } from "../command-line/usage-error.ts";
-import { LabApi } from "../lab/lab-api.ts";
+import { requireRunningLab } from "../lab/find-lab.ts";
+import { isMisdirected, LabApi } from "../lab/lab-api.ts";
 import { locateLab } from "../lab/locate-lab.ts";
 import { takeFlags } from "../lab/take-flags.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
@@ -41,16 +43,39 @@ async function findBitcoind(
 ) {
   const { env, clock } = terminal;
   const namesLab = (flags.dir ?? flags.api) !== undefined;
-  const hasOwnTarget =
-    env["BITCOIND_RPC_URL"] ||
-    args.some((text) => /^--?rpc(port|connect|user|password)=/.test(text));
-  if (!namesLab && hasOwnTarget) return readEnvironment(terminal);
+  if (!namesLab && args.some((text) => /^--?rpc(port|connect|user|password)=/.test(text)))
+    return readEnvironment(terminal);
+  if (!namesLab && env["BITCOIND_RPC_URL"]) return checkEnvironment(terminal);
   const location = await locateLab(flags, terminal);
-  if ("dir" in location) return watchLab(location.dir);
+  if ("dir" in location) return watchLab(location.dir, clock);
   if (namesLab) return askLab(location.api);
-  return withTimeout(clock, lookupTimeoutMs, (signal) => askLab(location.api, signal)).catch(() =>
-    readEnvironment(terminal),
+  return withTimeout(clock, lookupTimeoutMs, (signal) => askLab(location.api, signal)).catch(
+    (error) => {
+      if (isMisdirected(error)) throw error;
+      return readEnvironment(terminal);
+    },
   );
+}
+
+/** Returns the bitcoind that the variables name, unless they are those of a lab that has left that port. */
+async function checkEnvironment(terminal: Terminal) {
+  const { env, clock } = terminal;
+  const given = readEnvironment(terminal);
+  const namedApi = env["LEADERLAB_API"];
+  if (!namedApi || !URL.canParse(namedApi)) return given;
+  const isGiven = (other: BitcoindInfo | null | undefined) =>
+    other?.url === given.url && other.user === given.user && other.password === given.password;
+  const location = await locateLab({}, terminal);
+  if ("dir" in location && isGiven(readLabInfo(getLabPaths(location.dir))?.bitcoind))
+    return watchLab(location.dir, clock);
+  const ask = (url: string) => withTimeout(clock, lookupTimeoutMs, (signal) => askLab(url, signal));
+  await ask(namedApi).catch(async (error) => {
+    if (!isMisdirected(error)) return;
+    // The variables may have been set by hand, for a bitcoind that is no lab's.
+    const other = await ask(new LabApi(namedApi).url).catch(() => undefined);
+    if (other?.url === given.url) throw error;
+  });
+  return given;
 }
 
 async function askLab(url: string, signal?: AbortSignal): Promise<BitcoindInfo> {
@@ -68,15 +93,15 @@ function readEnvironment({ env }: Terminal): BitcoindInfo {
 }
 
 /** Returns a function that reads the lab's connection, or says why the lab is not ready. */
-function watchLab(dir: string): () => Promise<BitcoindInfo | string> {
+function watchLab(dir: string, clock: Clock): () => Promise<BitcoindInfo | string> {
   if (dir === "") throw new CommandError("expected --dir FOLDER, such as --dir .lab");
   return async () => {
-    const lab = await readRunningLab(dir).catch((error: unknown) => {
+    const lab = await requireRunningLab(dir, clock).catch((error: unknown) => {
       if (error instanceof LabFolderError) return error.describe(spellFlag);
       throw error;
     });
     if (typeof lab === "string") return lab;
-    if (lab.bitcoind) return lab.bitcoind;
+    if (lab.info.bitcoind) return lab.info.bitcoind;
     throw new CommandError(
       `the lab in ${dir} serves no JSON-RPC; restart it without --no-bitcoind`,
     );

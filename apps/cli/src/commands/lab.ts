@@ -89,7 +89,10 @@ async function runInFolder(
   terminal: Terminal,
 ): Promise<LabCommandResult> {
   try {
-    if (whenStopped === undefined) return await run(await requireRunningLab(dir, terminal.clock));
+    if (whenStopped === undefined) {
+      const { info } = await requireRunningLab(dir, terminal.clock);
+      return await run(info.apiUrl);
+    }
     for (let attempt = 1; ; attempt++) {
       const apiUrl = await findLab(dir, terminal.clock);
       if (apiUrl !== undefined) return await run(apiUrl);

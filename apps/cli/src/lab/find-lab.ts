@@ -5,6 +5,7 @@ import {
   getLabPaths,
   isLabRunning,
   LabFolderError,
+  type LabInfo,
   readLabInfo,
   readRunningLab,
 } from "@leaderlab/lab/folder";
@@ -40,14 +41,18 @@ export async function findLab(dir: string, clock: Clock): Promise<string | undef
 }
 
 /**
- * Returns the API URL of the lab in `dir` without waiting. Rejects with a LabFolderError if the lab
- * is stopped, or if another lab answers there, as it can while a command changes a stopped lab.
+ * Returns `lab.json` and the status of the lab in `dir` without waiting. Rejects with a LabFolderError
+ * if the lab is stopped, or if another lab answers there, as it can while a command changes a stopped lab.
  */
-export async function requireRunningLab(dir: string, clock: Clock): Promise<string> {
-  const { apiUrl, pid } = await readRunningLab(dir);
+export async function requireRunningLab(
+  dir: string,
+  clock: Clock,
+): Promise<{ readonly info: LabInfo; readonly status: LabStatus | undefined }> {
+  const info = await readRunningLab(dir);
+  const { apiUrl, pid } = info;
   // A lab that an earlier release runs has no status.
   const status = await tryReadStatus(new LabApi(apiUrl), clock);
-  if (status?.pid === undefined || status.pid === pid) return apiUrl;
+  if (status?.pid === undefined || status.pid === pid) return { info, status };
   throw new LabFolderError(
     `the lab in ${getLabPaths(dir).dir} is not ready, and another lab is using ${apiUrl}. Try again once it is running.`,
   );

@@ -1,5 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import { readBody } from "@leaderlab/files/streams";
+import { splitLabId } from "@leaderlab/lab/folder";
 import { program } from "@leaderlab/options";
 import { CommandError } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
@@ -17,6 +18,11 @@ export class LabError extends CommandError {
   override readonly name = "LabError";
   /** The status of the response, if the lab rejected the request. */
   httpStatus?: number;
+}
+
+/** Whether a lab has refused a request because its URL has another lab's ID. */
+export function isMisdirected(error: unknown): error is LabError {
+  return error instanceof LabError && error.httpStatus === 421;
 }
 
 /** The HTTP statuses with which a lab refuses its input. A 409 means that the operation failed. */
@@ -40,9 +46,9 @@ export class LabApi {
     this.#escapesText = escapesText;
   }
 
-  /** The lab's URL, with a trailing slash. */
+  /** The lab's URL, with a trailing slash and without its ID. */
   get url(): string {
-    return `${this.#base}/`;
+    return splitLabId(`${this.#base}/`).url;
   }
 
   get<Reply>(path: string, signal?: AbortSignal): Promise<Reply> {

@@ -5,7 +5,7 @@ import { join, parse } from "node:path";
 import { type TestContext, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
 import { lockForOwner } from "@leaderlab/files";
-import { getLabPaths } from "@leaderlab/lab/folder";
+import { getLabId, getLabPaths } from "@leaderlab/lab/folder";
 import { interceptRequests } from "../testing/fake-lab.ts";
 import { defaultApi } from "./lab-api.ts";
 import { findProjectLab, locateLab } from "./locate-lab.ts";
@@ -24,6 +24,7 @@ function enterProject(t: TestContext, subfolder: string) {
 }
 
 const [ownUrl, otherUrl] = ["http://127.0.0.1:1/", "http://127.0.0.1:2/"];
+const labInfo = { format: "leaderlab lab", apiUrl: ownUrl, nodes: [] };
 const ownLab = { dir: join("..", ".lab") };
 
 /** What answers at the URL that a command would otherwise use. */
@@ -49,7 +50,7 @@ for (const [state, variable, winners] of table)
   for (const [index, [rival, reply]] of Object.entries(rivals).entries())
     test(`the project's lab is ${state}, LEADERLAB_API is ${variable}, and ${rival} answers`, async (t) => {
       const { manifest, info } = enterProject(t, "src");
-      writeFileSync(info, JSON.stringify({ format: "leaderlab lab", apiUrl: ownUrl, nodes: [] }));
+      writeFileSync(info, JSON.stringify({ ...labInfo, id: "1d" }));
       t.after(
         await interceptRequests(t.mock, (_, response) => response.end(JSON.stringify(reply))),
       );
@@ -62,10 +63,28 @@ for (const [state, variable, winners] of table)
       const isOwn = winners[index] === "o";
       const expected = isOwn ? ownLab : { api: env.LEADERLAB_API ?? defaultApi };
       assert.deepEqual(await locateLab({}, terminal), expected);
-      assert.equal(notices.length, Number(!isOwn && variable === "unset"));
+      assert.equal(notices.length, Number(!isOwn && variable !== "another URL"));
       assert.deepEqual(await locateLab({ dir: "x" }, terminal), { dir: "x" });
       assert.deepEqual(await locateLab({ api: "y" }, terminal), { api: "y" });
     });
+
+test("a URL with the ID of the project's lab means that lab, whatever its port", async (t) => {
+  const { dir, info } = enterProject(t, "src");
+  writeFileSync(info, JSON.stringify(labInfo));
+  t.after(await interceptRequests(t.mock, (_, response) => response.writeHead(421).end("{}")));
+  const locate = (api: string) =>
+    locateLab({}, { env: { LEADERLAB_API: api }, clock, err: assert.fail });
+  assert.deepEqual(await locate(`${otherUrl}labs/${getLabId(dir)}/`), ownLab);
+  assert.deepEqual(await locate(`${ownUrl}labs/1d/`), { api: `${ownUrl}labs/1d/` });
+});
+
+test("the .env of an earlier release, which has no ID, never leads to another project's lab", async (t) => {
+  writeFileSync(enterProject(t, "src").info, JSON.stringify(labInfo));
+  const reply = JSON.stringify(rivals["another project's lab"]);
+  t.after(await interceptRequests(t.mock, (_, response) => response.end(reply)));
+  const terminal = { env: { LEADERLAB_API: ownUrl }, clock, err: assert.fail };
+  assert.deepEqual(await locateLab({}, terminal), ownLab);
+});
 
 test("without a project's lab, LEADERLAB_API comes before the default port", async (t) => {
   t.mock.method(process, "cwd", () => parse(tmpdir()).root);

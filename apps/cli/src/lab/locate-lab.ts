@@ -1,6 +1,13 @@
 import { statSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
-import { getLabPaths, hasLab, isLabRunning, readLabInfo } from "@leaderlab/lab/folder";
+import {
+  getLabId,
+  getLabPaths,
+  hasLab,
+  isLabRunning,
+  readLabInfo,
+  splitLabId,
+} from "@leaderlab/lab/folder";
 import { visibleText } from "@leaderlab/options";
 import type { Terminal } from "../terminal/terminal.ts";
 import { tryReadStatus } from "./find-lab.ts";
@@ -30,20 +37,26 @@ export async function locateLab(
 
   const client = new LabApi(api);
   const paths = getLabPaths(dir);
-  const ownUrl = readLabInfo(paths)?.apiUrl;
-  // A shell that has loaded the lab's .env still means that lab after it has stopped.
-  if (namedApi && ownUrl !== client.url) return { api };
+  const { apiUrl: ownUrl, id: ownId } = readLabInfo(paths) ?? {};
+  const { id } = splitLabId(api);
+  // A shell that has loaded the lab's .env still means that lab after it has stopped or changed ports.
+  const mayMeanOwn = id === undefined ? ownUrl === client.url : id === getLabId(dir);
+  if (namedApi && !mayMeanOwn) return { api };
   const isRunning = await isLabRunning(dir);
-  if (isRunning && !namedApi && ownUrl !== undefined) return { dir };
+  if (isRunning && (!namedApi || id !== undefined) && ownUrl !== undefined) return { dir };
 
   const answer = await tryReadStatus(client, clock);
   if (answer?.pid === undefined) return { dir };
   // Without its lab.json, the folder does not lead to the running lab.
   if (answer.dir === paths.dir) return ownUrl === undefined ? { api } : { dir };
-  if (namedApi) return { api };
-  if (isRunning || basename(answer.dir ?? "") === projectLabName) return { dir };
+  const isOtherProject = basename(answer.dir ?? "") === projectLabName;
+  // A URL without an ID was set by hand, unless an earlier release wrote the project's .env.
+  const meansOwn = namedApi ? isOtherProject && ownId === undefined : isOtherProject || isRunning;
+  if (meansOwn) return { dir };
   const location = visibleText(answer.dir === null ? `at ${api}` : `in ${answer.dir}`);
-  err(`leaderlab: using the lab ${location}. Pass --dir ${dir} for this project's stopped lab.\n`);
+  err(
+    `leaderlab: using the lab ${location}. Pass --dir ${dir} for this project's ${isRunning ? "own" : "stopped"} lab.\n`,
+  );
   return { api };
 }
 

@@ -1,7 +1,7 @@
 import type { LabStatus } from "@leaderlab/lab";
-import { readRunningLab } from "@leaderlab/lab/folder";
+import { splitLabId } from "@leaderlab/lab/folder";
 import { CommandError } from "../command-line/usage-error.ts";
-import { tryReadStatus } from "../lab/find-lab.ts";
+import { requireRunningLab, tryReadStatus } from "../lab/find-lab.ts";
 import { LabApi } from "../lab/lab-api.ts";
 import { locateLab } from "../lab/locate-lab.ts";
 import { takeFlags } from "../lab/take-flags.ts";
@@ -28,13 +28,13 @@ export async function expandLabFlags(
   const location = await locateLab(values, terminal);
   if ("api" in location) {
     const api = new LabApi(location.api);
-    const status = await (isOptional ? tryReadStatus(api, clock) : api.get<LabStatus>("lab"));
+    const isRequired = !isOptional || splitLabId(location.api).id !== undefined;
+    const status = await (isRequired ? api.get<LabStatus>("lab") : tryReadStatus(api, clock));
     if (status?.nodes === undefined) return argv;
     const { nodes, leader } = status;
     return toNodeArguments({ network: "regtest", proxy: null, nodes, leader }, values.node, rest);
   }
-  const info = await readRunningLab(location.dir);
-  const needsLeader = info.proxy === null && info.etcdEndpoints.length > 0;
-  const status = needsLeader ? await tryReadStatus(new LabApi(info.apiUrl), clock) : undefined;
-  return toNodeArguments({ ...info, leader: status?.leader }, values.node, rest);
+  const { info, status } = await requireRunningLab(location.dir, clock);
+  const leader = info.proxy === null ? status?.leader : undefined;
+  return toNodeArguments({ ...info, leader }, values.node, rest);
 }

@@ -143,10 +143,15 @@ function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): 
 }
 
 /** Returns the lab's URL and folder, from which `labCommand` derives `--dir` or `--api`. */
-function describeLocation({ apiUrl, isNew }: LaunchedLab, { dir }: UpOptions, { env }: Terminal) {
+function describeLocation(
+  { apiUrl, isNew, env: own }: LaunchedLab,
+  { dir }: UpOptions,
+  { env }: Terminal,
+) {
   const projectLab = findProjectLab();
   const hasProjectLab = projectLab !== undefined;
-  const location = { apiUrl, envApi: env["LEADERLAB_API"], hasProjectLab };
+  const envApi = env["LEADERLAB_API"] === own["LEADERLAB_API"] ? apiUrl : env["LEADERLAB_API"];
+  const location = { apiUrl, envApi, hasProjectLab };
   if (dir === undefined) return location;
   const isProjectLab = projectLab !== undefined && resolve(projectLab) === resolve(dir);
   return { ...location, stored: { dir, isNew, isProjectLab } };

@@ -93,7 +93,7 @@ test("a lab that needs channels and has no peer says how to add one", () => {
 test("a node that does not serve is named, with what to do about it", () => {
   for (const [state, expected] of [
     [null, /^lnd is stopped\. .*Start/],
-    ["LOCKED", /^lnd is locked\. .*lncli unlock/],
+    ["LOCKED", /^lnd is locked\. .*lncli --node lnd unlock/],
     ["NON_EXISTING", /^lnd has no wallet\. /],
     ["WAITING_TO_START", /^lnd is not serving\. /],
   ] as const) {

@@ -86,7 +86,7 @@ function explainNotReady(node: NodeView | undefined): string | undefined {
   const { name, status } = node;
   if (status === "stopped") return `${name} is stopped. Select it in the network, and click Start.`;
   if (status === "locked")
-    return `${name} is locked. Unlock it from your app, or with “${program} lncli unlock”.`;
+    return `${name} is locked. Unlock it from your app, or with “${program} lncli --node ${name} unlock”.`;
   if (status === "no wallet") return `${name} has no wallet. Create one from your app.`;
   return `${name} is not serving. Try again when it is ready.`;
 }

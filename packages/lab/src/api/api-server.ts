@@ -7,6 +7,7 @@ import { handleError } from "./http/handle-error.ts";
 import { PendingChanges } from "./http/pending-changes.ts";
 import { rejectCrossSite } from "./http/reject-cross-site.ts";
 import { rejectRebinding } from "./http/reject-rebinding.ts";
+import { requireLabId } from "./http/require-lab-id.ts";
 import { saveBeforeReply } from "./http/save-before-reply.ts";
 import { securityHeaders } from "./http/security-headers.ts";
 import { serveApp } from "./http/serve-app.ts";
@@ -63,6 +64,7 @@ export async function startApiServer(options: ApiServerOptions): Promise<ApiServ
   app.use(securityHeaders, rejectCrossSite(host));
   // A plain API on an external address answers to any name, except where it returns credentials.
   app.use(options.connection ? "/" : ["/api/connections", "/api/calls"], rejectRebinding);
+  app.use(requireLabId(options.lab?.deps.id, options.connection?.dir));
   const { lightning } = cluster;
   const changes = new PendingChanges();
   if (lightning.save !== undefined)

@@ -1,5 +1,6 @@
 import { replaceFile, tryReadText } from "@leaderlab/files";
-import { toNodeVariables } from "@leaderlab/lnd-sim/node-variables";
+import { toNodeVariables } from "@leaderlab/lnd-sim/real-files";
+import { addLabId } from "./lab-id.ts";
 import { type BitcoindInfo, getDefaultNode, type LabInfo } from "./lab-info.ts";
 
 /** The first line of the text files that a lab writes. A file without it is never replaced. */
@@ -7,12 +8,12 @@ export const generatedHeader = "# Written by leaderlab.";
 
 /** Returns the variables in `.env`. Values that are not available are empty. */
 export function toEnvironment(
-  info: Pick<LabInfo, "nodes" | "proxy" | "network" | "apiUrl" | "bitcoind">,
+  info: Pick<LabInfo, "id" | "nodes" | "proxy" | "network" | "apiUrl" | "bitcoind">,
 ): Readonly<Record<string, string>> {
   const node = info.nodes.length > 0 && getDefaultNode(info);
   return {
     ...(node && toNodeVariables({ ...node, network: info.network, pubkey: node.pubkey ?? "" })),
-    LEADERLAB_API: info.apiUrl,
+    LEADERLAB_API: addLabId(info.apiUrl, info.id),
     ...(info.bitcoind && toBitcoindVariables(info.bitcoind)),
   };
 }

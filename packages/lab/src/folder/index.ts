@@ -4,6 +4,7 @@
  */
 export { formatEnvFile, quote } from "./env-file.ts";
 export { toFolderError } from "./folder-problem.ts";
+export { getLabId, splitLabId } from "./lab-id.ts";
 export {
   type BitcoindInfo,
   defaultBitcoind,

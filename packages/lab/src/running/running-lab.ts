@@ -34,6 +34,7 @@ import type { LaunchedLab } from "./launched-lab.ts";
 
 /** The dependencies of `RunningLab`. */
 export interface RunningLabDeps {
+  readonly id: LabInfo["id"];
   /** A clock that is never paused. */
   readonly realClock: Clock;
   readonly bitcoind: BitcoindInfo | null;
@@ -117,6 +118,7 @@ export class RunningLab implements LaunchedLab {
   /** The content of `lab.json`. */
   get info(): LabInfo {
     return describeLab(this, {
+      id: this.deps.id,
       apiUrl: this.apiUrl,
       listen: this.settings.listen,
       bitcoind: this.deps.bitcoind,

@@ -5,13 +5,14 @@ import type { StartedLab } from "./start-nodes.ts";
 /** Collects the content of `lab.json`. */
 export function describeLab(
   { cluster, nodes }: Pick<StartedLab, "cluster" | "nodes">,
-  { apiUrl, listen, bitcoind = null }: Pick<LabInfo, "apiUrl" | "listen" | "bitcoind">,
+  { id, apiUrl, listen, bitcoind = null }: Pick<LabInfo, "id" | "apiUrl" | "listen" | "bitcoind">,
 ): LabInfo {
   const { proxy, etcdEndpoints } = cluster.snapshot();
   return {
     format: infoFormat,
     version: 1,
     pid: process.pid,
+    id,
     network: "regtest",
     apiUrl,
     listen,

@@ -1,0 +1,23 @@
+/**
+ * A port does not identify a lab, because the next lab takes it over. So the API's URL in `.env` has
+ * the lab's ID in its path, and every other lab refuses it.
+ */
+import { createHash } from "node:crypto";
+import { realpathSync } from "node:fs";
+
+const idPath = /\/+labs\/([0-9a-f]+)(?=[/?]|$)/;
+
+/** Returns the ID of the lab in `dir`. It survives `--fresh`, and a copy of the folder has another. */
+export function getLabId(dir: string): string {
+  return createHash("sha256").update(realpathSync(dir)).digest("hex").slice(0, 12);
+}
+
+/** Returns the URL at which only the lab with this ID answers. `apiUrl` ends with a slash. */
+export function addLabId(apiUrl: string, id: string | undefined): string {
+  return id === undefined ? apiUrl : `${apiUrl}labs/${id}/`;
+}
+
+/** Takes the lab's ID, if there is one, out of a URL or a request's path. */
+export function splitLabId(url: string): { readonly id: string | undefined; readonly url: string } {
+  return { id: idPath.exec(url)?.[1], url: url.replace(idPath, "") };
+}
