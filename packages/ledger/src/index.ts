@@ -12,7 +12,7 @@ export { addressToScript, decodeAddress, scriptToAddress } from "./chain/address
 export { deriveSpendingKey } from "./chain/addresses.ts";
 export { type ChainBlock, getMedianTime } from "./chain/block.ts";
 export { bytesToHex, hexToBytes } from "./chain/bytes.ts";
-export type { Chain, ChainTransaction, Coin } from "./chain/chain.ts";
+export { type Chain, type ChainTransaction, type Coin, maxBlocks } from "./chain/chain.ts";
 export { decodeDetails, disassemble } from "./chain/decode.ts";
 export { decodeRawTransaction } from "./chain/decode-raw.ts";
 export { faucetKeySeed } from "./chain/faucet.ts";

@@ -32,7 +32,7 @@ export interface ChainTransaction extends Transaction {
 }
 
 /** The maximum length of the chain. */
-const maxBlocks = 100_000;
+export const maxBlocks = 100_000;
 /** The maximum number of blocks that one call may mine. */
 const maxBlocksPerCall = 1000;
 const maxTransactionsPerBlock = 2000;
