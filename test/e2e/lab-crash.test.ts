@@ -10,7 +10,7 @@ import { test } from "node:test";
 import { createSeededRandom, type Random } from "@leaderlab/clock";
 import { getSeeds } from "@leaderlab/clock/testing";
 import { lightning, router } from "@leaderlab/proto/lnd";
-import { TestProcess } from "../harness/child-process.ts";
+import { runToEnd, TestProcess } from "../harness/child-process.ts";
 import { leaderlabBin } from "../harness/leaderlab.ts";
 import { PeerWorkload } from "../harness/peer-workload.ts";
 import { freePortFlags, RunningLab } from "../harness/running-lab.ts";
@@ -220,6 +220,10 @@ test("a lab that cannot write stops with a message, and loses nothing that was a
     assert.deepEqual(await limited.ended, { code: 1, signal: null });
     assert.match(limited.output, /the lab cannot be saved: write \S+lab\.db: file too large/);
   }
+  const status = [process.execPath, leaderlabBin, "status", "--dir", folder.path] as const;
+  assert.match((await runToEnd(status)).output, /^reason .*cannot be saved.*Raise the limit/m);
+  await (await RunningLab.start(folder.path, "--no-web"))[Symbol.asyncDispose]();
+  assert.doesNotMatch((await runToEnd(status)).output, /^reason/m);
   await using lab = await RunningLab.start(folder.path, "--no-web");
   await workload.verify(lab);
   await workload.verifyHistory(lab);

@@ -1,16 +1,18 @@
 import { dirname, join } from "node:path";
 import { type Clock, createHostClock, createScaledClock, type Random } from "@leaderlab/clock";
 import { MissingPackageError } from "@leaderlab/lnd-cluster";
+import { DatabaseError } from "@leaderlab/lnd-sim";
 import { createRunFolder, removeRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import { checkOptions, formatCommand } from "@leaderlab/options";
 import { serveLabApi } from "./api/serve-lab-api.ts";
 import { writeEnvFile } from "./folder/env-file.ts";
+import { releaseExitReason, reserveExitReason, writeExitReason } from "./folder/exit-reason.ts";
 import { getLabId } from "./folder/lab-id.ts";
 import { readLabInfo } from "./folder/lab-info.ts";
 import { LabFolderError } from "./folder/lab-paths.ts";
 import { writeLncliScript } from "./folder/lncli-script.ts";
 import { LabError } from "./messages/lab-error.ts";
-import type { Spelling } from "./messages/lab-message.ts";
+import { type Spelling, spellFlag } from "./messages/lab-message.ts";
 import type { LabDefaults } from "./options/lab-defaults.ts";
 import { type LabOptions, labOptionTable } from "./options/lab-options.ts";
 import {
@@ -115,10 +117,7 @@ async function attemptStart(
     lab.apiUrl = api.url;
     started.manager.onChange = () => publish(lab);
     if (!isTransient) await publishAtStart(lab);
-    stored
-      ?.waitForFailure()
-      .catch((error) => cleanup.run(explainError(error, settings, stored)))
-      .catch(() => {});
+    if (stored !== undefined) stopOnFailure(stored, settings, cleanup);
     return lab;
   } catch (error) {
     const explained = explainError(error, settings, stored);
@@ -127,6 +126,24 @@ async function attemptStart(
     if (!isPortTaken || attempt === maxStartAttempts) throw explained;
     return attemptStart(given, context, attempt + 1);
   }
+}
+
+/** Stops the lab if its folder fails, and leaves the reason there for `status`. */
+function stopOnFailure(stored: StoredLab, settings: LabSettings, cleanup: CleanupStack): void {
+  const { paths } = stored;
+  reserveExitReason(paths);
+  cleanup.defer(() => releaseExitReason(paths));
+  const stop = (error: unknown) => {
+    const explained = explainError(error, settings, stored);
+    // After any other failure the folder is gone, or is another lab's.
+    if (stored.store.failure instanceof DatabaseError && explained instanceof LabError)
+      writeExitReason(paths, explained.describe(spellFlag));
+    return cleanup.run(explained);
+  };
+  stored
+    .waitForFailure()
+    .catch(stop)
+    .catch(() => {});
 }
 
 /** Creates the clocks that a lab never pauses. `cleanup` cancels their timers. */

@@ -1,4 +1,10 @@
-import type { ClosedChannel, LabStatus, NodeDetails, RemovedPeer } from "@leaderlab/lab";
+import type {
+  ClosedChannel,
+  CloseOptions,
+  LabStatus,
+  NodeDetails,
+  RemovedPeer,
+} from "@leaderlab/lab";
 import { anyString, type FlagValues, flag, repeatedFlag, toggle } from "../command-line/flag.ts";
 import { InputError, UsageError } from "../command-line/usage-error.ts";
 import { parseAmount } from "./chain-commands.ts";
@@ -80,12 +86,17 @@ const forceFlags = {
   force: toggle("Force close, but only if payments are in flight or a side is offline."),
 };
 
-const toQuery = ({ force }: FlagValues<typeof forceFlags>) => (force ? "?force=true" : "");
+const closeFlags = {
+  ...forceFlags,
+  "force-always": toggle("Force close in any case, as `lncli closechannel --force` does."),
+};
+
+const toQuery = (force: CloseOptions["force"]) => (force ? `?force=${force}` : "");
 
 function formatClosed({ channelPoint, isForced }: ClosedChannel): string {
   return isForced
     ? `force closed ${channelPoint}; time-locked coins return as you mine blocks`
-    : `closed ${channelPoint}`;
+    : `closed ${channelPoint} cooperatively`;
 }
 
 /** Implements `leaderlab remove-peer`. */
@@ -98,7 +109,7 @@ export const removePeerCommand: LabCommand<typeof forceFlags> = {
   async run({ api, args, flags }) {
     const name = requireName(args, "one peer, such as bob");
     const json = await api.delete<RemovedPeer>(
-      `peers/${encodeURIComponent(name)}${toQuery(flags)}`,
+      `peers/${encodeURIComponent(name)}${toQuery(flags.force)}`,
     );
     return { json, text: [...json.closedChannels.map(formatClosed), `removed ${name}`].join("\n") };
   },
@@ -140,11 +151,11 @@ async function readChannelOrder(args: readonly string[]) {
 }
 
 /** Implements `leaderlab close-channel`. */
-export const closeChannelCommand: LabCommand<typeof forceFlags> = {
+export const closeChannelCommand: LabCommand<typeof closeFlags> = {
   form: "NODE NODE|CHANNEL_POINT",
   about: `Closes the channel between two nodes, or at TXID:INDEX, and mines until the close confirms. ${worksWhenStopped}`,
-  flags: forceFlags,
-  examples: ["lnd bob --dir .lab"],
+  flags: closeFlags,
+  examples: ["lnd bob --dir .lab", "lnd bob --force-always"],
   whenStopped: "start",
   async run({ api, args, flags }) {
     const [first = ""] = args;
@@ -152,9 +163,13 @@ export const closeChannelCommand: LabCommand<typeof forceFlags> = {
       throw new UsageError("expected two nodes, such as lnd bob, or a channel point");
     }
     const point = args.length === 1 ? first : await findChannelPoint(api, args);
-    const path = `channels/${encodeURIComponent(point)}${toQuery(flags)}`;
-    const json = await api.delete<ClosedChannel>(path);
-    return { json, text: formatClosed(json) };
+    const query = toQuery(flags["force-always"] ? "always" : flags.force);
+    const json = await api.delete<ClosedChannel>(`channels/${encodeURIComponent(point)}${query}`);
+    const hint =
+      flags.force && !json.isForced
+        ? "\nhint: --force applies only if a channel cannot close cooperatively. For a force close, pass --force-always."
+        : "";
+    return { json, text: formatClosed(json) + hint };
   },
 };
 

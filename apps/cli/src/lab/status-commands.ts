@@ -7,6 +7,7 @@ import {
   isLabRunning,
   type NodeInfo,
   quote,
+  readExitReason,
   readLabInfo,
 } from "@leaderlab/lab/folder";
 import { judgeEvents } from "@leaderlab/lnd-sim/judge-events";
@@ -36,7 +37,7 @@ const statusFlags = {
 /** Implements `leaderlab status`. */
 export const statusCommand: LabCommand<typeof statusFlags> = {
   about:
-    "Shows the lab's state, nodes, channels and log folder, the invoice and payment updates that your app missed, and hints about your app's failed calls. Without --strict, it exits with 1 only if the lab is not running.",
+    "Shows the lab's state, nodes, channels, pending closes and log folder, the invoice and payment updates that your app missed, and hints about your app's failed calls. Without --strict, it exits with 1 only if the lab is not running.",
   flags: statusFlags,
   examples: ["--dir .lab", "--strict --dir .lab"],
   async run({ api, args, style, columns, flags: { strict, verbose } }) {
@@ -62,6 +63,7 @@ export const statusCommand: LabCommand<typeof statusFlags> = {
     const sections = [
       ...(strict && !verbose ? [] : details),
       formatChannels(channels, columns),
+      formatPendingCloses(status, columns),
       events.lines,
       hints.map((hint) => `hint: ${hint}`),
     ];
@@ -73,12 +75,14 @@ export const statusCommand: LabCommand<typeof statusFlags> = {
     rejectArguments(args);
     const paths = getLabPaths(dir);
     const nodes = (readLabInfo(paths)?.nodes ?? []).map((node) => ({ ...node, state: null }));
+    const exitReason = escapeStrings(readExitReason(paths));
     const summary = [
       `the lab in ${paths.dir} is stopped; start it with \`${program} up --dir ${quote(dir)}\``,
+      ...(exitReason === undefined ? [] : [`reason  ${exitReason}`]),
       ...(existsSync(paths.logs) ? [`logs    ${paths.logs}`] : []),
     ];
     const text = joinSections([summary, formatNodes(escapeStrings(nodes), columns)]);
-    const result = { json: { isRunning: false, dir: paths.dir, nodes }, text, code: 1 };
+    const result = { json: { isRunning: false, dir: paths.dir, exitReason, nodes }, text, code: 1 };
     return strict ? withVerdict(result, "inconclusive") : result;
   },
 };
@@ -151,6 +155,20 @@ function formatChannels(channels: LabStatus["channels"], columns: number | undef
     rows,
     columns,
   );
+}
+
+/** A lab of an earlier version does not report them. */
+function formatPendingCloses(
+  { pendingCloses = [] }: Partial<LabStatus>,
+  columns: number | undefined,
+): string[] {
+  const rows = pendingCloses.map(({ from, to, isForceClosed, blocksLeft, channelPoint }) => [
+    `${from} → ${to}`,
+    isForceClosed ? "force" : "cooperative",
+    blocksLeft === 0 ? "" : `mine ${pluralize(blocksLeft, "block")}`,
+    channelPoint,
+  ]);
+  return formatTable(["pending close", "kind", "next step", "point"], rows, columns);
 }
 
 function withVerdict(

@@ -31,10 +31,17 @@ export async function expandLabFlags(
     const isRequired = !isOptional || splitLabId(location.api).id !== undefined;
     const status = await (isRequired ? api.get<LabStatus>("lab") : tryReadStatus(api, clock));
     if (status?.nodes === undefined) return argv;
-    const { nodes, leader } = status;
-    return toNodeArguments({ network: "regtest", proxy: null, nodes, leader }, values.node, rest);
+    const lab = { network: "regtest", proxy: null, nodes: status.nodes } as const;
+    return toNodeArguments({ ...lab, leader: findActingLeader(status) }, values.node, rest);
   }
   const { info, status } = await requireRunningLab(location.dir, clock);
-  const leader = info.proxy === null ? status?.leader : undefined;
+  const leader = info.proxy === null && status ? findActingLeader(status) : undefined;
   return toNodeArguments({ ...info, leader }, values.node, rest);
+}
+
+/** Returns the leader, or else a node that has lost its election key and still serves. */
+function findActingLeader({ leader, nodes = [] }: Partial<LabStatus>): string | undefined {
+  return (
+    leader ?? nodes.find(({ role, state }) => role === "node" && state === "SERVER_ACTIVE")?.name
+  );
 }

@@ -3,6 +3,7 @@
  * @module
  */
 export { formatEnvFile, quote } from "./env-file.ts";
+export { readExitReason } from "./exit-reason.ts";
 export { toFolderError } from "./folder-problem.ts";
 export { getLabId, splitLabId } from "./lab-id.ts";
 export {

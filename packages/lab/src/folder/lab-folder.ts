@@ -26,8 +26,8 @@ import { getLabPaths, LabFolderError, LabInUseError, type LabPaths } from "./lab
 
 /** Long enough for a lab that was just stopped to release the folder. */
 const lockTimeoutMs = 1000;
-/** Matches the lock sockets and temporary files that a crash can leave behind. */
-const leftoverPattern = /^\.leaderlab-\d+-\d+$|^leaderlab\.json\.lock-/;
+/** Matches the lock sockets, temporary files and exit reason that a crash can leave behind. */
+const leftoverPattern = /^\.leaderlab-\d+-\d+$|^leaderlab\.json\.lock-|^exit-reason$/;
 
 const gitignore = `${generatedHeader} The lab's keys and state do not belong in Git.
 /.env

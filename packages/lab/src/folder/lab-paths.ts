@@ -15,6 +15,8 @@ export interface LabPaths {
   /** Marks the folder as a lab. Its lock marks the lab as running. */
   readonly manifest: string;
   readonly database: string;
+  /** Says why a failure ended the last run. */
+  readonly exitReason: string;
 }
 
 /** Returns the paths in the lab folder `dir`, which may be relative and need not exist. */
@@ -30,6 +32,7 @@ export function getLabPaths(dir: string): LabPaths {
     state: join(root, "state"),
     manifest: join(root, "state", "leaderlab.json"),
     database: join(root, "state", "lab.db"),
+    exitReason: join(root, "state", "exit-reason"),
   };
 }
 

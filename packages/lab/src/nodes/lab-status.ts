@@ -1,5 +1,5 @@
 import type { ChannelBalances } from "@leaderlab/lnd-cluster/state";
-import type { NetworkStatus } from "@leaderlab/lnd-sim";
+import type { NetworkChannel, NetworkStatus } from "@leaderlab/lnd-sim";
 
 /** Changes to a node's own settings. A missing field stays as it is, and an empty one is reset. */
 export interface NodeChanges {
@@ -40,19 +40,21 @@ export interface LabStatus extends Pick<NetworkStatus, "missedEvents" | "eventCo
   readonly dir: string | null;
   /** The block height, or null if the lab has no chain. */
   readonly height: number | null;
-  /** The node that `lnd` means, or null if none leads. */
+  /** The node that leads, or null if none does. A node that has lost its election key does not lead. */
   readonly leader: string | null;
   /** The path of `.env`. */
   readonly envPath: string;
   /** The nodes, then the peers. */
   readonly nodes: readonly NodeDetails[];
   readonly channels: readonly ChannelBalances[];
+  /** The channels whose close is unconfirmed, or whose coins have not all been swept. */
+  readonly pendingCloses: readonly NetworkChannel[];
   /**
    * What your node has gained in its channels and on chain since the lab started, after fees. A loss
    * is negative.
    */
   readonly gainedMsat: number;
-  /** Explanations of the app's failed calls that a setting of the lab would fix. */
+  /** What is wrong with the lab, and which of its settings would fix your app's failed calls. */
   readonly hints: readonly string[];
 }
 

@@ -1,6 +1,6 @@
 import type { Clock, Duration } from "@leaderlab/clock";
 import { type Cluster, type ClusterNode, findLeader, withLeaderName } from "@leaderlab/lnd-cluster";
-import { nextState } from "@leaderlab/lnd-cluster/state";
+import { type ClusterState, nextState, placeOf } from "@leaderlab/lnd-cluster/state";
 import {
   type ChannelOrder,
   type Counterparty,
@@ -12,6 +12,7 @@ import { checkOptions, invalidType, is, type OptionTable, quoteInput } from "@le
 import { toEnvironment } from "../folder/env-file.ts";
 import type { BitcoindInfo, LabInfo } from "../folder/lab-info.ts";
 import { notFound, unknownNode } from "../messages/refusals.ts";
+import { describeChainLimit } from "../nodes/chain-limit.ts";
 import { controlProcess, findNode, type NodeAction } from "../nodes/control-node.ts";
 import { describeLabNetwork } from "../nodes/describe-lab-network.ts";
 import { bitcoindName, usesBitcoind } from "../nodes/lab-bitcoind.ts";
@@ -178,17 +179,22 @@ export class RunningLab implements LaunchedLab {
   status(): LabStatus {
     const { network, deps } = this.nodes;
     const { events, before } = this.timeline;
-    const { missedEvents, eventCounts } = this.describeNetwork(undefined);
+    const state = events.reduce(nextState, before);
+    const { channels, missedEvents, eventCounts } = this.describeNetwork(undefined);
+    const chainHint =
+      network &&
+      describeChainLimit(network.height, this.settings.network.mineEveryMs, this.time.speed);
     return {
       pid: process.pid,
       dir: deps.stored?.paths.dir ?? null,
       height: network?.height ?? null,
-      leader: findLeader(this.cluster)?.name ?? null,
+      leader: findLeaderWithKey(this.cluster, state) ?? null,
       envPath: deps.paths.env,
       nodes: this.nodes.describe(),
-      channels: events.reduce(nextState, before).channels,
+      channels: state.channels,
+      pendingCloses: channels.filter(({ status }) => status === "closing"),
       gainedMsat: this.sweeps.gainedMsat,
-      hints: [deps.bitcoind.obstacle ?? [], deps.logs.hints].flat(),
+      hints: [deps.bitcoind.obstacle ?? [], chainHint ?? [], deps.logs.hints].flat(),
       missedEvents,
       eventCounts,
     };
@@ -300,6 +306,12 @@ export class RunningLab implements LaunchedLab {
   [Symbol.asyncDispose](): Promise<void> {
     return this.stop();
   }
+}
+
+/** A node that has lost its key or resigned may still serve, but no longer leads. */
+function findLeaderWithKey(cluster: Cluster, state: ClusterState): string | undefined {
+  const leader = state.nodes.find(({ name }) => name === findLeader(cluster)?.name);
+  return leader?.lease && placeOf(leader, state) === 0 ? undefined : leader?.name;
 }
 
 const closeOptionTable: OptionTable<Partial<CloseOptions>> = {

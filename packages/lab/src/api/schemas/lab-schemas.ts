@@ -40,6 +40,7 @@ export const labSchemas = {
     envPath: text,
     nodes: listOf(nodeDetails),
     channels: listOf(channel),
+    pendingCloses: listOf({ $ref: "#/components/schemas/NetworkChannel" }),
     gainedMsat: number,
     hints: listOf(text),
     ...deliveryFields,
