@@ -27,9 +27,9 @@ test("close-channel --force closes a quiet channel cooperatively, and says so", 
 test("--force-always force closes it, and status shows the close until its coins are swept", async () => {
   await using lab = await startLab({ clock: "virtual" });
   assert.match(await run(lab, "close-channel lnd alice --force-always"), /^force closed /);
-  assert.match(await run(lab, "status"), /^lnd → alice +force +mine \d+ blocks /m);
+  assert.match(await run(lab, "status"), /^lnd → alice +force +in \d+ blocks /m);
   for (let step = 0; step < 5; step++)
-    await lab.counterparty.mine(lab.status().pendingCloses[0]?.blocksLeft || 1);
+    await lab.counterparty.mine(Math.min(1000, lab.status().pendingCloses[0]?.blocksLeft || 1));
   assert.deepEqual(lab.status().pendingCloses, []);
   assert.equal(await readCloseType(lab), "LOCAL_FORCE_CLOSE");
 });

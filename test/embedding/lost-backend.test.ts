@@ -135,6 +135,21 @@ test("a stopped bitcoind has no port and no new blocks, and comes back with its 
   assert.equal(lab.status().height, Number(height) + 1);
 });
 
+test("the timeline has one event for each stop and start of bitcoind", async () => {
+  await using lab = await startLab({ clock: "virtual" });
+  for (const action of ["start", "stop", "kill", "start", "restart"] as const)
+    await lab.node("bitcoind")[action]();
+  const kinds = lab.timeline.events
+    .map(({ kind }) => kind)
+    .filter((kind) => /^bitcoind/.test(kind));
+  assert.deepEqual(kinds, [
+    "bitcoindStopped",
+    "bitcoindStarted",
+    "bitcoindStopped",
+    "bitcoindStarted",
+  ]);
+});
+
 test("without nodes, the peers lose bitcoind, and their health check follows its flags", async () => {
   const lndFlags = ["attempts=1", "interval=1m"].map((flag) => `healthcheck.chainbackend.${flag}`);
   await using lab = await startLab({ clock: "virtual", nodes: 0, peers: ["bob"], lndFlags });

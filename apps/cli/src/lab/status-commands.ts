@@ -165,7 +165,7 @@ function formatPendingCloses(
   const rows = pendingCloses.map(({ from, to, isForceClosed, blocksLeft, channelPoint }) => [
     `${from} → ${to}`,
     isForceClosed ? "force" : "cooperative",
-    blocksLeft === 0 ? "" : `mine ${pluralize(blocksLeft, "block")}`,
+    blocksLeft === 0 ? "" : `in ${pluralize(blocksLeft, "block")}`,
     channelPoint,
   ]);
   return formatTable(["pending close", "kind", "next step", "point"], rows, columns);

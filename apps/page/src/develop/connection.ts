@@ -19,6 +19,8 @@ export type MacaroonScope = "admin" | "invoice" | "readonly";
 
 /** How to connect to one node, peer or proxy. */
 export interface NodeConnection {
+  /** Whether its chain backend is stopped. */
+  readonly lacksBitcoind?: boolean;
   readonly name: string;
   readonly kind: "node" | "peer" | "proxy";
   readonly isLeader?: boolean;

@@ -7,7 +7,15 @@ import type { NodeConnection } from "./connection.ts";
 
 /** A node is `unknown` while the lab is offline, and `removed` while its last channel closes. */
 export type NodeStatus =
-  "ready" | "starting" | "locked" | "no wallet" | "offline" | "stopped" | "removed" | "unknown";
+  | "ready"
+  | "no bitcoind"
+  | "starting"
+  | "locked"
+  | "no wallet"
+  | "offline"
+  | "stopped"
+  | "removed"
+  | "unknown";
 
 export interface NodeView {
   readonly name: string;
@@ -82,11 +90,17 @@ export function findLastCall<Call extends Pick<LabCall, "node">>(
   return calls.findLast(({ node }) => instances.some(({ name }) => name === node));
 }
 
+/** Whether a node's chain backend is stopped. The node itself may be running or not. */
+export function lacksBitcoind({ instances }: Pick<NodeView, "instances">): boolean {
+  return instances.some((instance) => instance.lacksBitcoind);
+}
+
 /** Returns the Develop view's headline. */
 export function describeAppNode(
   { nodes: [own] }: NetworkView,
   calls: readonly Pick<LabCall, "node">[],
 ): string {
+  if (own && lacksBitcoind(own)) return "bitcoind is stopped.";
   if (own?.status === "locked") return "Your node waits to be unlocked.";
   if (own?.status !== "ready") return "No node is serving your app.";
   return findLastCall(own, calls)
@@ -100,7 +114,10 @@ function getNodeStatus(
 ): NodeStatus {
   if (node === undefined) return "removed";
   const states = instances.map(({ state }) => state);
-  if (states.includes("SERVER_ACTIVE")) return node.isOnline ? "ready" : "offline";
+  if (states.includes("SERVER_ACTIVE")) {
+    if (!node.isOnline) return "offline";
+    return lacksBitcoind({ instances }) ? "no bitcoind" : "ready";
+  }
   if (states.includes("LOCKED")) return "locked";
   if (states.includes("NON_EXISTING")) return "no wallet";
   return states.some((state) => state !== null) ? "starting" : "stopped";

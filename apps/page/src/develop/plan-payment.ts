@@ -4,7 +4,7 @@ import type { NetworkInvoice, NetworkStatus } from "@leaderlab/lnd-sim";
 import { program } from "@leaderlab/options";
 import { explainNoRoute } from "./explain-no-route.ts";
 import { listNeighbours } from "./network-selection.ts";
-import type { NetworkView, NodeView } from "./network-view.ts";
+import { lacksBitcoind, type NetworkView, type NodeView } from "./network-view.ts";
 
 /** The amount of a new invoice, and what is paid for an invoice that has no amount. */
 const testSatoshis = 10_000;
@@ -45,7 +45,9 @@ export function planIncomingPayment({ view, network, appNode }: PaymentContext):
     needsAmount: open?.satoshis === null,
     memo: open?.memo ?? "Test invoice",
     invoice: open?.invoice,
-    problem: explainNotReady(view.nodes[0]) ?? (lacksPayer ? noPayer : undefined),
+    problem:
+      explainNotReady(view.nodes[0]) ??
+      (lacksPayer ? noPayer : explainStalledPayer(view, { to: appNode })),
   };
 }
 
@@ -71,8 +73,21 @@ export function planOutgoingPayment({ view, network, appNode }: PaymentContext):
     needsAmount: false,
     memo,
     invoice: findOpenInvoice(leftovers, payee?.name)?.invoice,
-    problem: explainNotReady(view.nodes[0]) ?? explainNotReady(payee),
+    problem:
+      explainStalledPayer(view, { from }) ??
+      explainNotReady(view.nodes[0]) ??
+      explainNotReady(payee),
   };
+}
+
+/** Returns a refusal if the payer, or else every node but the payee, would wait for bitcoind. */
+export function explainStalledPayer(
+  { nodes }: NetworkView,
+  { from, to }: { readonly from?: string; readonly to?: string | null | undefined },
+): string | undefined {
+  const payers = nodes.filter(({ name }) => (from ? name === from : name !== to));
+  if (payers[0] === undefined || !payers.every(lacksBitcoind)) return undefined;
+  return `${payers[0].name} cannot pay while bitcoind is stopped. Start bitcoind, and try again.`;
 }
 
 function findOpenInvoice(invoices: readonly NetworkInvoice[], payee: string | undefined) {
@@ -82,7 +97,9 @@ function findOpenInvoice(invoices: readonly NetworkInvoice[], payee: string | un
 }
 
 function explainNotReady(node: NodeView | undefined): string | undefined {
-  if (node === undefined || node.status === "ready") return undefined;
+  // A node can be paid without bitcoind.
+  if (node === undefined || node.status === "ready" || node.status === "no bitcoind")
+    return undefined;
   const { name, status } = node;
   if (status === "stopped") return `${name} is stopped. Select it in the network, and click Start.`;
   if (status === "locked")

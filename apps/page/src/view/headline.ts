@@ -39,6 +39,13 @@ export function buildHeadline(
   atMs: number,
   history: StateHistory,
 ): Headline {
+  const headline = describeService(state, atMs, history);
+  if (!state.isBitcoindDown) return headline;
+  const detail = `bitcoind is stopped, so your node cannot pay or use its coins. ${headline.detail}`;
+  return { ...headline, detail: detail.trimEnd(), isProblem: true };
+}
+
+function describeService(state: DisplayedState, atMs: number, history: StateHistory): Headline {
   const nodes = viewNodes(state);
   // Until the first event arrives, nothing is known about the cluster.
   if (nodes.length === 0 && state.isEtcdRunning) return noNodesHeadline;

@@ -111,9 +111,11 @@ function describe(
   }
 }
 
-/** Describes a step that acts on etcd or Postgres, in the terminal's words. */
+/** Describes a step that acts on etcd, Postgres or bitcoind, in the terminal's words. */
 function describeServer(event: TimelineEvent): Description | undefined {
   if (event.kind === "etcdStopped") return ["etcd went down", "action"];
+  if (event.kind === "bitcoindStopped") return ["bitcoind went down", "action"];
+  if (event.kind === "bitcoindStarted") return ["bitcoind is back up", "action"];
   if (event.kind === "etcdStarted" && event.cause !== undefined)
     return ["etcd is back up", "action"];
   if (!/^(adminAction|wiped|(etcd|postgres)(Stopped|Paused|Resumed))$/.test(event.kind))

@@ -1,7 +1,8 @@
 import { describeRestart } from "../../src/develop/connection.ts";
-import { describeAppNode } from "../../src/develop/network-view.ts";
+import { describeAppNode, lacksBitcoind } from "../../src/develop/network-view.ts";
 import { Screen } from "../screens/screen.tsx";
 import { useFields } from "../ui/use-fields.ts";
+import { BitcoindNotice } from "./bitcoind-notice.tsx";
 import { NetworkCard } from "./graph/network-card.tsx";
 import { ActivityLists } from "./lists/activity-lists.tsx";
 import { type ConnectProps, defaultConnectSettings } from "./panel/connection.tsx";
@@ -42,6 +43,7 @@ function Workspace(connect: Omit<ConnectProps, "node">) {
     <>
       <div class="work">
         <Title lab={lab} />
+        {!lab.isOffline && lab.view.nodes.some(lacksBitcoind) && <BitcoindNotice />}
         {lab.view.nodes.length > 0 ? (
           <NetworkCard panel={panel} />
         ) : (

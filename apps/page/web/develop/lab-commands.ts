@@ -86,6 +86,11 @@ export async function startNode({ name, instances }: NodeView): Promise<string> 
   return `Started ${name}.`;
 }
 
+export async function startBitcoind(): Promise<string> {
+  await request("nodes/bitcoind/start", {});
+  return "Started bitcoind.";
+}
+
 function readAmount(what: string, text: string): number {
   const satoshis = parseSatoshis(text, what);
   if (satoshis === undefined) throw new Error(`Enter ${what} in whole satoshis, such as 250,000.`);

@@ -85,11 +85,15 @@ function PayButtons({ view, channel }: { view: RunView; channel: ChannelBalances
     : `fails: ${payer} lacks ${amount}`;
   return (
     <>
-      <Offer
-        caption={`Pay ${payee} 10,000 sat`}
-        effect={`from ${cluster}`}
-        onClick={() => onAction({ verb: "pay", on: `${clusterName}:${payee}:10000` })}
-      />
+      {state.isBitcoindDown ? (
+        <p class="quiet">{cluster} cannot pay while bitcoind is stopped.</p>
+      ) : (
+        <Offer
+          caption={`Pay ${payee} 10,000 sat`}
+          effect={`from ${cluster}`}
+          onClick={() => onAction({ verb: "pay", on: `${clusterName}:${payee}:10000` })}
+        />
+      )}
       <Offer
         caption={`Let ${payer} pay 5,000 sat`}
         effect={shortfall === 0 ? `to ${cluster}` : caveat}

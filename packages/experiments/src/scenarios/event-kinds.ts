@@ -49,6 +49,8 @@ const nodeCall = { ...node, method: string, call: number };
 /** The fields that a pattern can match, by kind of event. */
 export const eventFields: EventFields = {
   adminAction: { action: string, owner: string, user: string },
+  bitcoindStarted: {},
+  bitcoindStopped: {},
   blocksMined: { blocks: number, height: number, transactions: number },
   callEnded: { ...nodeCall, code: string, message: string, tookMs: number },
   callSent: nodeCall,

@@ -22,6 +22,8 @@ export class LabBitcoind {
   info: BitcoindInfo | null = null;
   isDown = false;
   outageCount = 0;
+  /** Called when it goes down or comes back. */
+  onChange: (isDown: boolean) => void = () => {};
   readonly #changes = new EventEmitter().setMaxListeners(0);
   #options: BitcoindOptions | undefined;
   #server: BitcoindServer | undefined;
@@ -100,8 +102,10 @@ export class LabBitcoind {
   }
 
   #setDown(isDown: boolean): void {
-    if (isDown && !this.isDown) this.outageCount += 1;
+    if (isDown === this.isDown) return;
+    if (isDown) this.outageCount += 1;
     this.isDown = isDown;
+    this.onChange(isDown);
     this.#changes.emit(isDown ? "down" : "up");
   }
 }

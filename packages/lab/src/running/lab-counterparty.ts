@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import { type Cluster, findLeader, toCounterpartyDeps } from "@leaderlab/lnd-cluster";
+import { findLeader, toCounterpartyDeps } from "@leaderlab/lnd-cluster";
 import {
   type Counterparty,
   type CounterpartyNode,
@@ -9,7 +9,6 @@ import {
 } from "@leaderlab/lnd-sim";
 import { getAvailability } from "../nodes/availability.ts";
 import { controlProcess } from "../nodes/control-node.ts";
-import type { LabLifecycle } from "../nodes/lab-lifecycle.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 import { findDatabaseObstacle, findPauseObstacle, join, storesInEtcd } from "../nodes/obstacles.ts";
 import { takesCalls } from "../nodes/takes-calls.ts";
@@ -31,8 +30,8 @@ export function createLabCounterparty(
     timeoutClock,
     addPeer,
     nodes: () => clusterDeps.nodes().map((node) => attachToLab(node, nodes)),
-    findObstacle: () => findAnyObstacle(cluster) ?? diagnose().problem,
-    finish: (work, operation = "") => finishOperation(work, operation, lifecycle),
+    findObstacle: () => findAnyObstacle(nodes) ?? diagnose().problem,
+    finish: (work, operation = "") => finishOperation(work, operation, nodes),
     waitForNodes: (isReady, signal) =>
       lifecycle.waits.require("pay", async () => diagnose().isReady && (await isReady()), {
         description: undefined,
@@ -74,23 +73,24 @@ function attachToLab(node: CounterpartyNode, nodes: LabNodes): CounterpartyNode 
 }
 
 /** Includes paused peers, because a payment through one is neither forwarded nor failed. */
-function findAnyObstacle(cluster: Cluster): string | undefined {
+function findAnyObstacle({ cluster, deps }: LabNodes): string | undefined {
   const paused = cluster.peers.nodes.map((peer) => findPauseObstacle(cluster, peer));
-  return join([getAvailability(cluster, clusterName).obstacle, ...paused]);
+  return join([getAvailability(cluster, clusterName).obstacle, ...paused, deps.bitcoind.obstacle]);
 }
 
 /** Awaits an operation, which has its own timeout, and warns of what blocks it. */
 async function finishOperation<T>(
   work: Promise<T>,
   operation: string,
-  { cluster, waits }: LabLifecycle,
+  nodes: LabNodes,
 ): Promise<T> {
+  const { cluster, waits } = nodes.lifecycle;
   const timeoutMs = Number.POSITIVE_INFINITY;
   // The verdict on missed events needs a leader, but neither a database nor a peer.
   const isVerdict = operation === "missedEvents";
   if (!independentOperations.includes(operation)) {
     const findObstacle = () =>
-      isVerdict && takesCalls(findLeader(cluster)) ? undefined : findAnyObstacle(cluster);
+      isVerdict && takesCalls(findLeader(cluster)) ? undefined : findAnyObstacle(nodes);
     const description = `finish ${operation}`;
     waits.settle(work, { description, findObstacle, holdsClock: true, timeoutMs }).catch(() => {});
   }

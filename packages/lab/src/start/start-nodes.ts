@@ -89,6 +89,8 @@ export async function startNodes(options: LabSettings, deps: StartNodesDeps): Pr
   const started = { cluster, nodes, manager, points, stop };
   try {
     logActivity(cluster, logs);
+    nodeDeps.bitcoind.onChange = (isDown) =>
+      cluster.timeline.append({ kind: isDown ? "bitcoindStopped" : "bitcoindStarted" });
     const starts = layout.peers.map((name) => nodes.startPeer(layout.getSettings(name)));
     for (const outcome of await Promise.allSettled(starts)) {
       if (outcome.status === "rejected") throw outcome.reason;

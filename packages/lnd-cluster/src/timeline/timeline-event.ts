@@ -56,6 +56,10 @@ export type EventBody =
   | { readonly kind: "postgresStopped" }
   | { readonly kind: "postgresPaused" }
   | { readonly kind: "postgresResumed" }
+  /** A lab's bitcoind stopped, so its nodes have no chain backend. */
+  | { readonly kind: "bitcoindStopped" }
+  /** A lab's bitcoind was started after a stop. */
+  | { readonly kind: "bitcoindStarted" }
   /** A client called a node. */
   | ({ readonly kind: "callSent" } & NodeCallFields)
   | ({

@@ -16,7 +16,8 @@ interface AppConnectionProps {
 export function AppConnection({ frame, own, standbys }: AppConnectionProps) {
   const { calls, isOffline, appConnection } = useLab();
   const { app, proxy, anchor, isUpright } = frame;
-  const call = own.status === "ready" ? findLastCall(own, calls) : undefined;
+  const isServing = own.status === "ready" || own.status === "no bitcoind";
+  const call = isServing ? findLastCall(own, calls) : undefined;
   const front = proxy ?? app;
   const wireTo = ({ x, y }: Point) => {
     const isBeside = isUpright && x !== front.x;

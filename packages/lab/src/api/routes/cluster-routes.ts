@@ -37,9 +37,9 @@ export const clusterRoutes = [
   route("GET /api/connections", {
     summary: "The addresses, certificates and macaroons of the nodes, peers and proxy.",
     reply: ref("Connections"),
-    handle({ cluster, connection, response }) {
+    handle({ cluster, connection, lab, response }) {
       response.setHeader("Cache-Control", "no-store");
-      return describeConnections(cluster, connection);
+      return describeConnections(cluster, connection, lab);
     },
   }),
   route("GET /api/timeline", {

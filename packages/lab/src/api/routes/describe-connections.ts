@@ -3,6 +3,8 @@ import { dirname, join } from "node:path";
 import { type Cluster, findLeader } from "@leaderlab/lnd-cluster";
 import { toGrpcHost } from "@leaderlab/rpc";
 import type { BitcoindInfo } from "../../folder/lab-info.ts";
+import { usesBitcoind } from "../../nodes/lab-bitcoind.ts";
+import type { RunningLab } from "../../running/running-lab.ts";
 
 /** How a lab was started, as far as that affects the way apps connect to it. */
 export interface ConnectionOptions {
@@ -30,13 +32,23 @@ type Node = Pick<
 >;
 
 /** Returns the addresses and credentials of each node, peer and proxy. */
-export function describeConnections(cluster: Cluster, options: ConnectionOptions = {}) {
+export function describeConnections(
+  cluster: Cluster,
+  options: ConnectionOptions = {},
+  lab?: RunningLab,
+) {
+  const lacksBitcoind = (isPeer: boolean) =>
+    lab?.nodes.deps.bitcoind.isDown === true && usesBitcoind(lab.settings, isPeer);
   const { dir = null, listen = "127.0.0.1", hosts = [], bitcoind = null } = options;
   const nodes = cluster.nodes.map((node) => ({
     ...describeNode(node, "node"),
     isLeader: node === findLeader(cluster),
+    lacksBitcoind: lacksBitcoind(false),
   }));
-  const peers = cluster.peers.all.map((peer) => describeNode(peer, "peer"));
+  const peers = cluster.peers.all.map((peer) => ({
+    ...describeNode(peer, "peer"),
+    lacksBitcoind: lacksBitcoind(true),
+  }));
   const { proxy } = cluster;
   // The nodes behind a proxy share one certificate and one wallet.
   const leader = nodes.find(({ name }) => name === proxy?.leader) ?? nodes[0];

@@ -62,6 +62,7 @@ export const counterpartySchemas = {
       rpcAddress: orNull(text),
       restAddress: orNull(text),
       restUrl: described(orNull(text), "It starts with http:// if the node has --no-rest-tls."),
+      lacksBitcoind: described(boolean, "Whether its chain backend is stopped."),
       tlsCertPath: text,
       cert: described(orNull(text), "In PEM format."),
       macaroons: object({ admin: macaroon, invoice: macaroon, readonly: macaroon }),

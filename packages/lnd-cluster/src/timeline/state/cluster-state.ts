@@ -72,6 +72,8 @@ export interface ClusterState {
   readonly isEtcdRunning: boolean;
   /** Whether Postgres answers. Undefined unless the nodes keep their data there. */
   readonly isPostgresRunning?: boolean;
+  /** Whether a lab's bitcoind is stopped. Undefined until it first stops. */
+  readonly isBitcoindDown?: boolean;
   /** The node that opened the database last, which is the one that a fence admits. */
   readonly databaseOpenedBy?: string;
   /** The etcd members. Empty for a single-member etcd. */
@@ -130,6 +132,9 @@ function getChanges(before: ClusterState, event: TimelineEvent): Partial<Cluster
     case "postgresStopped":
     case "postgresPaused":
       return { isPostgresRunning: false };
+    case "bitcoindStopped":
+    case "bitcoindStarted":
+      return { isBitcoindDown: event.kind === "bitcoindStopped" };
     case "memberStarted":
     case "memberStopped":
     case "memberPaused":

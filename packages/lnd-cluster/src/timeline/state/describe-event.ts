@@ -66,7 +66,7 @@ export function eventWords(
   }
 }
 
-/** Describes an event of etcd, one of its members, or Postgres. */
+/** Describes an event of etcd, one of its members, Postgres or bitcoind. */
 function describeServer(event: TimelineEvent): EventWords | undefined {
   switch (event.kind) {
     case "etcdStarted":
@@ -99,6 +99,10 @@ function describeServer(event: TimelineEvent): EventWords | undefined {
       return line("Postgres is frozen", "bad");
     case "postgresResumed":
       return line("Postgres continues");
+    case "bitcoindStopped":
+      return line("bitcoind is down", "bad");
+    case "bitcoindStarted":
+      return line("bitcoind is back up");
     default:
       return undefined;
   }

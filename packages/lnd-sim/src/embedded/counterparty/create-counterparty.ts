@@ -25,7 +25,7 @@ const optionNames = {
 
 /** What to check when an operation times out, if there is something more specific than `default`. */
 const timeoutHints: Readonly<Record<string, string>> = {
-  pay: "the payment may still be in flight, so look up the invoice before you pay it again; if a channel was force closed, mine 6 blocks",
+  pay: "the payment may still be in flight, so look up the invoice before you pay it again",
   "pay with wait": "look up the invoice if a node has served meanwhile",
   settleInvoice: "the invoice has to be paid first, and every node on the route has to be running",
   default:
@@ -131,7 +131,8 @@ async function runOperation<T>(
     timer = deps.timeoutClock.setTimer(limitMs, () => {
       const obstacle = deps.findObstacle?.();
       const hint = timeoutHints[name] ?? (obstacle === undefined && timeoutHints["default"]);
-      const parts = [`no result within ${limitMs / 1000} s`, obstacle, hint];
+      const guess = name === "pay" && !obstacle && "if a channel was force closed, mine 6 blocks";
+      const parts = [`no result within ${limitMs / 1000} s`, obstacle, hint, guess];
       reject(unavailable(parts.filter(Boolean).join("; ")));
     });
     done.signal.addEventListener(
