@@ -33,6 +33,6 @@ test(
 
     await page.getByRole("link", { name: "Live" }).click();
     await lab.node("bitcoind").stop();
-    await page.getByText(/^bitcoind is stopped, so your node cannot pay/).waitFor();
+    await page.getByText("Your node cannot pay or use its coins.", { exact: true }).waitFor();
   },
 );

@@ -41,8 +41,9 @@ export function buildHeadline(
 ): Headline {
   const headline = describeService(state, atMs, history);
   if (!state.isBitcoindDown) return headline;
-  const detail = `bitcoind is stopped, so your node cannot pay or use its coins. ${headline.detail}`;
-  return { ...headline, detail: detail.trimEnd(), isProblem: true };
+  const title = "bitcoind is stopped.";
+  if (headline.isProblem) return { ...headline, detail: `${title} ${headline.detail}`.trimEnd() };
+  return { title, detail: "Your node cannot pay or use its coins.", isProblem: true };
 }
 
 function describeService(state: DisplayedState, atMs: number, history: StateHistory): Headline {
