@@ -41,13 +41,10 @@ export async function runCommand(
   const { name, args, isJson } = invocation;
   const entry = findCommand(name);
   // A patch must reach `patch` unescaped, whatever the file contains.
-  const rawStdout = name === "fix" && !isJson && rawTerminal.isStdoutTty !== true;
-  const terminal =
-    entry?.topic === "dropIn"
-      ? createMaskingTerminal(rawTerminal, argv, {
-          rawStdout: name === "lncli" || name === "bitcoin-cli",
-        })
-      : createMaskingTerminal(createEscapingTerminal(rawTerminal, { rawStdout }), argv);
+  const isPatch = name === "fix" && !isJson && rawTerminal.isStdoutTty !== true;
+  const isClient = name === "lncli" || name === "bitcoin-cli";
+  const escaping = createEscapingTerminal(rawTerminal, { rawStdout: isPatch || isClient });
+  const terminal = createMaskingTerminal(escaping, argv, { rawStdout: isClient });
   if (name === "--version" || name === "-V" || name === "-v") {
     return runCommand(args.includes("--json") ? ["version", "--json"] : ["version"], rawTerminal);
   }

@@ -13,16 +13,22 @@ const allowedSequences = {
   progress: /(\r?\n|\t|^\r\u001b\[K)/,
 } as const;
 
+/** lncli prints these errors on standard output, and they repeat its arguments. */
+export const usageError = /^Incorrect Usage/;
+
 /**
  * Wraps a terminal so that untrusted text (etcd keys, files, requests) cannot control it. Control
  * characters are printed as escapes such as `\x1b`, and JSON output stays valid. `rawStdout` leaves
- * standard output unchanged.
+ * standard output unchanged, except for a usage error.
  */
 export function createEscapingTerminal(terminal: Terminal, { rawStdout = false } = {}): Terminal {
   const allowedPattern = terminal.hasColor ? allowedSequences.coloured : allowedSequences.plain;
   return {
     ...terminal,
-    out: (text) => terminal.out(rawStdout ? text : escapeControls(text, allowedPattern)),
+    out: (text) =>
+      terminal.out(
+        rawStdout && !usageError.test(text) ? text : escapeControls(text, allowedPattern),
+      ),
     err: (text) =>
       terminal.err(
         escapeControls(

@@ -1,11 +1,9 @@
 import { createCommandMasker } from "@leaderlab/secrets";
+import { usageError } from "./escaping-terminal.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** The environment variables that leaderlab and its drop-in programs take settings from. */
 const settingVariables = /^(?:LEADERLAB_API$|BITCOIND_RPC_URL$|LNCLI_|ETCD_)/;
-
-/** lncli prints these errors on standard output. */
-const usageError = /^Incorrect Usage/;
 
 /**
  * Wraps a terminal so that it prints no secret from `argv` or from the variables. With `rawStdout`,
