@@ -110,13 +110,26 @@ func StartLightning(t testing.TB, flags ...string) *LightningLab {
 	lab, env := &LightningLab{t: t}, map[string]string{}
 	for _, line := range strings.Split(string(content), "\n") {
 		if name, value, found := strings.Cut(line, "="); found {
-			env[name] = strings.Trim(value, `'"`)
+			env[name] = unquoteEnv(value)
 			lab.Env = append(lab.Env, name+"="+env[name])
 		}
 	}
 	lab.GRPCHost, lab.RESTURL, lab.Control = env["LND_GRPC_HOST"], env["LND_REST_URL"], strings.TrimRight(env["LEADERLAB_API"], "/")
 	lab.CertPath, lab.MacaroonPath, lab.Macaroon = env["LND_CERT_PATH"], env["LND_MACAROON_PATH"], env["LND_MACAROON_HEX"]
 	return lab
+}
+
+var envEscapes = strings.NewReplacer(`\\`, `\`, `\"`, `"`, `\$`, `$`, "\\`", "`")
+
+// unquoteEnv reads a value of the lab's .env as a shell does.
+func unquoteEnv(value string) string {
+	if len(value) < 2 || (value[0] != '"' && value[0] != '\'') {
+		return value
+	}
+	if value[0] == '"' {
+		return envEscapes.Replace(value[1 : len(value)-1])
+	}
+	return value[1 : len(value)-1]
 }
 
 // Pay pays an invoice as your app's customer, and returns when it is settled or held. The error is a *PaymentError.

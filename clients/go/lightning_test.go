@@ -5,6 +5,14 @@ import (
 	"testing"
 )
 
+func TestEnvIsReadAsAShellReadsIt(t *testing.T) {
+	for quoted, want := range map[string]string{``: ``, `a`: `a`, `'"a\$"'`: `"a\$"`, `"it's\$\\\""`: `it's$\"`} {
+		if got := unquoteEnv(quoted); got != want {
+			t.Errorf("%s: got %s, want %s", quoted, got, want)
+		}
+	}
+}
+
 func TestLightningLab(t *testing.T) {
 	lab := StartLightning(t)
 	expect := func(what string, got, want any) {

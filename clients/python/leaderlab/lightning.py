@@ -7,7 +7,6 @@ import dataclasses
 import json
 import os
 import re
-import shlex
 import signal
 import ssl
 import tempfile
@@ -111,7 +110,7 @@ class LightningLab:
             self.close()
             raise LabError("\n".join([failure, *output]))
         with open(env_file, encoding="utf-8") as file:
-            self.env: dict[str, str] = dict(word.split("=", 1) for word in shlex.split(file.read(), comments=True))
+            self.env: dict[str, str] = _parse_env(file.read())
         self.grpc_host = self.env["LND_GRPC_HOST"]
         self.rest_url = self.env["LND_REST_URL"]
         self.cert_path = self.env["LND_CERT_PATH"]
@@ -377,3 +376,9 @@ def _to_camel_case(name: str) -> str:
 
 def _without_none(fields: dict[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in fields.items() if value is not None}
+
+
+def _parse_env(text: str) -> dict[str, str]:
+    """Read the lab's .env as a shell does. shlex would keep the backslash before a $ or a backtick."""
+    lines = re.findall(r"""^(\w+)=(['"]?)(.*?)\2$""", text, re.MULTILINE)
+    return {name: re.sub(r"\\(.)", r"\1", value) if quote == '"' else value for name, quote, value in lines}

@@ -79,3 +79,9 @@ def test_the_chain_and_the_peer_are_controlled(shared):
 def test_a_bad_flag_is_reported():
     with pytest.raises(LabError, match="--no-such-flag"):
         LightningLab("--no-such-flag")
+
+
+def test_a_password_is_read_as_a_shell_reads_it():
+    password = "it's$\\`\""
+    with LightningLab(f"--bitcoind-auth=user:{password}") as lab:
+        assert lab.env["BITCOIND_RPC_PASSWORD"] == password

@@ -5,7 +5,7 @@ import { DatabaseError } from "@leaderlab/lnd-sim";
 import { createRunFolder, removeRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import { checkOptions, formatCommand } from "@leaderlab/options";
 import { serveLabApi } from "./api/serve-lab-api.ts";
-import { writeEnvFile } from "./folder/env-file.ts";
+import { findEnvProblem, writeEnvFile } from "./folder/env-file.ts";
 import { releaseExitReason, reserveExitReason, writeExitReason } from "./folder/exit-reason.ts";
 import { getLabId } from "./folder/lab-id.ts";
 import { readLabInfo } from "./folder/lab-info.ts";
@@ -116,7 +116,7 @@ async function attemptStart(
     cleanup.defer(() => lab.lifecycle.close());
     lab.apiUrl = api.url;
     started.manager.onChange = () => publish(lab);
-    if (!isTransient) await publishAtStart(lab);
+    if (!isTransient) await publishAtStart(lab, context);
     if (stored !== undefined) stopOnFailure(stored, settings, cleanup);
     return lab;
   } catch (error) {
@@ -180,9 +180,11 @@ async function publish({ info, settings, nodes }: RunningLab): Promise<void> {
   return stored.publish({ ...info, apiUrl, ...readLabInfo(stored.paths), nodes: info.nodes });
 }
 
-async function publishAtStart(lab: RunningLab): Promise<void> {
+async function publishAtStart(lab: RunningLab, { spell, warn }: LaunchContext): Promise<void> {
   await publish(lab);
   publishLncli(lab);
+  const envProblem = findEnvProblem(lab.env, spell);
+  if (envProblem !== undefined) warn(envProblem);
   // A lab that is ready before any node serves has no macaroon or key to publish yet.
   if (lab.nodes.getPubkey("lnd") === undefined) lab.nodes.onceServing(() => publish(lab));
 }

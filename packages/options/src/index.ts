@@ -10,6 +10,7 @@ export { checkOptions, conflictingNames, type OptionTable } from "./check-option
 export { convertDurations, type WithDurations } from "./durations.ts";
 export { CommandError, InputError, UsageError } from "./errors.ts";
 export { formatCommand, program } from "./format-command.ts";
+export { formatEnvLine, needsEnvEscapes } from "./format-env-line.ts";
 export { formatTable } from "./format-table.ts";
 export { groupBy } from "./group-by.ts";
 export { nearest } from "./near-names.ts";

@@ -6,12 +6,11 @@ import {
   getLabPaths,
   isLabRunning,
   type NodeInfo,
-  quote,
   readExitReason,
   readLabInfo,
 } from "@leaderlab/lab/folder";
 import { judgeEvents } from "@leaderlab/lnd-sim/judge-events";
-import { formatTable, pluralize, program } from "@leaderlab/options";
+import { formatTable, pluralize, program, quoteForShell } from "@leaderlab/options";
 import { toggle } from "../command-line/flag.ts";
 import { CommandError, UsageError } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
@@ -77,7 +76,7 @@ export const statusCommand: LabCommand<typeof statusFlags> = {
     const nodes = (readLabInfo(paths)?.nodes ?? []).map((node) => ({ ...node, state: null }));
     const exitReason = escapeStrings(readExitReason(paths));
     const summary = [
-      `the lab in ${paths.dir} is stopped; start it with \`${program} up --dir ${quote(dir)}\``,
+      `the lab in ${paths.dir} is stopped; start it with \`${program} up --dir ${quoteForShell(dir)}\``,
       ...(exitReason === undefined ? [] : [`reason  ${exitReason}`]),
       ...(existsSync(paths.logs) ? [`logs    ${paths.logs}`] : []),
     ];

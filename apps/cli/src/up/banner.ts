@@ -1,12 +1,11 @@
 import { dirname, join } from "node:path";
 import type { NodeDetails } from "@leaderlab/lab";
-import { quote } from "@leaderlab/lab/folder";
 import { defaultWebPort, loopback } from "@leaderlab/lab/options";
 import { type ClusterNode, type ClusterSnapshot, walletPassword } from "@leaderlab/lnd-cluster";
 import { allowsDirectPayments, type LightningNetwork } from "@leaderlab/lnd-sim";
 import { masterRelease } from "@leaderlab/lnd-sim/versions";
 import { grantedTtlMs } from "@leaderlab/lnd-timing";
-import { formatTable, program } from "@leaderlab/options";
+import { formatTable, program, quoteForShell } from "@leaderlab/options";
 import { toGrpcHost } from "@leaderlab/rpc";
 import type { Style } from "../terminal/style.ts";
 import { wrapColumns } from "../terminal/wrap-columns.ts";
@@ -234,7 +233,7 @@ export function labCommand(
   const isOnDefaultPort = new URL(apiUrl).port === `${defaultWebPort}`;
   const isFound = stored ? stored.isProjectLab : envApi || (isOnDefaultPort && !hasProjectLab);
   if (isFound && (!envApi || envApi === apiUrl)) return `${program} ${text}`;
-  return `${program} ${text} ${stored ? `--dir ${quote(stored.dir)}` : `--api ${apiUrl}`}`;
+  return `${program} ${text} ${stored ? `--dir ${quoteForShell(stored.dir)}` : `--api ${apiUrl}`}`;
 }
 
 /** Always names the node, because lncli would otherwise prefer a real one in ~/.lnd. */

@@ -1,4 +1,4 @@
-import { program, quoteForShell } from "@leaderlab/options";
+import { formatEnvLine, program, quoteForShell } from "@leaderlab/options";
 import { clusterName, displayName } from "../view/money-view.ts";
 
 /** Turns a lab's connection details into what an app needs: variables, hosts and lndconnect URIs. */
@@ -122,11 +122,6 @@ export function withHost(address: string, host: string | undefined): string {
   return `${host.includes(":") ? `[${host}]` : host}:${address.split(":").at(-1)}`;
 }
 
-/** Dotenv libraries can't read a shell's escaped apostrophe, so such a value gets double quotes. */
-function formatEnvValue(value: string): string {
-  return value.includes("'") ? `"${value.replaceAll(/["$`\\]/g, "\\$&")}"` : quoteForShell(value);
-}
-
 /** Returns the lines of a `.env` file, with the names that `leaderlab up --dir` writes. */
 export function formatEnv(node: NodeConnection, scope: MacaroonScope, host?: string): string {
   const variables = {
@@ -137,7 +132,7 @@ export function formatEnv(node: NodeConnection, scope: MacaroonScope, host?: str
     LND_NETWORK: node.network,
   };
   return Object.entries(variables)
-    .map(([name, value]) => `${name}=${formatEnvValue(value)}\n`)
+    .map(([name, value]) => `${formatEnvLine(name, value)}\n`)
     .join("");
 }
 

@@ -1,5 +1,7 @@
 import { replaceFile, tryReadText } from "@leaderlab/files";
 import { toNodeVariables } from "@leaderlab/lnd-sim/real-files";
+import { formatEnvLine, needsEnvEscapes } from "@leaderlab/options";
+import type { Spelling } from "../messages/lab-message.ts";
 import { addLabId } from "./lab-id.ts";
 import { type BitcoindInfo, getDefaultNode, type LabInfo } from "./lab-info.ts";
 
@@ -37,12 +39,21 @@ export function writeEnvFile(path: string, info: LabInfo): void {
 
 /** Formats variables so that shells, dotenv libraries, Node and Docker Compose read them alike. */
 export function formatEnvFile(variables: Readonly<Record<string, string>>): string {
-  const lines = Object.entries(variables).map(([name, value]) => `${name}=${quote(value)}`);
+  const lines = Object.entries(variables).map(([name, value]) => formatEnvLine(name, value));
   return [`${generatedHeader} Each start of the lab replaces this file.`, ...lines, ""].join("\n");
 }
 
-/** Quotes only where necessary, because `docker run --env-file` keeps the quotes. */
-export function quote(value: string): string {
-  if (/^[\w@%+=:,./-]*$/.test(value)) return value;
-  return value.includes("'") ? `"${value.replaceAll(/["$`\\]/g, "\\$&")}"` : `'${value}'`;
+/** Returns a warning if Node and a shell would read these variables differently. It quotes no value. */
+export function findEnvProblem(
+  variables: Readonly<Record<string, string>>,
+  spell: Spelling,
+): string | undefined {
+  const names = Object.keys(variables).filter((name) =>
+    needsEnvEscapes(name, variables[name] ?? ""),
+  );
+  if (names.length === 0) return undefined;
+  const options = new Set(
+    names.map((name) => spell(name.endsWith("_PATH") ? "dir" : "bitcoindAuth")),
+  );
+  return `\`node --env-file\` and dotenv will misread ${names.join(" and ")} in .env, because only a shell can read an apostrophe together with $, \\, " or a backtick. Load .env in a shell, or choose another ${[...options].join(" and ")}.`;
 }

@@ -2,7 +2,7 @@
  * Finds and reads a lab's folder, without the code that runs a lab.
  * @module
  */
-export { formatEnvFile, quote } from "./env-file.ts";
+export { formatEnvFile } from "./env-file.ts";
 export { readExitReason } from "./exit-reason.ts";
 export { toFolderError } from "./folder-problem.ts";
 export { getLabId, splitLabId } from "./lab-id.ts";

@@ -7,8 +7,7 @@ import {
   type Log,
   type NodeMonitor,
 } from "@leaderlab/lnd-sim";
-import { program, visibleText } from "@leaderlab/options";
-import { quote } from "../folder/env-file.ts";
+import { program, quoteForShell, visibleText } from "@leaderlab/options";
 import type { Spelling } from "../messages/lab-message.ts";
 import { LogFile } from "./log-file.ts";
 
@@ -62,7 +61,7 @@ export class NodeLogs {
       const fix = `To allow it, start the lab with ${labOption}`;
       // set-node would hand over to a node without the setting, and an older standby exits when elected.
       if (sharesWallet) return `${fix}.`;
-      const dirFlag = dir === undefined ? "" : ` --dir ${quote(dir)}`;
+      const dirFlag = dir === undefined ? "" : ` --dir ${quoteForShell(dir)}`;
       return `${fix}, or run \`${program} set-node ${name} ${nodeFlag}${dirFlag}\`.`;
     };
     return {
