@@ -19,7 +19,7 @@ const readCloseType = async (lab: Lab) =>
 test("close-channel --force closes a quiet channel cooperatively, and says so", async () => {
   await using lab = await startLab({ clock: "virtual" });
   const output = await run(lab, "close-channel lnd alice --force");
-  assert.match(output, /^closed \S+ cooperatively\nhint: .*--force-always/);
+  assert.match(output, /^closed \S+ cooperatively; .*--force-always/);
   assert.equal(await readCloseType(lab), "COOPERATIVE_CLOSE");
   assert.doesNotMatch(await run(lab, "status"), /pending close/);
 });

@@ -167,7 +167,7 @@ export const closeChannelCommand: LabCommand<typeof closeFlags> = {
     const json = await api.delete<ClosedChannel>(`channels/${encodeURIComponent(point)}${query}`);
     const hint =
       flags.force && !json.isForced
-        ? "\nhint: --force applies only if a channel cannot close cooperatively. For a force close, pass --force-always."
+        ? "; --force was not needed, so pass --force-always for a force close"
         : "";
     return { json, text: formatClosed(json) + hint };
   },
