@@ -11,7 +11,7 @@ import {
 import { spellFlag } from "@leaderlab/lab/messages";
 import { CommandError, toCommandError } from "../command-line/usage-error.ts";
 import { requireRunningLab } from "../lab/find-lab.ts";
-import { isMisdirected, LabApi } from "../lab/lab-api.ts";
+import { isApiUrl, isMisdirected, LabApi } from "../lab/lab-api.ts";
 import { locateLab } from "../lab/locate-lab.ts";
 import { takeFlags } from "../lab/take-flags.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
@@ -61,8 +61,8 @@ async function findBitcoind(
 async function checkEnvironment(terminal: Terminal) {
   const { env, clock } = terminal;
   const given = readEnvironment(terminal);
-  const namedApi = env["LEADERLAB_API"];
-  if (!namedApi || !URL.canParse(namedApi)) return given;
+  const namedApi = env["LEADERLAB_API"] ?? "";
+  if (!isApiUrl(namedApi)) return given;
   const isGiven = (other: BitcoindInfo | null | undefined) =>
     other?.url === given.url && other.user === given.user && other.password === given.password;
   const location = await locateLab({}, terminal);

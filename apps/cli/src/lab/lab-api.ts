@@ -20,6 +20,11 @@ export class LabError extends CommandError {
   httpStatus?: number;
 }
 
+/** Whether `LabApi` accepts this text as a lab's URL. */
+export function isApiUrl(text: string): boolean {
+  return /^https?:\/\//i.test(text) && URL.canParse(text);
+}
+
 /** Whether a lab has refused a request because its URL has another lab's ID. */
 export function isMisdirected(error: unknown): error is LabError {
   return error instanceof LabError && error.httpStatus === 421;
@@ -39,7 +44,7 @@ export class LabApi {
    * terminal.
    */
   constructor(base: string, escapesText = false) {
-    if (!/^https?:\/\//i.test(base) || !URL.canParse(base)) {
+    if (!isApiUrl(base)) {
       throw new LabError("--api and LEADERLAB_API take a URL such as http://127.0.0.1:5170", 2);
     }
     this.#base = base.replace(/\/+$/, "");
