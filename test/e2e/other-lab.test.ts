@@ -57,6 +57,9 @@ test("a lab serves its API and page at the URL in its own .env", async () => {
   const url = other.env["LEADERLAB_API"];
   for (const path of ["", "api/lab", "/api/lab", "health"])
     assert.equal((await fetch(`${url}${path}`)).status, 200, path);
+  // The Python and Go clients strip the slash, so a relative URL replaces the ID.
+  for (const path of ["", "api/lab", "/api/lab"])
+    assert.equal((await fetch(new URL(path, url?.slice(0, -1)))).status, 200, path);
   const { output } = await run("status --json", shop, other.env);
   assert.equal(JSON.parse(output).apiUrl, other.apiUrl);
   assert.equal((await run("bitcoin-cli getblockcount", shop, other.env)).code, 0);

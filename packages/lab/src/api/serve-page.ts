@@ -22,7 +22,10 @@ export function servePage(
     );
   return [
     (request, response, next) => {
-      if (request.path === "/" && request.originalUrl.split("?")[0]?.endsWith("/")) {
+      // Under a mount path such as /learn, `express.static` first redirects to the trailing slash.
+      const canResolveAssets =
+        request.baseUrl === "" || request.originalUrl.split("?")[0]?.endsWith("/");
+      if (request.path === "/" && canResolveAssets) {
         response.type("html").send(readHtml());
       } else next();
     },

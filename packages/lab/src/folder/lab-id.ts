@@ -5,7 +5,8 @@
 import { createHash } from "node:crypto";
 import { realpathSync } from "node:fs";
 
-const idPath = /\/+labs\/([0-9a-f]+)(?=[/?]|$)/;
+/** The ID is one segment, so a relative URL still finds its route if the trailing slash was stripped. */
+const idPath = /(?<=^|^https?:\/\/[^/]+)\/lab-([0-9a-f]{12})(?=[/?]|$)/i;
 
 /** Returns the ID of the lab in `dir`. It survives `--fresh`, and a copy of the folder has another. */
 export function getLabId(dir: string): string {
@@ -14,7 +15,7 @@ export function getLabId(dir: string): string {
 
 /** Returns the URL at which only the lab with this ID answers. `apiUrl` ends with a slash. */
 export function addLabId(apiUrl: string, id: string | undefined): string {
-  return id === undefined ? apiUrl : `${apiUrl}labs/${id}/`;
+  return id === undefined ? apiUrl : `${apiUrl}lab-${id}/`;
 }
 
 /** Takes the lab's ID, if there is one, out of a URL or a request's path. */
