@@ -7,12 +7,13 @@ import {
   LabFolderError,
   type LabInfo,
   readLabInfo,
+  splitLabId,
 } from "@leaderlab/lab/folder";
 import { spellFlag } from "@leaderlab/lab/messages";
 import { CommandError, toCommandError } from "../command-line/usage-error.ts";
 import { requireRunningLab } from "../lab/find-lab.ts";
-import { isApiUrl, isMisdirected, LabApi } from "../lab/lab-api.ts";
-import { locateLab } from "../lab/locate-lab.ts";
+import { LabApi, LabError } from "../lab/lab-api.ts";
+import { findEnvLab, locateLab } from "../lab/locate-lab.ts";
 import { takeFlags } from "../lab/take-flags.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 
@@ -41,41 +42,38 @@ async function findBitcoind(
   args: readonly string[],
   terminal: Terminal,
 ) {
-  const { env, clock } = terminal;
+  const { clock } = terminal;
   const namesLab = (flags.dir ?? flags.api) !== undefined;
-  if (!namesLab && args.some((text) => /^--?rpc(port|connect|user|password)=/.test(text)))
-    return readEnvironment(terminal);
-  if (!namesLab && env["BITCOIND_RPC_URL"]) return checkEnvironment(terminal);
+  if (!namesLab && (await hasOwnTarget(args, terminal))) return readEnvironment(terminal);
   const location = await locateLab(flags, terminal);
   if ("dir" in location) return watchLab(location.dir, clock);
   if (namesLab) return askLab(location.api);
   return withTimeout(clock, lookupTimeoutMs, (signal) => askLab(location.api, signal)).catch(
     (error) => {
-      if (isMisdirected(error)) throw error;
+      // Another lab has refused the URL, and may have bitcoind's port too.
+      if (error instanceof LabError && error.httpStatus === 421) throw error;
       return readEnvironment(terminal);
     },
   );
 }
 
-/** Returns the bitcoind that the variables name, unless they are those of a lab that has left that port. */
-async function checkEnvironment(terminal: Terminal) {
+/**
+ * Whether the user has pointed bitcoin-cli at a server. Variables that lead to a lab's bitcoind do not
+ * count, because they may come from the `.env` of a lab that has left that port to another.
+ */
+async function hasOwnTarget(args: readonly string[], terminal: Terminal): Promise<boolean> {
   const { env, clock } = terminal;
-  const given = readEnvironment(terminal);
-  const namedApi = env["LEADERLAB_API"] ?? "";
-  if (!isApiUrl(namedApi)) return given;
+  if (args.some((text) => /^--?rpc(port|connect|user|password)=/.test(text))) return true;
+  if (!env["BITCOIND_RPC_URL"]) return false;
+  const { url, user, password } = readEnvironment(terminal);
   const isGiven = (other: BitcoindInfo | null | undefined) =>
-    other?.url === given.url && other.user === given.user && other.password === given.password;
-  const location = await locateLab({}, terminal);
-  if ("dir" in location && isGiven(readLabInfo(getLabPaths(location.dir))?.bitcoind))
-    return watchLab(location.dir, clock);
-  const ask = (url: string) => withTimeout(clock, lookupTimeoutMs, (signal) => askLab(url, signal));
-  await ask(namedApi).catch(async (error) => {
-    if (!isMisdirected(error)) return;
-    // The variables may have been set by hand, for a bitcoind that is no lab's.
-    const other = await ask(new LabApi(namedApi).url).catch(() => undefined);
-    if (other?.url === given.url) throw error;
-  });
-  return given;
+    other?.url === url && other.user === user && other.password === password;
+  const dir = findEnvLab(env);
+  if (dir !== undefined && isGiven(readLabInfo(getLabPaths(dir))?.bitcoind)) return false;
+  const { id, url: anyLab } = splitLabId(env["LEADERLAB_API"] ?? "");
+  if (id === undefined) return true;
+  const asked = withTimeout(clock, lookupTimeoutMs, (signal) => askLab(anyLab, signal));
+  return !isGiven(await asked.catch(() => undefined));
 }
 
 async function askLab(url: string, signal?: AbortSignal): Promise<BitcoindInfo> {

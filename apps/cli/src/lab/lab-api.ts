@@ -20,16 +20,6 @@ export class LabError extends CommandError {
   httpStatus?: number;
 }
 
-/** Whether `LabApi` accepts this text as a lab's URL. */
-export function isApiUrl(text: string): boolean {
-  return /^https?:\/\//i.test(text) && URL.canParse(text);
-}
-
-/** Whether a lab has refused a request because its URL has another lab's ID. */
-export function isMisdirected(error: unknown): error is LabError {
-  return error instanceof LabError && error.httpStatus === 421;
-}
-
 /** The HTTP statuses with which a lab refuses its input. A 409 means that the operation failed. */
 const badInputStatuses: ReadonlySet<number> = new Set([400, 404, 413]);
 
@@ -44,7 +34,7 @@ export class LabApi {
    * terminal.
    */
   constructor(base: string, escapesText = false) {
-    if (!isApiUrl(base)) {
+    if (!/^https?:\/\//i.test(base) || !URL.canParse(base)) {
       throw new LabError("--api and LEADERLAB_API take a URL such as http://127.0.0.1:5170", 2);
     }
     this.#base = base.replace(/\/+$/, "");

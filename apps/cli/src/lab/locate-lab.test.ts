@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, parse } from "node:path";
+import { join, parse, relative } from "node:path";
 import { type TestContext, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
 import { lockForOwner } from "@leaderlab/files";
@@ -50,7 +50,7 @@ for (const [state, variable, winners] of table)
   for (const [index, [rival, reply]] of Object.entries(rivals).entries())
     test(`the project's lab is ${state}, LEADERLAB_API is ${variable}, and ${rival} answers`, async (t) => {
       const { manifest, info } = enterProject(t, "src");
-      writeFileSync(info, JSON.stringify({ ...labInfo, id: "1d" }));
+      writeFileSync(info, JSON.stringify({ ...labInfo, id: "0123456789ab" }));
       t.after(
         await interceptRequests(t.mock, (_, response) => response.end(JSON.stringify(reply))),
       );
@@ -68,22 +68,56 @@ for (const [state, variable, winners] of table)
       assert.deepEqual(await locateLab({ api: "y" }, terminal), { api: "y" });
     });
 
+/** Locates a lab with these variables, while `reply` is the status at every URL. */
+async function locateWith(t: TestContext, env: Record<string, string>, reply: object = {}) {
+  const restore = await interceptRequests(t.mock, (_, sent) => sent.end(JSON.stringify(reply)));
+  return locateLab({}, { env, clock, err: assert.fail }).finally(restore);
+}
+
+const withId = (url: string, id: string) => `${url}lab-${id}/`;
+const otherId = "0123456789ab";
+
 test("a URL with the ID of the project's lab means that lab, whatever its port", async (t) => {
   const { dir, info } = enterProject(t, "src");
   writeFileSync(info, JSON.stringify(labInfo));
-  t.after(await interceptRequests(t.mock, (_, response) => response.writeHead(421).end("{}")));
-  const locate = (api: string) =>
-    locateLab({}, { env: { LEADERLAB_API: api }, clock, err: assert.fail });
-  assert.deepEqual(await locate(`${otherUrl}labs/${getLabId(dir)}/`), ownLab);
-  assert.deepEqual(await locate(`${ownUrl}labs/1d/`), { api: `${ownUrl}labs/1d/` });
+  assert.deepEqual(await locateWith(t, { LEADERLAB_API: withId(otherUrl, getLabId(dir)) }), ownLab);
+  const api = withId(ownUrl, otherId);
+  assert.deepEqual(await locateWith(t, { LEADERLAB_API: api }), { api });
 });
 
-test("the .env of an earlier release, which has no ID, never leads to another project's lab", async (t) => {
-  writeFileSync(enterProject(t, "src").info, JSON.stringify(labInfo));
-  const reply = JSON.stringify(rivals["another project's lab"]);
-  t.after(await interceptRequests(t.mock, (_, response) => response.end(reply)));
-  const terminal = { env: { LEADERLAB_API: ownUrl }, clock, err: assert.fail };
-  assert.deepEqual(await locateLab({}, terminal), ownLab);
+test("the .env in a moved or copied project means the lab in that project", async (t) => {
+  const original = { pid: 1, dir: tmpdir() };
+  writeFileSync(enterProject(t, "src").info, JSON.stringify({ ...labInfo, id: otherId, pid: 1 }));
+  for (const reply of [{}, original, { ...original, pid: 2 }]) {
+    const env = { LEADERLAB_API: withId(ownUrl, otherId) };
+    assert.deepEqual(await locateWith(t, env, reply), ownLab);
+  }
+});
+
+test("a container that mounts a running lab's folder keeps the URL that it was given", async (t) => {
+  const { dir, info, manifest } = enterProject(t, "src");
+  const id = getLabId(dir);
+  writeFileSync(info, JSON.stringify({ ...labInfo, id, pid: 1 }));
+  const lock = await lockForOwner(manifest, { clock, timeoutMs: 1000 });
+  t.after(() => lock?.release());
+  for (const [api, reply] of [
+    [withId("http://lab:5170/", id), { pid: 1, dir }],
+    [withId(ownUrl, id), { pid: 1, dir: join(dir, "on-the-host") }],
+  ] as const)
+    assert.deepEqual(await locateWith(t, { LEADERLAB_API: api }, reply), { api });
+});
+
+test("the .env of an earlier release, which has no ID, never leads to another lab", async (t) => {
+  const { dir, info } = enterProject(t, "src");
+  writeFileSync(info, JSON.stringify({ ...labInfo, pid: 2 }));
+  const url = { LEADERLAB_API: ownUrl };
+  assert.deepEqual(await locateWith(t, url, rivals["another project's lab"]), ownLab);
+  const env = { ...url, LND_CERT_PATH: join(dir, "nodes", "lnd-1", "tls.cert") };
+  for (const cwd of [join(dir, "..", "src"), parse(dir).root]) {
+    t.mock.method(process, "cwd", () => cwd);
+    for (const reply of Object.values(rivals))
+      assert.deepEqual(await locateWith(t, env, reply), { dir: relative(cwd, dir) });
+  }
 });
 
 test("without a project's lab, LEADERLAB_API comes before the default port", async (t) => {

@@ -1,5 +1,5 @@
-import { statSync } from "node:fs";
-import { basename, dirname, join, relative } from "node:path";
+import { existsSync, statSync } from "node:fs";
+import { basename, dirname, join, relative, resolve } from "node:path";
 import {
   getLabId,
   getLabPaths,
@@ -32,18 +32,17 @@ export async function locateLab(
   if (flags.api !== undefined) return { api: flags.api };
   const namedApi = env["LEADERLAB_API"];
   const api = namedApi || defaultApi;
+  const envDir = findEnvLab(env);
+  if (envDir !== undefined) return (await needsUrl(envDir, api, clock)) ? { api } : { dir: envDir };
   const dir = findProjectLab();
   if (dir === undefined) return { api };
 
   const client = new LabApi(api);
   const paths = getLabPaths(dir);
   const { apiUrl: ownUrl, id: ownId } = readLabInfo(paths) ?? {};
-  const { id } = splitLabId(api);
-  // A shell that has loaded the lab's .env still means that lab after it has stopped or changed ports.
-  const mayMeanOwn = id === undefined ? ownUrl === client.url : id === getLabId(dir);
-  if (namedApi && !mayMeanOwn) return { api };
+  if (namedApi && (ownUrl !== client.url || splitLabId(api).id !== undefined)) return { api };
   const isRunning = await isLabRunning(dir);
-  if (isRunning && (!namedApi || id !== undefined) && ownUrl !== undefined) return { dir };
+  if (isRunning && !namedApi && ownUrl !== undefined) return { dir };
 
   const answer = await tryReadStatus(client, clock);
   if (answer?.pid === undefined) return { dir };
@@ -60,6 +59,32 @@ export async function locateLab(
   return { api };
 }
 
+/** Returns the relative path of the lab whose `.env` is loaded, if that can be told. */
+export function findEnvLab(env: Terminal["env"]): string | undefined {
+  const { id, url } = splitLabId(env["LEADERLAB_API"] ?? "");
+  // The .env of an earlier release has no ID, but its paths lead to its folder.
+  const start = id === undefined ? env["LND_CERT_PATH"] : ".";
+  const dir = url && start ? findProjectLab(start) : undefined;
+  if (dir === undefined) return undefined;
+  const info = readLabInfo(getLabPaths(dir));
+  if (id === undefined) return info?.id === undefined && info?.apiUrl === url ? dir : undefined;
+  // A folder that was moved or copied has its old ID in .env and lab.json until it starts.
+  return id === info?.id || id === getLabId(dir) ? dir : undefined;
+}
+
+/**
+ * Whether the lab in `dir` answers at `api`, but its `lab.json` would not lead there. That happens in
+ * a container that mounts the folder, or if the file is lost.
+ */
+async function needsUrl(dir: string, api: string, clock: Terminal["clock"]): Promise<boolean> {
+  const client = new LabApi(api);
+  const answer = await tryReadStatus(client, clock);
+  if (answer?.pid === undefined) return false;
+  const info = readLabInfo(getLabPaths(dir));
+  if (info === undefined) return true;
+  return answer.pid === info.pid && (info.apiUrl !== client.url || !existsSync(answer.dir ?? ""));
+}
+
 /** Returns the relative path of the project's lab if it is running. */
 export async function findRunningProjectLab(): Promise<string | undefined> {
   const dir = findProjectLab();
@@ -67,10 +92,10 @@ export async function findRunningProjectLab(): Promise<string | undefined> {
 }
 
 /**
- * Returns the relative path of the nearest lab folder: `.lab` in the working directory or above it,
- * or the lab that contains the working directory.
+ * Returns the relative path of the lab folder that is nearest to `start`: a `.lab` there or above it,
+ * or the lab that contains it.
  */
-export function findProjectLab(): string | undefined {
+export function findProjectLab(start = "."): string | undefined {
   let cwd: string;
   try {
     cwd = process.cwd();
@@ -78,7 +103,7 @@ export function findProjectLab(): string | undefined {
     // The working directory was deleted.
     return undefined;
   }
-  for (let folder = cwd; ; folder = dirname(folder)) {
+  for (let folder = resolve(cwd, start); ; folder = dirname(folder)) {
     const dir = [join(folder, projectLabName), folder].find(isOwnLab);
     if (dir !== undefined) return relative(cwd, dir) || ".";
     if (dirname(folder) === folder) return undefined;
