@@ -334,7 +334,8 @@ class LightningLab:
 
     def _snapshot(self) -> Any:
         # The snapshot names only an elected leader, and a single node leads without an election.
-        return {**self._request("snapshot"), "leader": self._request("lab")["leader"]}
+        snapshot = self._request("snapshot")
+        return {**snapshot, "leader": snapshot["leader"] or self._request("lab")["leader"]}
 
     def _request(self, path: str, body: dict[str, Any] | None = None) -> Any:
         return self._send("GET", path, None) if body is None else self._send("POST", path, _without_none(body))

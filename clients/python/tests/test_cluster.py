@@ -53,3 +53,13 @@ def test_a_wait_for_a_leader_that_cannot_come_says_what_each_node_is_doing(monke
 def test_a_lab_needs_a_node():
     with pytest.raises(ValueError, match="at least 1"):
         LightningLab(nodes=0)
+
+
+def test_lnd_is_still_the_old_leader_while_nobody_has_succeeded_it():
+    with LightningLab("--ttl=2s", nodes=2) as lab:
+        first = lab.wait_for_leader()
+        lab.node("lnd-2" if first.name == "lnd-1" else "lnd-1").kill()
+        first.pause()
+        lightning._wait_until(60, lambda: lab._request("lab")["leader"] is None)
+        assert lab._request("lab")["leader"] is None
+        assert lab.node("lnd") == first
