@@ -167,7 +167,7 @@ export const closeChannelCommand: LabCommand<typeof closeFlags> = {
     const json = await api.delete<ClosedChannel>(`channels/${encodeURIComponent(point)}${query}`);
     const hint =
       flags.force && !json.isForced
-        ? "; --force was not needed, so pass --force-always for a force close"
+        ? "; to force close a quiet channel, pass --force-always"
         : "";
     return { json, text: formatClosed(json) + hint };
   },
