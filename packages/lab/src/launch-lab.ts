@@ -177,7 +177,9 @@ async function publish({ info, settings, nodes }: RunningLab): Promise<void> {
   if (!settings.isTransient) return stored.publish(info);
   // Apart from the nodes, the connection details stay those of the lab's last start.
   const apiUrl = `http://${settings.apiListen}:${settings.webPort}/`;
-  return stored.publish({ ...info, apiUrl, ...readLabInfo(stored.paths), nodes: info.nodes });
+  const last = readLabInfo(stored.paths);
+  const { id } = last ?? info;
+  return stored.publish({ ...info, apiUrl, ...last, id, nodes: info.nodes });
 }
 
 async function publishAtStart(lab: RunningLab, { spell, warn }: LaunchContext): Promise<void> {

@@ -166,9 +166,7 @@ export const closeChannelCommand: LabCommand<typeof closeFlags> = {
     const query = toQuery(flags["force-always"] ? "always" : flags.force);
     const json = await api.delete<ClosedChannel>(`channels/${encodeURIComponent(point)}${query}`);
     const hint =
-      flags.force && !json.isForced
-        ? "; to force close a quiet channel, pass --force-always"
-        : "";
+      flags.force && !json.isForced ? "; to force close a quiet channel, pass --force-always" : "";
     return { json, text: formatClosed(json) + hint };
   },
 };
