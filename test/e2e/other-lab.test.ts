@@ -49,15 +49,18 @@ test("elsewhere, the other lab refuses each command, and any other client", asyn
     assert.match(output, /the lab in \S+wallet now has its port/, line);
     assert.equal(code, 1, line);
   }
-  const response = await fetch(`${staleEnv["LEADERLAB_API"]}api/chain/mine`, { method: "POST" });
+  const response = await fetch(`${staleEnv["LEADERLAB_LAB_URL"]}api/chain/mine`, {
+    method: "POST",
+  });
   assert.deepEqual([response.status, other.status().height], [421, height]);
 });
 
 test("a lab serves its API and page at the URL in its own .env", async () => {
-  const url = other.env["LEADERLAB_API"];
+  assert.equal(other.env["LEADERLAB_API"], other.apiUrl);
+  const url = other.env["LEADERLAB_LAB_URL"];
   for (const path of ["", "api/lab", "/api/lab", "health"])
     assert.equal((await fetch(`${url}${path}`)).status, 200, path);
-  // The Python and Go clients strip the slash, so a relative URL replaces the ID.
+  // If a client strips the slash, a relative URL replaces the ID.
   for (const path of ["", "api/lab", "/api/lab"])
     assert.equal((await fetch(new URL(path, url?.slice(0, -1)))).status, 200, path);
   const { output } = await run("status --json", shop, other.env);
@@ -66,7 +69,7 @@ test("a lab serves its API and page at the URL in its own .env", async () => {
 });
 
 test("a URL without an ID reaches whichever lab has the port, and the command names that lab", async () => {
-  const { code, output } = await run("mine 1", shop, { ...staleEnv, LEADERLAB_API: other.apiUrl });
+  const { code, output } = await run("mine 1", shop, { ...staleEnv, LEADERLAB_LAB_URL: "" });
   assert.match(output, /using the lab in \S+wallet\./);
   assert.equal(code, 0);
 });
@@ -75,7 +78,7 @@ test("the .env of 0.9.0 means its own lab, also after a command has changed that
   const path = join(shop, ".lab", "lab.json");
   const { id: _, ...info } = JSON.parse(readFileSync(path, "utf8"));
   writeFileSync(path, JSON.stringify(info));
-  const env = { ...staleEnv, LEADERLAB_API: info.apiUrl };
+  const env = { ...staleEnv, LEADERLAB_LAB_URL: "" };
   assert.match((await run("add-peer bob", folder.path, env)).output, /^added bob/m);
   assert.match((await run("mine 1", folder.path, env)).output, /shop.\.lab is not running/);
 });

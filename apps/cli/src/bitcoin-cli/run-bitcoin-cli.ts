@@ -13,7 +13,7 @@ import { spellFlag } from "@leaderlab/lab/messages";
 import { CommandError, toCommandError } from "../command-line/usage-error.ts";
 import { requireRunningLab } from "../lab/find-lab.ts";
 import { LabApi, LabError } from "../lab/lab-api.ts";
-import { findEnvLab, locateLab } from "../lab/locate-lab.ts";
+import { findEnvLab, locateLab, readNamedApi } from "../lab/locate-lab.ts";
 import { takeFlags } from "../lab/take-flags.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 
@@ -70,7 +70,7 @@ async function hasOwnTarget(args: readonly string[], terminal: Terminal): Promis
     other?.url === url && other.user === user && other.password === password;
   const dir = findEnvLab(env);
   if (dir !== undefined && isGiven(readLabInfo(getLabPaths(dir))?.bitcoind)) return false;
-  const { id, url: anyLab } = splitLabId(env["LEADERLAB_API"] ?? "");
+  const { id, url: anyLab } = splitLabId(readNamedApi(env));
   if (id === undefined) return true;
   const asked = withTimeout(clock, lookupTimeoutMs, (signal) => askLab(anyLab, signal));
   return !isGiven(await asked.catch(() => undefined));

@@ -85,6 +85,14 @@ test("a URL with the ID of the project's lab means that lab, whatever its port",
   assert.deepEqual(await locateWith(t, { LEADERLAB_API: api }), { api });
 });
 
+test("the ID in LEADERLAB_LAB_URL counts only while LEADERLAB_API has the same address", async (t) => {
+  enterProject(t, "src");
+  const api = withId(ownUrl, otherId);
+  const locate = (url: string) => locateWith(t, { LEADERLAB_API: url, LEADERLAB_LAB_URL: api });
+  assert.deepEqual(await locate(ownUrl), { api });
+  assert.deepEqual(await locate(otherUrl), { api: otherUrl });
+});
+
 test("the .env in a moved or copied project means the lab in that project", async (t) => {
   const original = { pid: 1, dir: tmpdir() };
   writeFileSync(enterProject(t, "src").info, JSON.stringify({ ...labInfo, id: otherId, pid: 1 }));

@@ -30,7 +30,7 @@ export async function locateLab(
 ): Promise<LabLocation> {
   if (flags.dir !== undefined) return { dir: flags.dir };
   if (flags.api !== undefined) return { api: flags.api };
-  const namedApi = env["LEADERLAB_API"];
+  const namedApi = readNamedApi(env);
   const api = namedApi || defaultApi;
   const envDir = findEnvLab(env);
   if (envDir !== undefined) return (await needsUrl(envDir, api, clock)) ? { api } : { dir: envDir };
@@ -59,9 +59,18 @@ export async function locateLab(
   return { api };
 }
 
+/**
+ * Returns LEADERLAB_API, or "" if it is not set. The URL gets the lab's ID from LEADERLAB_LAB_URL,
+ * unless the user has since pointed LEADERLAB_API elsewhere.
+ */
+export function readNamedApi(env: Terminal["env"]): string {
+  const { LEADERLAB_API: api = "", LEADERLAB_LAB_URL: withId = "" } = env;
+  return splitLabId(withId).url === api ? withId : api;
+}
+
 /** Returns the relative path of the lab whose `.env` is loaded, if that can be told. */
 export function findEnvLab(env: Terminal["env"]): string | undefined {
-  const { id, url } = splitLabId(env["LEADERLAB_API"] ?? "");
+  const { id, url } = splitLabId(readNamedApi(env));
   // The .env of an earlier release has no ID, but its paths lead to its folder.
   const start = id === undefined ? env["LND_CERT_PATH"] : ".";
   const dir = url && start ? findProjectLab(start) : undefined;

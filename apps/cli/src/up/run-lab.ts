@@ -13,7 +13,7 @@ import {
 } from "../command-line/usage-error.ts";
 import { addFolderToError } from "../files/folder-error.ts";
 import { checkTimelineFile, recordTimeline } from "../files/record-timeline.ts";
-import { findProjectLab } from "../lab/locate-lab.ts";
+import { findProjectLab, readNamedApi } from "../lab/locate-lab.ts";
 import { version } from "../process/version.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { renderEvent } from "../terminal/event-line.ts";
@@ -150,7 +150,8 @@ function describeLocation(
 ) {
   const projectLab = findProjectLab();
   const hasProjectLab = projectLab !== undefined;
-  const envApi = env["LEADERLAB_API"] === own["LEADERLAB_API"] ? apiUrl : env["LEADERLAB_API"];
+  const namedApi = readNamedApi(env);
+  const envApi = namedApi === own["LEADERLAB_LAB_URL"] ? apiUrl : namedApi;
   const location = { apiUrl, envApi, hasProjectLab };
   if (dir === undefined) return location;
   const isProjectLab = projectLab !== undefined && resolve(projectLab) === resolve(dir);

@@ -15,7 +15,8 @@ export function toEnvironment(
   const node = info.nodes.length > 0 && getDefaultNode(info);
   return {
     ...(node && toNodeVariables({ ...node, network: info.network, pubkey: node.pubkey ?? "" })),
-    LEADERLAB_API: addLabId(info.apiUrl, info.id),
+    LEADERLAB_API: info.apiUrl,
+    LEADERLAB_LAB_URL: addLabId(info.apiUrl, info.id),
     ...(info.bitcoind && toBitcoindVariables(info.bitcoind)),
   };
 }

@@ -1,6 +1,6 @@
 /**
- * A port does not identify a lab, because the next lab takes it over. So the API's URL in `.env` has
- * the lab's ID in its path, and every other lab refuses it.
+ * A port does not identify a lab, because the next lab takes it over. So `.env` also has a URL with
+ * the lab's ID in its path, which every other lab refuses.
  */
 import { createHash } from "node:crypto";
 import { realpathSync } from "node:fs";
