@@ -9,6 +9,7 @@ import {
   cliHelp,
   readCliOptions,
 } from "./cli-options.ts";
+import { readCookie } from "./cookie.ts";
 import { formatInfo } from "./format-info.ts";
 import { formatJson, isJsonObject, type JsonNumber, parseJson } from "./protocol/json.ts";
 import { errorCodes } from "./protocol/rpc-error.ts";
@@ -139,7 +140,7 @@ async function callMethod(
     const target =
       typeof defaults === "function" ? await defaults() : options.overrideConnection(defaults);
     const outcome = typeof target === "string" ? target : await send(target);
-    if (typeof outcome !== "string") return readResult(outcome.status, outcome.text);
+    if (typeof outcome !== "string") return readResult(outcome, options);
     if (clock.now() >= deadline)
       throw new CliError(
         `error: ${options.waitMs > 0 ? "timeout on transient error: " : ""}${outcome}`,
@@ -176,7 +177,15 @@ async function post(
   }
 }
 
-function readResult(status: number, text: string): unknown {
+function readResult(
+  { status, text }: { readonly status: number; readonly text: string },
+  { cookiePath }: CliOptions,
+): unknown {
+  if (status === 401 && cookiePath !== undefined && readCookie(cookiePath) === undefined) {
+    throw new CliError(
+      `error: Could not locate RPC credentials. No authentication cookie could be found, and RPC password is not set.  See -rpcpassword.  Cookie file: (${cookiePath})`,
+    );
+  }
   if (status === 401)
     throw new CliError("error: Authorization failed: Incorrect rpcuser or rpcpassword");
   if (status === 503) throw new CliError(`error: Server response: ${text}`);

@@ -1,3 +1,7 @@
+import { homedir } from "node:os";
+import { resolve } from "node:path";
+import { readCookie } from "./cookie.ts";
+
 /** Where a bitcoind listens, and its credentials. */
 export interface Connection {
   /** The server's URL, such as `http://127.0.0.1:18443`. */
@@ -10,6 +14,8 @@ export interface Connection {
 export interface CliOptions {
   /** Applies the command line's connection flags to a default. Throws a CliError. */
   overrideConnection(defaults: Connection): Connection;
+  /** The cookie file that the command line names, if it has no password. */
+  readonly cookiePath: string | undefined;
   readonly wallet: string | undefined;
   readonly isNamed: boolean;
   readonly generates: boolean;
@@ -36,10 +42,22 @@ const valueFlags = [
   "rpcwaittimeout",
   "rpcclienttimeout",
   "chain",
+  "datadir",
+  "rpccookiefile",
 ];
-const switches = ["regtest", "named", "generate", "getinfo", "rpcwait", "help", "h", "?"];
-/** Flags about bitcoind's files, of which there are none, and about colour. */
-const ignoredFlags = ["datadir", "conf", "noconf", "rpccookiefile", "norpccookiefile", "color"];
+const switches = [
+  "regtest",
+  "named",
+  "generate",
+  "getinfo",
+  "rpcwait",
+  "norpccookiefile",
+  "help",
+  "h",
+  "?",
+];
+/** Flags about bitcoin.conf, which is not read, and about colour. */
+const ignoredFlags = ["conf", "noconf", "color"];
 const unsupportedFlags = [
   "netinfo",
   "addrinfo",
@@ -71,10 +89,12 @@ Options:
   -rpcconnect=<ip>       The server's address (default: 127.0.0.1)
   -rpcport=<port>        The server's port (default: 18443)
   -rpcuser=<user>, -rpcpassword=<pw>
+  -datadir=<dir>         Without -rpcpassword, use the cookie in <dir>/regtest/.cookie
+  -rpccookiefile=<file>  Use this cookie instead. A relative path starts at <dir>/regtest
   -rpcwait               Wait until the lab is ready, even if it does not exist yet
   -rpcwaittimeout=<n>    Give up waiting after n seconds
   -rpcclienttimeout=<n>  The timeout of a request in seconds (default: 900)
-  -regtest, -chain=regtest, -datadir=<dir>, -conf=<file>, -rpccookiefile=<file>, -color=<when>
+  -regtest, -chain=regtest, -conf=<file>, -color=<when>
                          Accepted without effect
 `;
 
@@ -122,6 +142,14 @@ function readUrl(flags: ReadonlyMap<string, string>, defaultUrl: string): string
   return url.origin;
 }
 
+/** Mirrors: Bitcoin Core GetAuthCookieFile. Deviates: only a flag makes it look for a cookie. */
+function findCookie(flags: ReadonlyMap<string, string>): string | undefined {
+  const [folder, file] = [flags.get("datadir"), flags.get("rpccookiefile")];
+  if (flags.get("rpcpassword") || flags.has("norpccookiefile") || !(folder || file))
+    return undefined;
+  return resolve(folder || resolve(homedir(), ".bitcoin"), "regtest", file || ".cookie");
+}
+
 /** Parses a command line. Throws a CliError. */
 export function readCliOptions(argv: readonly string[]): CliOptions {
   const { flags, args } = readFlags(argv);
@@ -132,12 +160,15 @@ export function readCliOptions(argv: readonly string[]): CliOptions {
       throw new CliError(`error: -${name} takes a number of seconds, not "${text}"`);
     return Math.min(Number(text) || maxWaitSeconds, maxWaitSeconds) * 1000;
   };
+  const cookiePath = findCookie(flags);
   return {
     overrideConnection: (defaults) => ({
       url: readUrl(flags, defaults.url),
       user: flags.get("rpcuser") ?? defaults.user,
       password: flags.get("rpcpassword") ?? defaults.password,
+      ...(cookiePath !== undefined && readCookie(cookiePath)),
     }),
+    cookiePath,
     wallet: flags.get("rpcwallet"),
     isNamed: isOn("named"),
     generates: isOn("generate"),

@@ -3,8 +3,10 @@ import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { type AddressInfo, isIPv6 } from "node:net";
 import { unescape as decodePercent } from "node:querystring";
+import type { Random } from "@leaderlab/clock";
 import { BodyTooLargeError, readBody } from "@leaderlab/files/streams";
 import type { Ledger } from "@leaderlab/ledger";
+import { createCookie, removeCookie, writeCookie } from "./cookie.ts";
 import { createJsonRpc, type HttpReply, type JsonRpcHandler } from "./json-rpc.ts";
 
 /** Options of `startBitcoind`. */
@@ -16,6 +18,8 @@ export interface BitcoindOptions {
   readonly port: number;
   readonly user: string;
   readonly password: string;
+  /** Where to keep a cookie file while the server runs, and the source of its new password. */
+  readonly cookie?: { readonly path: string; readonly random: Random };
   /** Makes the ledger's changes durable. Each response waits for it. */
   readonly save?: () => Promise<void> | undefined;
 }
@@ -32,16 +36,25 @@ const maxConnections = 1000;
 /** Mirrors: bitcoind -rpcservertimeout. */
 const idleTimeoutMs = 30_000;
 
-/** Serves bitcoind's JSON-RPC for a ledger. Rejects if the port is not available. */
+/** Serves bitcoind's JSON-RPC for a ledger. Rejects if it cannot listen or write its cookie. */
 export async function startBitcoind(options: BitcoindOptions): Promise<BitcoindServer> {
-  const { ledger, host = "127.0.0.1", port } = options;
+  const { ledger, host = "127.0.0.1", port, user, password } = options;
+  const cookie = options.cookie && createCookie(options.cookie.path, options.cookie.random);
+  const accepted = [`${user}:${password}`, ...(cookie ? [cookie.credentials] : [])];
   const handle = createJsonRpc(ledger);
   const server = createServer({ keepAliveTimeout: idleTimeoutMs }, async (request, response) => {
-    send(response, await serve(request, handle, options).catch(describeFailure));
+    send(response, await serve(request, handle, accepted, options).catch(describeFailure));
   });
   server.maxConnections = maxConnections;
   await once(server.listen(port, host), "listening");
+  try {
+    if (cookie) writeCookie(cookie);
+  } catch (error) {
+    server.close();
+    throw error;
+  }
   const stop = async () => {
+    if (cookie) removeCookie(cookie);
     const closed = new Promise((resolve) => server.close(resolve));
     server.closeAllConnections();
     await closed;
@@ -54,7 +67,8 @@ export async function startBitcoind(options: BitcoindOptions): Promise<BitcoindS
 async function serve(
   request: IncomingMessage,
   handle: JsonRpcHandler,
-  { user, password, save }: BitcoindOptions,
+  accepted: readonly string[],
+  { save }: BitcoindOptions,
 ): Promise<HttpReply> {
   const [isKnownPath, encodedName] = /^\/(?:wallet\/(.*))?$/.exec(request.url ?? "") ?? [];
   if (!isKnownPath) return { status: 404, body: "" };
@@ -64,7 +78,8 @@ async function serve(
   if (request.headers["sec-fetch-site"] === "cross-site") return { status: 403, body: "" };
   const [, token = ""] = /^Basic\s+(\S+)/.exec(request.headers.authorization ?? "") ?? [];
   const hash = (data: string | Buffer) => createHash("sha256").update(data).digest();
-  if (!timingSafeEqual(hash(Buffer.from(token, "base64")), hash(`${user}:${password}`)))
+  const given = hash(Buffer.from(token, "base64"));
+  if (!accepted.some((credentials) => timingSafeEqual(given, hash(credentials))))
     return { status: 401, body: "" };
   const body = await readBody(request.iterator({ destroyOnReturn: false }), maxBodyBytes);
   const reply = await handle(

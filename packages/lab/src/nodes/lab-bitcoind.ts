@@ -1,4 +1,5 @@
 import { EventEmitter, once } from "node:events";
+import { join } from "node:path";
 import type { BitcoindOptions, BitcoindServer } from "@leaderlab/bitcoind";
 import type { Random } from "@leaderlab/clock";
 import type { LightningNetwork } from "@leaderlab/lnd-sim";
@@ -47,8 +48,13 @@ export class LabBitcoind {
     await once(this.#changes, state, { signal }).catch(() => signal.throwIfAborted());
   }
 
-  /** Begins to serve the lab's chain, unless the settings turn that off. */
-  async serve(settings: LabSettings, lightning: LightningNetwork, random: Random): Promise<void> {
+  /** Begins to serve the lab's chain, unless the settings turn that off. `folder` holds the nodes' folders. */
+  async serve(
+    settings: LabSettings,
+    lightning: LightningNetwork,
+    random: Random,
+    folder: string,
+  ): Promise<void> {
     const { bitcoindPort: port, bitcoindAuth, listen: host, seed, isTransient } = settings;
     const { ledger } = lightning;
     if (port === undefined || ledger === undefined || isTransient) return;
@@ -61,11 +67,13 @@ export class LabBitcoind {
       user: defaultBitcoind.user,
       password: String(records.get(passwordKey)),
     };
-    const options = { ledger, host, port, user, password, save: () => lightning.save?.() };
+    const cookiePath = join(folder, bitcoindName, "regtest", ".cookie");
+    const cookie = { path: cookiePath, random };
+    const options = { ledger, host, port, user, password, cookie, save: () => lightning.save?.() };
     const { url } = await this.#listen(options);
     // A restart keeps the port, even if it was a free one.
     this.#options = { ...options, port: Number(/\d+$/.exec(url)?.[0]) };
-    this.info = { url, user, password };
+    this.info = { url, user, password, cookiePath };
   }
 
   /** Applies an action. As for a peer, it is no error to repeat one. */
