@@ -1,6 +1,8 @@
 /** Tests what another project's suite needs from a lab: fixed credentials, its own ports and slow payments. */
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { type Lab, type LabOptions, startLab } from "@leaderlab/lab";
 import { freePort } from "../harness/free-port.ts";
@@ -67,6 +69,25 @@ test("a lab without nodes serves bitcoind, and remembers its seed for the peers 
   assert.deepEqual(readCredentials(lab, "alice"), committed.alice);
   await lab.removePeer("alice");
   assert.notEqual((await lab.addPeer("alice")).pubkey, committed.alice.pubkey);
+});
+
+test("bitcoind has a new cookie after each start, even with a seed", async () => {
+  using folder = temporaryFolder();
+  await using lab = await startLab({ dir: folder.path, nodes: 0, seed: 7 });
+  const path = join(folder.path, "nodes", "bitcoind", "regtest", ".cookie");
+  assert.equal(lab.env["BITCOIND_COOKIE_PATH"], path);
+  const callWith = async (cookie: string) => {
+    const headers = { authorization: `Basic ${btoa(cookie)}`, connection: "close" };
+    const body = '{"id":1,"method":"getblockcount"}';
+    return (await fetch(String(lab.env["BITCOIND_RPC_URL"]), { method: "POST", headers, body }))
+      .status;
+  };
+  const first = readFileSync(path, "utf8");
+  assert.equal(await callWith(first), 200);
+  await lab.node("bitcoind").stop();
+  assert.equal(existsSync(path), false);
+  await lab.node("bitcoind").start();
+  assert.deepEqual([await callWith(first), await callWith(readFileSync(path, "utf8"))], [401, 200]);
 });
 
 test("nodes have the ports that are given by name, until the option is set again", async () => {

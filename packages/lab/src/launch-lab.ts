@@ -100,8 +100,8 @@ async function attemptStart(
     if (!isTransient) {
       for (const notice of listFlagNotices(settings, folder)) context.warn(notice);
     }
-    const { bitcoind } = started.nodes.deps;
-    await bitcoind.serve(settings, started.cluster.lightning, deps.random);
+    const { bitcoind, paths } = started.nodes.deps;
+    await bitcoind.serve(settings, started.cluster.lightning, deps.random, paths.nodes);
     cleanup.defer(() => bitcoind.close());
 
     const lab = new RunningLab(started, {

@@ -21,7 +21,7 @@ export function toEnvironment(
   };
 }
 
-function toBitcoindVariables({ url, user, password }: BitcoindInfo) {
+function toBitcoindVariables({ url, user, password, cookiePath = "" }: BitcoindInfo) {
   const { hostname, port } = new URL(url);
   return {
     BITCOIND_RPC_URL: url,
@@ -29,6 +29,7 @@ function toBitcoindVariables({ url, user, password }: BitcoindInfo) {
     BITCOIND_RPC_PORT: port,
     BITCOIND_RPC_USER: user,
     BITCOIND_RPC_PASSWORD: password,
+    BITCOIND_COOKIE_PATH: cookiePath,
   };
 }
 

@@ -33,6 +33,8 @@ export interface BitcoindInfo {
   readonly url: string;
   readonly user: string;
   readonly password: string;
+  /** The absolute path of its cookie file, which exists while it runs. */
+  readonly cookiePath?: string;
 }
 
 /** bitcoind's regtest port. */

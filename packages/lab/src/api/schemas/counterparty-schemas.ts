@@ -48,7 +48,7 @@ export const counterpartySchemas = {
     hosts: described(listOf(text), "The names in the nodes' certificates, besides loopback."),
     height: described(orNull(number), "The block height, or null without a chain."),
     unixMs: described(number, "The time on the lab's clock."),
-    bitcoind: orNull(object({ url: text, user: text, password: text })),
+    bitcoind: orNull(object({ url: text, user: text, password: text }, { cookiePath: text })),
     nodes: listOf({ $ref: "#/components/schemas/Connection" }),
   }),
   Connection: object(
