@@ -18,6 +18,7 @@ export { decodeRawTransaction } from "./chain/decode-raw.ts";
 export { faucetKeySeed } from "./chain/faucet.ts";
 export type { FeeEstimator } from "./chain/fee-estimator.ts";
 export { LedgerError } from "./chain/ledger-error.ts";
+export { getVsize, maxChainLength } from "./chain/mempool-chains.ts";
 export type { FundedPsbt, PsbtParts } from "./chain/psbt.ts";
 export { isPushOnly } from "./chain/script/parse-script.ts";
 export { classifyScript, readWitnessProgram, type ScriptType } from "./chain/script-types.ts";
@@ -37,7 +38,7 @@ export type {
   CommitmentType,
   SideTerms,
 } from "./channels/channel-terms.ts";
-export type { Closing, Contract, Resolution } from "./channels/closing.ts";
+export type { Closing, Contract, DeferredClose, Resolution } from "./channels/closing.ts";
 export { type ChannelPolicy, feeOf } from "./channels/policy.ts";
 export type { PendingSweep, SweepParams, SweepRequest } from "./contracts/sweep-input.ts";
 export type { SweepWallet } from "./contracts/sweeper.ts";

@@ -195,7 +195,7 @@ test("the side that force closes gets its balance after the delay", () => {
   ledger.mine(second.delay - 1);
   assert.equal(bob.funds, before);
   ledger.mine(2);
-  assert.equal(bob.funds - before, 1_998_778n - 121n);
+  assert.equal(bob.funds - before, 1_998_778n - 122n);
   assert.equal(bob.reported().at(-1), "FULLY_RESOLVED_CHANNEL");
   assert.equal(carol.reported().at(-1), "FULLY_RESOLVED_CHANNEL");
 });

@@ -11,7 +11,8 @@ const names = ["alice", "bob", "carol", "dave"];
 
 /** Fields that are rightly the same in every ledger whose nodes are offline. */
 const statelessFields = [
-  "chain.#alwaysMature",
+  "chain.#faucetScripts",
+  "fees.relaySatPerKw",
   "#faucet.#key",
   "#faucet.script",
   "#processes.#online",

@@ -3,6 +3,7 @@ import {
   type Chain,
   decodeDetails,
   findInputFailure,
+  getVsize,
   type Ledger,
   type Outpoint,
   pointText,
@@ -12,7 +13,6 @@ import {
 import { toBitcoins } from "../protocol/json.ts";
 import { notSimulated } from "../protocol/rpc-error.ts";
 import { countConfirmations, sumAmounts } from "../wallet/wallet.ts";
-import { collectFamily, getVsize, listChildren, listParents } from "./relatives.ts";
 import { findMalformation, findNonstandardInput } from "./standardness.ts";
 
 /** Why the mempool does not take a transaction. */
@@ -33,8 +33,6 @@ export interface Candidate {
 export const minSatPerKvb = 1000n;
 /** The reject reason for an input that does not exist or was spent in a block. */
 export const missingInputs = "bad-txns-inputs-missingorspent";
-/** The most unconfirmed ancestors or descendants of a transaction, including itself. */
-const maxFamilySize = 25;
 const maxMempoolSize = 10_000;
 
 /** Returns the fee for a transaction at a rate in satoshis per 1,000 vbytes, rounded up. */
@@ -94,8 +92,10 @@ export function precheck(
     spent,
     fee: sumAmounts(spent) - sumAmounts(transaction.outputs),
   };
-  const rejection = checkAmounts(ledger, candidate) ?? checkFamily(chain, transaction);
+  const rejection = checkAmounts(ledger, candidate);
   if (rejection !== undefined) return rejection;
+  const detail = chain.limits.findExceededLimit(transaction);
+  if (detail !== undefined) return { reason: "too-long-mempool-chain", detail };
   const conflict = transaction.inputs.map((input) => chain.spenderOf(input)).find(Boolean);
   if (conflict) throw notSimulated(`replacing the unconfirmed transaction ${conflict.txid}`);
   if (version === 3) throw notSimulated("the relay rules for transactions of version 3");
@@ -125,17 +125,6 @@ function checkAmounts(ledger: Ledger, candidate: Candidate): Rejection | undefin
   return fee < minFee
     ? { reason: "min relay fee not met", detail: `${fee} < ${minFee}` }
     : undefined;
-}
-
-function checkFamily(chain: Chain, transaction: Transaction): Rejection | undefined {
-  const [reason, limit] = ["too-long-mempool-chain", `[limit: ${maxFamilySize}]`];
-  const ancestors = collectFamily(chain, transaction, listParents).slice(1);
-  if (ancestors.length >= maxFamilySize)
-    return { reason, detail: `too many unconfirmed ancestors ${limit}` };
-  const full = ancestors.find(
-    (ancestor) => collectFamily(chain, ancestor, listChildren).length >= maxFamilySize,
-  );
-  return full && { reason, detail: `too many descendants for tx ${full.txid} ${limit}` };
 }
 
 /** Runs the scripts of a candidate's inputs. Rejects with an RpcError if one is not simulated. */

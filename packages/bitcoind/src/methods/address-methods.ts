@@ -9,7 +9,7 @@ import {
   readWitnessProgram,
   scriptToAddress,
 } from "@leaderlab/ledger";
-import { collectFamily, listParents, summarize } from "../mempool/relatives.ts";
+import { summarize } from "../mempool/relatives.ts";
 import { readAddresses, readAmount, readInteger } from "../protocol/arguments.ts";
 import { toBitcoins } from "../protocol/json.ts";
 import { RpcError } from "../protocol/rpc-error.ts";
@@ -47,7 +47,7 @@ function describeCoin(ledger: Ledger, wallet: Wallet, coin: Coin) {
   const transaction = chain.transaction(coin.txid) as ChainTransaction;
   const ancestors =
     coin.height === undefined
-      ? summarize(chain, collectFamily(chain, transaction, listParents))
+      ? summarize(chain, chain.relatives.withAncestors(transaction))
       : undefined;
   return {
     txid: coin.txid,

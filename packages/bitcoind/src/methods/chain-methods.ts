@@ -23,6 +23,7 @@ import type { Handlers } from "./handlers.ts";
 
 const maxBlocksPerCall = 10_000;
 const maxAddedNodes = 1000;
+const genesisCoinbase = "4a5e1e4baab89f3a32518a88c31bc87f618f76673e2cc77ab2127b7afdeda33b";
 
 /** Returns the lab's fee estimate in satoshis per 1,000 vbytes. */
 export function estimateSatPerKvb({ fees }: Ledger): bigint {
@@ -74,7 +75,14 @@ export const chainMethods = {
   },
   getrawtransaction({ txid, verbosity = 0, blockhash }, { ledger }) {
     const { chain } = ledger;
-    const transaction = chain.transaction(readHash(txid, "parameter 1"));
+    const id = readHash(txid, "parameter 1");
+    if (id === genesisCoinbase) {
+      throw new RpcError(
+        "invalidAddressOrKey",
+        "The genesis block coinbase is not considered an ordinary transaction and cannot be retrieved",
+      );
+    }
+    const transaction = chain.transaction(id);
     const given =
       blockhash === undefined ? undefined : chain.blockOf(readHash(blockhash, "parameter 3"));
     if (blockhash !== undefined && !given)

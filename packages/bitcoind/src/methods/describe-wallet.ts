@@ -1,4 +1,5 @@
 import {
+  type Chain,
   type ChainTransaction,
   decodeDetails,
   type Ledger,
@@ -6,6 +7,7 @@ import {
   type Transaction,
 } from "@leaderlab/ledger";
 import { toBitcoins } from "../protocol/json.ts";
+import { sequences } from "../wallet/build-payment.ts";
 import { countConfirmations, sumAmounts, type Wallet } from "../wallet/wallet.ts";
 
 /** The comments that `sendtoaddress` stores with a transaction. */
@@ -25,14 +27,12 @@ export function getFee(wallet: Wallet, transaction: ChainTransaction): bigint | 
   return debits > 0n ? debits - sumAmounts(transaction.outputs) : undefined;
 }
 
-/** The highest sequence number that signals replaceability (BIP 125). */
-const maxReplaceableSequence = 0xfffffffd;
-
-/** Whether a transaction opts in to replacement. */
-export function signalsReplacement(transaction: Transaction): boolean {
-  return decodeDetails(transaction).inputs.some(
-    ({ sequence }) => sequence <= maxReplaceableSequence,
-  );
+/** Whether an unconfirmed transaction or one of its ancestors opts in to replacement (BIP 125). */
+export function isReplaceable(chain: Chain, transaction: Transaction): boolean {
+  return chain.relatives
+    .withAncestors(transaction)
+    .flatMap((member) => decodeDetails(member).inputs)
+    .some(({ sequence }) => sequence <= sequences.replaceable);
 }
 
 /** Mirrors: Bitcoin Core WalletTxToJSON. */
@@ -40,7 +40,6 @@ export function describeStatus(ledger: Ledger, wallet: Wallet, transaction: Chai
   const { txid, height, timestamp } = transaction;
   const block = height === undefined ? undefined : ledger.chain.blockAt(height);
   const { wtxid } = decodeDetails(transaction);
-  const isReplaceable = block === undefined && signalsReplacement(transaction);
   return {
     confirmations: countConfirmations(ledger, transaction),
     generated: transaction.inputs.length === 0 || undefined,
@@ -55,7 +54,8 @@ export function describeStatus(ledger: Ledger, wallet: Wallet, transaction: Chai
     mempoolconflicts: [],
     time: timestamp,
     timereceived: timestamp,
-    "bip125-replaceable": isReplaceable ? "yes" : "no",
+    "bip125-replaceable":
+      block === undefined && isReplaceable(ledger.chain, transaction) ? "yes" : "no",
     ...(ledger.chain.bitcoindRecords.get(commentsKey(wallet, txid)) as Comments | undefined),
   };
 }

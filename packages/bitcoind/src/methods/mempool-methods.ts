@@ -4,6 +4,7 @@ import {
   type ChainTransaction,
   decodeDetails,
   decodeRawTransaction,
+  getVsize,
   type Ledger,
   type Transaction,
 } from "@leaderlab/ledger";
@@ -20,20 +21,14 @@ import {
   precheck,
   type Rejection,
 } from "../mempool/accept.ts";
-import {
-  calculateFee,
-  collectFamily,
-  getVsize,
-  listChildren,
-  listParents,
-  summarize,
-} from "../mempool/relatives.ts";
+import { calculateFee, summarize } from "../mempool/relatives.ts";
 import { readAmount, readHash, readString } from "../protocol/arguments.ts";
 import { toBitcoins } from "../protocol/json.ts";
 import { notSimulated, RpcError } from "../protocol/rpc-error.ts";
+import { feeExceedsMaximum } from "../wallet/build-payment.ts";
 import { countConfirmations } from "../wallet/wallet.ts";
 import { describeScript, describeTransaction } from "./describe-chain.ts";
-import { signalsReplacement } from "./describe-wallet.ts";
+import { isReplaceable } from "./describe-wallet.ts";
 import type { Handlers } from "./handlers.ts";
 
 const maxPackageSize = 25;
@@ -106,9 +101,9 @@ async function testPackage(
 
 /** Mirrors: Bitcoin Core entryToJSON. */
 function describeEntry(chain: Chain, transaction: ChainTransaction) {
-  const family = collectFamily(chain, transaction, listParents);
-  const ancestors = summarize(chain, family);
-  const descendants = summarize(chain, collectFamily(chain, transaction, listChildren));
+  const { relatives } = chain;
+  const ancestors = summarize(chain, relatives.withAncestors(transaction));
+  const descendants = summarize(chain, relatives.withDescendants(transaction));
   const fee = toBitcoins(calculateFee(chain, transaction));
   const toIds = (transactions: readonly Transaction[]) =>
     transactions.map(({ txid }) => txid).sort();
@@ -128,9 +123,9 @@ function describeEntry(chain: Chain, transaction: ChainTransaction) {
       ancestor: toBitcoins(ancestors.fees),
       descendant: toBitcoins(descendants.fees),
     },
-    depends: toIds(listParents(chain, transaction)),
-    spentby: toIds(listChildren(chain, transaction)),
-    "bip125-replaceable": family.some(signalsReplacement),
+    depends: toIds(relatives.listParents(transaction)),
+    spentby: toIds(relatives.listChildren(transaction)),
+    "bip125-replaceable": isReplaceable(chain, transaction),
     unbroadcast: false,
   };
 }
@@ -169,10 +164,7 @@ export const mempoolMethods = {
     const rejection = candidate && (await checkScripts(candidate));
     if (rejection) throw toRpcError(rejection);
     if (candidate && exceedsLimit(candidate)) {
-      throw new RpcError(
-        "verify",
-        "Fee exceeds maximum configured by user (e.g. -maxtxfee, maxfeerate)",
-      );
+      throw new RpcError("verify", feeExceedsMaximum);
     }
     // Other requests may have changed the chain while the scripts ran.
     check();

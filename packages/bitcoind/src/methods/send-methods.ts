@@ -9,7 +9,7 @@ import {
   readInteger,
 } from "../protocol/arguments.ts";
 import { RpcError } from "../protocol/rpc-error.ts";
-import type { Recipient } from "../wallet/build-payment.ts";
+import { maxTransactionFee, type Recipient } from "../wallet/build-payment.ts";
 import type { Wallet } from "../wallet/wallet.ts";
 import { estimateSatPerKvb } from "./chain-methods.ts";
 import { type Comments, commentsKey } from "./describe-wallet.ts";
@@ -18,7 +18,7 @@ import type { Handlers } from "./handlers.ts";
 /** The arguments that `sendtoaddress` and `sendmany` share. */
 type SendOptions = Pick<
   Arguments<"sendtoaddress">,
-  "fee_rate" | "conf_target" | "estimate_mode" | "verbose" | "comment"
+  "fee_rate" | "conf_target" | "estimate_mode" | "verbose" | "comment" | "replaceable"
 > & { readonly comment_to?: string | undefined };
 
 /** Returns the rate that a call asks for, if any. Mirrors: Bitcoin Core SetFeeEstimateMode. */
@@ -84,7 +84,11 @@ function sendMoney(
     to: options.comment_to || undefined,
   };
   for (const text of Object.values(comments)) checkLength(text, "comment");
-  const txid = wallet.send(recipients, chosenRate ?? estimateSatPerKvb(ledger));
+  const txid = wallet.send({
+    recipients,
+    satPerKvb: chosenRate ?? estimateSatPerKvb(ledger),
+    isReplaceable: options.replaceable ?? true,
+  });
   if (comments.comment ?? comments.to)
     ledger.chain.bitcoindRecords.set(commentsKey(wallet, txid), comments);
   const reason = chosenRate === undefined ? "Fallback fee" : "PayTxFee set";
@@ -111,6 +115,12 @@ export const sendMethods = {
       throw new RpcError(
         "invalidParameter",
         "txfee cannot be less than min relay tx fee (0.00001000 BTC/kvB)",
+      );
+    }
+    if (rate > maxTransactionFee) {
+      throw new RpcError(
+        "invalidParameter",
+        "txfee cannot be more than wallet max tx fee (0.10000000 BTC/kvB)",
       );
     }
     wallet.satPerKvb = rate;

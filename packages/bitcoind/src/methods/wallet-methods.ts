@@ -26,6 +26,8 @@ export const walletMethods = {
     ] as const;
     const option = options.find((name) => args[name]);
     if (option !== undefined) throw notSimulated(`createwallet with ${option}`);
+    if (args.descriptors === false)
+      throw new RpcError("wallet", "Compiled without bdb support (required for legacy wallets)");
     wallets.create(args.wallet_name, args.load_on_startup);
     const warnings = ["Empty string given as passphrase, wallet will not be encrypted."];
     return { name: args.wallet_name, warnings: args.passphrase === "" ? warnings : undefined };

@@ -1,6 +1,9 @@
 import {
+  type CoinLock,
+  classifyScript,
   type Ledger,
   LedgerError,
+  maxChainLength,
   type OwnCoin,
   type Selection,
   type SpendOrder,
@@ -15,54 +18,106 @@ export interface Recipient extends TxOutput {
   readonly paysFee: boolean;
 }
 
-/** A payment from a wallet. */
-export interface Payment {
+/** What the caller of a payment chooses. */
+export interface PaymentOrder {
   readonly recipients: readonly Recipient[];
   /** The fee rate in satoshis per 1,000 vbytes. */
   readonly satPerKvb: bigint;
-  readonly coins: readonly OwnCoin[];
-  /** Returns the script of a new P2WPKH change address. */
-  issueChange(): string;
+  /** Whether it signals that it may be replaced (BIP 125). */
+  readonly isReplaceable: boolean;
 }
+
+/** A payment from a wallet. */
+export interface Payment extends PaymentOrder {
+  readonly coins: readonly OwnCoin[];
+  /** Returns the script of a new change address. */
+  issueChange(lock: CoinLock): string;
+}
+
+/** The sequence numbers of a wallet's inputs. Both leave the lock time in force. */
+export const sequences = { replaceable: 0xfffffffd, irreplaceable: 0xfffffffe } as const;
+/** The highest fee of a wallet's transaction, in satoshis. Mirrors: bitcoind -maxtxfee. */
+export const maxTransactionFee = 10_000_000n;
+export const feeExceedsMaximum =
+  "Fee exceeds maximum configured by user (e.g. -maxtxfee, maxfeerate)";
 
 /** These keep a transaction below the standard weight, and its signing below a few seconds. */
 const [maxInputs, maxRecipients] = [1000, 2000];
-/** Stands in for the change address until it is certain that there is change. */
-const changePlaceholder = `0014${"00".repeat(20)}`;
+/** These stand in for the change address until it is certain that there is change. */
+const changePlaceholders = {
+  witness: `0014${"00".repeat(20)}`,
+  nested: `a914${"00".repeat(20)}87`,
+  legacy: `76a914${"00".repeat(20)}88ac`,
+} as const;
+/** Coin selection tries confirmed coins first, and then ever longer unconfirmed chains. */
+const chainLengthSteps = [0, 2, 4, 12, maxChainLength - 1];
 
 const refuse = (message: string) => new RpcError("insufficientFunds", message);
 
 /** Selects coins and signs a payment. Throws an RpcError. Mirrors: Bitcoin Core CreateTransaction. */
 export function buildPayment(ledger: Ledger, payment: Payment): Transaction {
-  const { recipients, satPerKvb } = payment;
+  const { recipients, satPerKvb, isReplaceable } = payment;
   if (recipients.length === 0) throw refuse("Transaction must have at least one recipient");
   if (recipients.some(({ amount, script }) => amount < ledger.dustThreshold(script)))
     throw refuse("Transaction amount too small");
-  const rate = { satPerVbyte: satPerKvb / 1000n, satPerKw: (satPerKvb + 3n) / 4n };
+  const rate = { satPerVbyte: satPerKvb / 1000n, satPerKvb, estimator: "bitcoind" } as const;
   const subtractsFee = recipients.some(({ paysFee }) => paysFee);
   const outputs = recipients.map(({ amount, script }) => ({ amount, script }));
-  const select = (coins: readonly OwnCoin[]) =>
-    trySelect(ledger, {
-      ...rate,
-      ...(subtractsFee && { satPerKw: 0n }),
-      coins,
-      outputs,
-      change: changePlaceholder,
-    });
-  // Only the faucet has recent rewards to offer, and a block that spends one is invalid.
-  const mature = payment.coins.filter((coin) => !ledger.chain.isRecentReward(coin));
-  const selection = select(mature) ?? select(payment.coins);
-  if (selection === undefined) throw refuse("Insufficient funds");
+  const changeLock = chooseChangeLock(recipients);
+  const placeholder = changePlaceholders[changeLock];
+  const selection = selectEligible(ledger, {
+    ...rate,
+    ...(subtractsFee && { satPerKvb: 0n }),
+    coins: payment.coins,
+    outputs,
+    change: placeholder,
+  });
   const { coins, changeIndex } = selection;
   if (coins.length > maxInputs || recipients.length > maxRecipients)
     throw refuse("Transaction too large");
-  const base = { ...rate, coins, isAll: true };
-  const issueChange = () => (changeIndex < 0 ? changePlaceholder : payment.issueChange());
-  if (!subtractsFee) return ledger.spend({ ...base, outputs, change: issueChange() });
+  const sequence = isReplaceable ? sequences.replaceable : sequences.irreplaceable;
+  const base = { ...rate, coins, isAll: true, sequence, lockTime: ledger.chain.tip.height };
+  const paid = subtractsFee ? subtractFee(ledger, base, recipients, selection) : outputs;
   // With the amounts fixed, the last output takes the role of the change, and gets the rest.
-  const reduced = subtractFee(ledger, base, recipients, selection);
-  const change = changeIndex < 0 ? (reduced.pop() as TxOutput).script : issueChange();
-  return ledger.spend({ ...base, outputs: reduced, change });
+  const last = subtractsFee && changeIndex < 0 ? paid.pop()?.script : undefined;
+  const order = { ...base, outputs: paid, change: last ?? placeholder };
+  if (ledger.selectCoins(order).fee > maxTransactionFee) throw refuse(feeExceedsMaximum);
+  const change = changeIndex < 0 ? order.change : payment.issueChange(changeLock);
+  const transaction = ledger.spend({ ...order, change });
+  const exceeded = ledger.chain.limits.findExceededLimit(transaction);
+  if (exceeded !== undefined) throw refuse(exceeded);
+  return transaction;
+}
+
+/** Makes the change look like a recipient. Mirrors: Bitcoin Knots TransactionChangeType. */
+function chooseChangeLock(recipients: readonly Recipient[]): keyof typeof changePlaceholders {
+  const types = recipients.map(({ script }) => classifyScript(script));
+  if (types.includes("witness_v0_keyhash") || types.includes("witness_v1_taproot"))
+    return "witness";
+  if (types.includes("scripthash")) return "nested";
+  return types.includes("pubkeyhash") ? "legacy" : "witness";
+}
+
+/** Selects coins that the mempool will accept. Mirrors: Bitcoin Core AutomaticCoinSelection. */
+function selectEligible(ledger: Ledger, order: SpendOrder): Selection {
+  const { chain } = ledger;
+  const measured = order.coins.map((coin) => {
+    const parent = coin.height === undefined ? chain.transaction(coin.txid) : undefined;
+    return { coin, length: parent ? chain.limits.measure(parent) : 0 };
+  });
+  // Only the faucet has recent rewards to offer, and a block that spends one is invalid.
+  for (const offered of [measured.filter(({ coin }) => !chain.isRecentReward(coin)), measured]) {
+    for (const max of chainLengthSteps) {
+      const coins = offered.filter(({ length }) => length <= max).map(({ coin }) => coin);
+      const selection = trySelect(ledger, { ...order, coins });
+      if (selection !== undefined) return selection;
+    }
+  }
+  throw refuse(
+    trySelect(ledger, order) === undefined
+      ? "Insufficient funds"
+      : "Unconfirmed UTXOs are available, but spending them creates a chain of transactions that will be rejected by the mempool",
+  );
 }
 
 /** Splits the fee evenly among the recipients that pay it. The first one pays any remainder. */

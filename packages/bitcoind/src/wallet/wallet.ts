@@ -8,7 +8,7 @@ import {
   type OwnCoin,
 } from "@leaderlab/ledger";
 import { RpcError } from "../protocol/rpc-error.ts";
-import { buildPayment, type Recipient } from "./build-payment.ts";
+import { buildPayment, type PaymentOrder } from "./build-payment.ts";
 
 /** An address that a wallet has issued. */
 export interface AddressRecord {
@@ -144,12 +144,11 @@ export class Wallet {
   }
 
   /** Signs and broadcasts a payment, and returns its ID. Throws an RpcError. */
-  send(recipients: readonly Recipient[], satPerKvb: bigint): string {
+  send(order: PaymentOrder): string {
     const transaction = buildPayment(this.#ledger, {
-      recipients,
-      satPerKvb,
+      ...order,
       coins: this.listCoins("trusted").map((coin) => this.#withKey(coin)),
-      issueChange: () => this.issueAddress("witness"),
+      issueChange: (lock) => this.issueAddress(lock),
     });
     return this.#ledger.broadcast(transaction).txid;
   }

@@ -19,7 +19,7 @@ const shown = (hash: Uint8Array) => Buffer.from(hash).reverse().toString("hex");
 function withPayment() {
   const clock = { nowMs: now * 1000 + 999 };
   const chain = new Chain(() => clock.nowMs);
-  chain.waiveMaturity(miner);
+  chain.exemptFaucet(miner);
   chain.mine(1, miner);
   const coin = chain.coinsOf(miner)[0] ?? assert.fail();
   const outputs = [

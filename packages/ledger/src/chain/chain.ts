@@ -14,6 +14,7 @@ import {
   subsidyAt,
 } from "./block.ts";
 import { LedgerError } from "./ledger-error.ts";
+import { MempoolChains } from "./mempool-chains.ts";
 import { type Outpoint, pointText, type Transaction, type TxOutput } from "./transaction.ts";
 
 /** An unspent transaction output (UTXO). */
@@ -45,6 +46,16 @@ export const coinbaseMaturity = 100;
 export class Chain {
   /** Plain data that the simulated bitcoind saves with the chain. Replace values; do not mutate. */
   readonly bitcoindRecords: Map<string, unknown> & StateTable = new TrackedMap();
+  /** How the unconfirmed transactions depend on each other. */
+  readonly relatives: MempoolChains = new MempoolChains(this);
+  /**
+   * The same, as the limits on chains count it. The faucet's payments stand for those of unrelated
+   * senders, so its change does not tie them together.
+   */
+  readonly limits: MempoolChains = new MempoolChains(
+    this,
+    (outpoint) => !this.#faucetScripts.has(this.outputOf(outpoint)?.script ?? ""),
+  );
   readonly #unixNow: () => number;
   readonly #blocks: ChainBlock[] = [genesis];
   readonly #byHash = new Map<string, ChainBlock>([[genesis.hash, genesis]]);
@@ -55,7 +66,7 @@ export class Chain {
   readonly #spentBy = new Map<string, string>();
   /** The IDs of the transactions that pay to or spend from each script. */
   readonly #historyByScript = new Map<string, Set<string>>();
-  readonly #alwaysMature = new Set<string>();
+  readonly #faucetScripts = new Set<string>();
 
   /** `unixNow` returns the time in Unix milliseconds. */
   constructor(unixNow: () => number) {
@@ -123,18 +134,18 @@ export class Chain {
 
   /** Returns false for a coinbase output that has fewer than 100 confirmations. */
   isMature(coin: Coin): boolean {
-    return !this.isRecentReward(coin) || this.#alwaysMature.has(coin.script);
+    return !this.isRecentReward(coin) || this.#faucetScripts.has(coin.script);
   }
 
-  /** Whether consensus forbids spending a coin in the next block, whatever `waiveMaturity` allows. */
+  /** Whether consensus forbids spending a coin in the next block, whatever `exemptFaucet` allows. */
   isRecentReward({ txid, height }: Coin): boolean {
     if (height === undefined || this.tip.height - height + 1 >= coinbaseMaturity) return false;
     return this.#blocks[height]?.transactions[0]?.txid === txid;
   }
 
-  /** Lets a script spend its block rewards at once, so that a new lab's faucet can pay. */
-  waiveMaturity(script: string): void {
-    this.#alwaysMature.add(script);
+  /** Lets a script spend its block rewards at once, and its change without a limit. */
+  exemptFaucet(script: string): void {
+    this.#faucetScripts.add(script);
   }
 
   /** The total value of all unspent outputs, in satoshis. */

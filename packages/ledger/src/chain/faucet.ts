@@ -21,7 +21,7 @@ export class Faucet {
   constructor(chain: Chain, mine: (count: number) => void) {
     this.#chain = chain;
     this.#mine = mine;
-    chain.waiveMaturity(this.script);
+    chain.exemptFaucet(this.script);
   }
 
   /**

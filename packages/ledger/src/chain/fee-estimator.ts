@@ -16,6 +16,8 @@ const maxSatPerVbyte = 10_000;
  * ledger.fees.satPerKw; // 6250n
  */
 export class FeeEstimator {
+  /** The lowest rate of a sweep, in sat/kw. Only a fee service can take it below lnd's floor. */
+  relaySatPerKw: bigint = floorSatPerKw;
   #rate: number | undefined;
 
   /** The rate that was set, in sat/vbyte, or undefined for the default estimates. */

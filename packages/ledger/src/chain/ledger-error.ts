@@ -12,7 +12,7 @@ const texts = {
   insufficientFunds: (available: bigint, needed: bigint) =>
     `the coins are worth ${available} satoshis, and ${needed} are needed`,
   closeFeeTooHigh: (fee: bigint, max: bigint) =>
-    `the closing fee of ${fee} satoshis is above the funder's limit of ${max}; propose a lower fee rate, or close from the funder's side`,
+    `the closing fee of ${fee} satoshis is above the funder's limit of ${max}`,
   replacementRejected: () =>
     "the earlier closing transaction cannot be replaced: it has confirmed, its outputs are spent, or the new fee rate is not at least 1 sat/vbyte higher",
   faucetAmount: () => "the faucet pays from 1000 satoshis to 1000 bitcoins",

@@ -47,6 +47,12 @@ export interface SpendOrder {
   readonly estimator?: SizeEstimator;
   /** Whether to sort inputs and outputs according to BIP 69, as channel openings do. */
   readonly isSorted?: boolean;
+  /** The fee rate in satoshis per 1,000 vbytes, as bitcoind applies it. Overrides the other rates. */
+  readonly satPerKvb?: bigint;
+  /** The sequence number of every input. Default: final. */
+  readonly sequence?: number;
+  /** Default: 0. */
+  readonly lockTime?: number;
 }
 
 /** The result of coin selection. */
@@ -60,6 +66,7 @@ export interface Selection {
 
 /** The smallest change output of a channel opening, in satoshis. */
 const dustLimit = 354n;
+const finalSequence = 0xffffffff;
 
 /** Builds and signs a transaction. Throws a LedgerError if the coins are insufficient. */
 export function spend(order: SpendOrder): Signed {
@@ -86,9 +93,11 @@ export function* spendInSteps(order: SpendOrder): Generator<undefined, Signed> {
     allowUnknownOutputs: true,
     allowLegacyWitnessUtxo: true,
     disableScriptCheck: true,
+    lockTime: order.lockTime ?? 0,
+    lowR: order.estimator === "bitcoind",
   });
   for (const coin of coins) {
-    transaction.addInput(toBuilderInput(coin));
+    transaction.addInput({ ...toBuilderInput(coin), sequence: order.sequence ?? finalSequence });
     yield;
   }
   for (const { amount, script } of outputs) {
@@ -124,7 +133,10 @@ export function selectCoins(order: SpendOrder): Selection {
   for (const output of outputs) weight += outputWeight(output);
   const existingChange = outputs[changeIndex];
   const changeWeight = existingChange === undefined ? outputWeight({ script: change }) : 0n;
-  const feeWith = (extraWeight: bigint) => feeForWeight(satPerKw, weight + extraWeight, estimator);
+  const feeWith = (extraWeight: bigint) =>
+    order.satPerKvb === undefined
+      ? feeForWeight(satPerKw, weight + extraWeight, estimator)
+      : feeForVbytes(order.satPerKvb, weight + extraWeight, coins);
   // btcwallet always pays for a change output, even if it then drops it.
   const minFee = () => feeWith(estimator === "wallet" ? changeWeight : 0n);
   for (const coin of sorted) {
@@ -151,6 +163,13 @@ export function selectCoins(order: SpendOrder): Selection {
     );
   }
   return { coins, outputs, changeIndex: order.changeIndex ?? -1, fee: total - target };
+}
+
+/** Rounds the size and the fee up, as bitcoind does. */
+function feeForVbytes(satPerKvb: bigint, weight: bigint, coins: readonly OwnCoin[]): bigint {
+  const hasWitness = coins.some(({ lock }) => lock !== "legacy");
+  const billed = hasWitness ? weight : weight - segwitWeight - BigInt(coins.length);
+  return (((billed + 3n) / 4n) * satPerKvb + 999n) / 1000n;
 }
 
 /** Returns the total of coins or outputs, in satoshis. */

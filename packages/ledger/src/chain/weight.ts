@@ -1,10 +1,11 @@
 import type { TxOutput } from "./transaction.ts";
 
 /**
- * Selects one of lnd's size estimators, which differ by a few weight units. `wallet` is btcwallet's
+ * Selects one of the size estimators, which differ by a few weight units. `wallet` is btcwallet's
  * and sizes payments and PSBTs, `funding` sizes channel openings, and `sweep` sizes sweeps.
+ * `bitcoind` counts on short signatures.
  */
-export type SizeEstimator = "wallet" | "funding" | "sweep";
+export type SizeEstimator = "wallet" | "funding" | "sweep" | "bitcoind";
 
 /** The weight of the version, the input and output counts, and the locktime. */
 export const baseWeight = 40n;
@@ -14,11 +15,11 @@ export const segwitWeight = 2n;
 export const inputWeight = 164n;
 
 const emptyWitness = 1n;
-const taprootWitness = { wallet: 67n, funding: 66n, sweep: 67n } as const;
+const taprootWitness = { wallet: 67n, funding: 66n, sweep: 67n, bitcoind: 67n } as const;
 const keyHashWitness = 109n;
 const keyHashScriptWeight = 428n;
 /** The signature script of a nested input. lnd's sweeper sizes it as that of a nested P2WSH. */
-const nestedScriptWeight = { wallet: 92n, funding: 92n, sweep: 140n } as const;
+const nestedScriptWeight = { wallet: 92n, funding: 92n, sweep: 140n, bitcoind: 92n } as const;
 
 /** Returns an output's weight: 8 bytes of amount, 1 of script length, and the script. */
 export function outputWeight({ script }: Pick<TxOutput, "script">): bigint {
@@ -29,10 +30,13 @@ export function outputWeight({ script }: Pick<TxOutput, "script">): bigint {
 export function keySpendWeight(script: string, estimator: SizeEstimator): bigint {
   const isTaproot = script.startsWith("5120");
   if (isTaproot) return inputWeight + taprootWitness[estimator];
+  const savedBytes = estimator === "bitcoind" ? 1n : 0n;
   const isLegacy = script.startsWith("76a914");
-  if (isLegacy) return inputWeight + keyHashScriptWeight + emptyWitness;
+  if (isLegacy) return inputWeight + keyHashScriptWeight - 4n * savedBytes + emptyWitness;
   const isNested = script.startsWith("a914");
-  return inputWeight + keyHashWitness + (isNested ? nestedScriptWeight[estimator] : 0n);
+  return (
+    inputWeight + keyHashWitness - savedBytes + (isNested ? nestedScriptWeight[estimator] : 0n)
+  );
 }
 
 /** Returns the fee for a weight, at a rate in satoshis per 1000 weight units. */

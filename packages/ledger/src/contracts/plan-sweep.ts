@@ -1,4 +1,5 @@
 import type { Coin } from "../chain/chain.ts";
+import type { FeeEstimator } from "../chain/fee-estimator.ts";
 import type { TxOutput } from "../chain/transaction.ts";
 import {
   baseWeight,
@@ -11,8 +12,8 @@ import {
 } from "../chain/weight.ts";
 import type { PendingSweep } from "./sweep-input.ts";
 
-/** The minimum relay fee rate in sat/kw. */
-const relayRate = 250n;
+/** The rate that a replacement must add to the fees of what it replaces, in sat/kw. */
+const incrementalRate = 250n;
 /** The highest fee rate of a sweep in sat/kw. Mirrors: lnd sweep.DefaultMaxFeeRate. */
 const maxRate = 250_000n;
 /** From this confirmation target on, lnd pays the relay rate instead of asking for an estimate. */
@@ -44,7 +45,7 @@ function weigh({ script, witnessSize }: Pick<PendingSweep, "script" | "witnessSi
 }
 
 /** Whether an output's budget pays for its own input. Mirrors: lnd BudgetAggregator.filterInputs. */
-export function isAffordable(sweep: PendingSweep): boolean {
+export function isAffordable(sweep: PendingSweep, relayRate: bigint): boolean {
   return sweep.budget >= feeForWeight(max(relayRate, sweep.startingRate ?? 0n), weigh(sweep));
 }
 
@@ -74,7 +75,7 @@ export function selectFeeCoins<C extends Coin>(
  */
 export function planSweep(
   { sweeps, coins, script, target }: SweepBatch,
-  estimatedRate: bigint,
+  { satPerKw: estimatedRate, relaySatPerKw: relayRate }: FeeEstimator,
 ): SweepPlan | undefined {
   const required = sweeps.flatMap(({ requiredOutput }) => requiredOutput ?? []);
   const inputs = [...sweeps, ...coins];
@@ -85,7 +86,7 @@ export function planSweep(
   const requestedRate = sweeps.reduce((rate, sweep) => max(rate, sweep.startingRate ?? 0n), 0n);
   const firstRate = requestedRate || (target >= maxTarget ? relayRate : estimatedRate);
   const replaced = new Map(sweeps.map(({ published }) => [published?.txid, published?.fee ?? 0n]));
-  const minFee = sum([...replaced.values()]) + feeForWeight(relayRate, weight);
+  const minFee = sum([...replaced.values()]) + feeForWeight(incrementalRate, weight);
   const steps = BigInt(Math.max(0, Math.min(target, maxTarget) - 1));
   let rate = steps === 0n ? lastRate : min(firstRate, lastRate);
   for (let step = 1n; feeForWeight(rate, weight) < minFee; step += 1n) {

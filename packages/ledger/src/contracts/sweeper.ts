@@ -99,14 +99,14 @@ export class Sweeper {
 
   /** Publishes one transaction for each batch of outputs that share a deadline and a locktime. */
   #sweep(owner: string): void {
-    const { chain, getOnlineNode } = this.#deps;
+    const { chain, getOnlineNode, fees } = this.#deps;
     if (getOnlineNode(owner) === undefined) return;
     const batches = new Map<string, PendingSweep[]>();
     for (const sweep of this.list(owner)) {
       const isInMempool = chain.transaction(sweep.published?.txid ?? "") !== undefined;
       if (!isInMempool) sweep.published = undefined;
       if ((isInMempool && !sweep.isBumped) || sweep.stalledAt !== undefined) continue;
-      if (!isMature(sweep, chain.tip.height) || !isAffordable(sweep)) continue;
+      if (!isMature(sweep, chain.tip.height) || !isAffordable(sweep, fees.relaySatPerKw)) continue;
       // The anchor of a commitment that was never broadcast is kept until it has a budget to use.
       if (chain.outputOf(sweep) === undefined && !isUneconomicAnchor(sweep)) {
         this.pending.get(owner)?.delete(pointText(sweep));
@@ -132,7 +132,7 @@ export class Sweeper {
     if (coins.length === 0 && sweeps.every(({ requiredOutput }) => requiredOutput)) return;
     for (const sweep of sweeps) sweep.attempts += 1;
     const target = first.deadline - chain.tip.height;
-    const plan = planSweep({ sweeps, coins, script: node.payoutScript, target }, fees.satPerKw);
+    const plan = planSweep({ sweeps, coins, script: node.payoutScript, target }, fees);
     if (plan === undefined) {
       if (isUneconomicAnchor(first)) first.stalledAt = chain.tip.height;
       return;
@@ -146,6 +146,7 @@ export class Sweeper {
     const feeInputs = coins.map((coin) => ({ ...coin, unlock: unlockCoin(coin), sequence: 0 }));
     const lockTime = first.lockTime ?? chain.tip.height;
     const transaction = buildSigned([...inputs, ...feeInputs], plan.outputs, lockTime);
+    if (chain.limits.findExceededLimit(transaction) !== undefined) return;
     for (const sweep of sweeps) {
       sweep.published = { txid: transaction.txid, fee: plan.fee, rate: plan.rate };
       sweep.isBumped = false;

@@ -141,7 +141,7 @@ test("the peer learns of a force close when it is final, and each side sweeps it
   ]);
   assert.deepEqual(
     [network.coinsOf("alice"), network.coinsOf("bob")],
-    [[798_778n - 112n], [200_000n - 121n]],
+    [[798_778n - 112n], [200_000n - 122n]],
   );
   const { txid = "", maturity } = channel.closing ?? {};
   const sweep = ledger.chain.spenderOf({ txid, index: 2 }) ?? assert.fail();
@@ -163,7 +163,7 @@ test("the peer learns of a force close when it is final, and each side sweeps it
 test("a balance that cannot pay for its own sweep stays in limbo", () => {
   for (const [pushed, coins] of [
     [400n, []],
-    [450n, [329n]],
+    [450n, [328n]],
   ] as const) {
     const { network, ledger, channel, close } = opened({ pushed });
     close("bob", { isForced: true });

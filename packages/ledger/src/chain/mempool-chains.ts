@@ -1,0 +1,101 @@
+import type { Outpoint, Transaction } from "./transaction.ts";
+
+/** The most unconfirmed ancestors or descendants of a transaction, including itself. */
+export const maxChainLength = 25;
+/** The same limit in vbytes. */
+const maxChainVsize = 101_000;
+/** The largest child that may exceed its only ancestor's limits. Mirrors: the CPFP carve-out. */
+const maxCarveOutVsize = 10_000;
+
+/** The lookups of a chain that relate transactions to each other. */
+interface TransactionIndex {
+  transaction(txid: string): (Transaction & { readonly height: number | undefined }) | undefined;
+  spenderOf(outpoint: Outpoint): Transaction | undefined;
+}
+
+/** Decides whether an output ties the transaction that spends it to the one that created it. */
+type LinkFilter = (outpoint: Outpoint) => boolean;
+
+/** Returns a transaction's virtual size. */
+export function getVsize({ weight }: Transaction): number {
+  return Math.ceil(weight / 4);
+}
+
+/** The relations between unconfirmed transactions, and bitcoind's limits on them. */
+export class MempoolChains {
+  readonly #chain: TransactionIndex;
+  readonly #isLink: LinkFilter;
+
+  constructor(chain: TransactionIndex, isLink: LinkFilter = () => true) {
+    this.#chain = chain;
+    this.#isLink = isLink;
+  }
+
+  /** Returns the unconfirmed transactions whose outputs a transaction spends. */
+  listParents({ inputs }: Transaction): readonly Transaction[] {
+    const parents = inputs
+      .filter(this.#isLink)
+      .flatMap(({ txid }) => this.#chain.transaction(txid) ?? []);
+    return [...new Set(parents)].filter(({ height }) => height === undefined);
+  }
+
+  /** Returns the transactions that spend a transaction's outputs. */
+  listChildren({ txid, outputs }: Transaction): readonly Transaction[] {
+    const links = outputs.map((_output, index) => ({ txid, index })).filter(this.#isLink);
+    return [...new Set(links.flatMap((outpoint) => this.#chain.spenderOf(outpoint) ?? []))];
+  }
+
+  /** Returns a transaction, followed by its unconfirmed ancestors. */
+  withAncestors(transaction: Transaction): readonly Transaction[] {
+    return collect(transaction, (member) => this.listParents(member));
+  }
+
+  /** Returns a transaction, followed by its descendants. */
+  withDescendants(transaction: Transaction): readonly Transaction[] {
+    return collect(transaction, (member) => this.listChildren(member));
+  }
+
+  /** Returns the size of the largest family that a child of an unconfirmed transaction would join. */
+  measure(transaction: Transaction): number {
+    const ancestors = this.withAncestors(transaction);
+    const sizes = ancestors.map((ancestor) => this.withDescendants(ancestor).length);
+    return Math.max(ancestors.length, ...sizes);
+  }
+
+  /**
+   * Returns the limit that a new transaction would exceed, in bitcoind's words. Mirrors: Bitcoin
+   * Core CalculateMemPoolAncestors.
+   */
+  findExceededLimit(transaction: Transaction): string | undefined {
+    if (this.#chain.transaction(transaction.txid) !== undefined) return undefined;
+    if (this.listParents(transaction).length >= maxChainLength)
+      return `too many unconfirmed parents [limit: ${maxChainLength}]`;
+    const [vsize, family] = [getVsize(transaction), this.withAncestors(transaction)];
+    if (family.length > maxChainLength)
+      return `too many unconfirmed ancestors [limit: ${maxChainLength}]`;
+    const isCarvedOut = family.length === 2 && vsize <= maxCarveOutVsize;
+    for (const ancestor of family.slice(1)) {
+      const descendants = this.withDescendants(ancestor);
+      if (sumVsizes(descendants) + vsize > maxChainVsize + (isCarvedOut ? maxCarveOutVsize : 0))
+        return `exceeds descendant size limit for tx ${ancestor.txid} [limit: ${maxChainVsize}]`;
+      if (descendants.length >= maxChainLength + Number(isCarvedOut))
+        return `too many descendants for tx ${ancestor.txid} [limit: ${maxChainLength}]`;
+    }
+    return family.length > 1 && sumVsizes(family) > maxChainVsize
+      ? `exceeds ancestor size limit [limit: ${maxChainVsize}]`
+      : undefined;
+  }
+}
+
+function collect(
+  first: Transaction,
+  listNext: (member: Transaction) => readonly Transaction[],
+): readonly Transaction[] {
+  const family = new Set([first]);
+  for (const member of family) for (const next of listNext(member)) family.add(next);
+  return [...family];
+}
+
+function sumVsizes(transactions: readonly Transaction[]): number {
+  return transactions.reduce((total, member) => total + getVsize(member), 0);
+}
