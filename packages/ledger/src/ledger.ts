@@ -77,6 +77,7 @@ export class Ledger extends LedgerFunctions {
       channelsOf: (identity) => this.channelsOf(identity),
       emit: this.#emit,
       syncGossip: (a, b) => this.gossip.sync(a, b),
+      resumeClose: (channel) => this.#closings.resume(channel),
     });
     const { getOnline, getRunning, isFrozen } = this.#processes;
     this.gossip = new Gossip({ channels: this, peers: this.peers, unixNow, getOnline });
@@ -111,6 +112,7 @@ export class Ledger extends LedgerFunctions {
       getPayoutScript: (identity) => this.#nodes.get(identity)?.payoutScript ?? this.#faucet.script,
       setPolicy: (...args) => this.setPolicy(...args),
       onClosing: (channel) => this.onClosing(channel),
+      hangUp: (by, peer) => this.#processes.hangUp(by, peer),
     });
     this.#records = new StateRecords({
       ...this.chain.stateTables(),
@@ -246,8 +248,7 @@ export class Ledger extends LedgerFunctions {
 
   disconnect(from: string, to: string): void {
     this.peers.disconnect(from, to);
-    this.#processes.onDisconnected(from, to);
-    this.#emit(from, { kind: "peer", identity: to, isOnline: false });
+    this.#processes.hangUp(from, to);
   }
 
   /** Adds a transaction to the mempool and notifies all nodes. Throws if it is invalid. */
@@ -301,7 +302,10 @@ export class Ledger extends LedgerFunctions {
     return this.#openings.open(order);
   }
 
-  /** Closes a channel cooperatively or by force, and returns the closing transaction. */
+  /**
+   * Closes a channel cooperatively or by force, and returns the closing transaction. If the sides
+   * cannot agree on a fee, it throws a LedgerError, and they close at the estimate once they reconnect.
+   */
   closeChannel(order: CloseRequest): Transaction {
     return this.#closings.close(order);
   }

@@ -1,4 +1,5 @@
 import { defaultCommitmentSatPerKw } from "../chain/fee-estimator.ts";
+import type { Transaction } from "../chain/transaction.ts";
 import {
   type ChannelLimits,
   type ChannelTerms,
@@ -8,7 +9,7 @@ import {
   dustLimit,
   scaleWithAmount,
 } from "./channel-terms.ts";
-import type { Closing, DeferredClose } from "./closing.ts";
+import type { Closing, DeferredClose, InterruptedClose } from "./closing.ts";
 import type { ChannelPolicy } from "./policy.ts";
 
 /** An HTLC: an amount locked in a channel until the payment settles or fails. */
@@ -90,6 +91,10 @@ export class Channel {
   isDraining = false;
   /** The close that a draining channel is waiting for. */
   deferredClose: DeferredClose | undefined;
+  /** A close whose negotiation broke off. The two sides start it again when they reconnect. */
+  interruptedClose: InterruptedClose | undefined;
+  /** The funding transaction, for as long as the mempool has refused it. */
+  refusedFunding: Transaction | undefined;
   /** Whether the funder keeps a fee buffer, as lnd does since 0.18. Its node sets this. */
   hasFeeBuffer = true;
   closing: Closing | undefined;

@@ -43,6 +43,10 @@ export interface DeferredClose {
   readonly deliverTo: string | undefined;
 }
 
+/** What both sides remember of a cooperative close that they began. The fee rates are not part of it. */
+export type InterruptedClose = Pick<DeferredClose, "by" | "deliverTo"> &
+  Pick<Closing, "commitments">;
+
 /** The state of a channel close. */
 export interface Closing {
   readonly txid: string;

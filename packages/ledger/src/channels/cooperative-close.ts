@@ -70,6 +70,8 @@ export function planCooperativeClose(channel: Channel, proposal: CloseProposal):
   const payer = isReplaceable ? rbfPayer : funder;
   const maxRate = by === funder ? (proposal.maxSatPerKw ?? 0n) : 0n;
   const offer = (side: string) => feeForWeight(rateOf(side), weight);
+  if (!isReplaceable && fundsOf(funder) < offer(funder))
+    throw new LedgerError("insufficientFunds", fundsOf(funder), offer(funder));
   // The fundee of a taproot channel accepts the first offer.
   const fee = isReplaceable
     ? replaceableFee(payer)

@@ -7,7 +7,11 @@ import type { Channel } from "../channels/channel.ts";
 import { channelKeys, spendFunding } from "../channels/channel-transactions.ts";
 import type { Closing } from "../channels/closing.ts";
 import { buildCommitment } from "../channels/commitment.ts";
-import { type CloseOptions, planCooperativeClose } from "../channels/cooperative-close.ts";
+import {
+  type CloseOptions,
+  type ClosePlan,
+  planCooperativeClose,
+} from "../channels/cooperative-close.ts";
 import type { ChannelPolicy } from "../channels/policy.ts";
 import { listContracts, listDustHtlcs } from "../contracts/list-contracts.ts";
 import { Resolver, type ResolverDeps } from "../contracts/resolver.ts";
@@ -38,6 +42,8 @@ export interface ClosingsDeps
   readonly getOnlineNode: (identity: string) => LedgerNode | undefined;
   readonly setPolicy: (channel: Channel, from: string, policy: ChannelPolicy) => void;
   readonly onClosing: (channel: Channel) => void;
+  /** Drops the connection between two nodes, which they may restore later. */
+  readonly hangUp: (by: string, peer: string) => void;
   readonly fees: FeeEstimator;
   readonly payments: Payments;
 }
@@ -62,7 +68,18 @@ export class Closings {
     }
   }
 
-  close(order: CloseRequest, isPeerAware = !order.isForced): Transaction {
+  /** Finishes an interrupted close at the estimated fee rate, if the funder can pay that. */
+  resume(channel: Channel): void {
+    const { interruptedClose, closing, abandonedAt } = channel;
+    if (interruptedClose === undefined || closing !== undefined || abandonedAt.size > 0) return;
+    const order = this.#findAffordableRetry(channel, interruptedClose);
+    if (order !== undefined) this.close(order);
+  }
+
+  close(
+    order: CloseRequest,
+    isPeerAware = !order.isForced || order.channel.status === "closing",
+  ): Transaction {
     const { channel, by, isForced } = order;
     const { point, capacity } = channel.terms;
     if (!this.#deps.chain.outputOf(point)) throw new LedgerError("missingInput", pointText(point));
@@ -82,9 +99,7 @@ export class Closings {
       height: undefined,
       maturity: undefined,
       isSwept: !isForced,
-      commitments: new Map(
-        bothSides(channel).map((side) => [side, buildCommitment(channel, side).txid]),
-      ),
+      commitments: listCommitments(channel),
       peerView: isPeerAware ? undefined : viewBeforeClose,
       unresolved: new Set(bothSides(channel)),
       contracts: [],
@@ -156,15 +171,16 @@ export class Closings {
 
   /** Plans a cooperative close. If it bumps the fee of an earlier one, evicts that one. */
   #negotiate(order: CloseRequest) {
-    const { chain, fees, payments, getPayoutScript } = this.#deps;
+    const { chain, payments } = this.#deps;
     const { channel, isReplaceable } = order;
     payments.failThrough(channel);
-    const plan = planCooperativeClose(channel, {
-      ...order,
-      satPerKw: order.satPerKw ?? order.satPerVbyte * 250n,
-      peerSatPerKw: fees.satPerKw,
-      getPayoutScript,
-    });
+    let plan: ClosePlan;
+    try {
+      plan = this.#plan(order);
+    } catch (error) {
+      if (!isReplaceable) this.#interrupt(order);
+      throw error;
+    }
     const replaced = isReplaceable && chain.transaction(channel.closing?.txid ?? "");
     if (replaced) {
       const extraFee = sumAmounts(replaced.outputs) - sumAmounts(plan.outputs);
@@ -172,6 +188,52 @@ export class Closings {
         throw new LedgerError("replacementRejected");
     }
     return plan;
+  }
+
+  #plan(order: CloseRequest): ClosePlan {
+    return planCooperativeClose(order.channel, {
+      ...order,
+      satPerKw: order.satPerKw ?? order.satPerVbyte * 250n,
+      peerSatPerKw: this.#deps.fees.satPerKw,
+      getPayoutScript: this.#deps.getPayoutScript,
+    });
+  }
+
+  /**
+   * Ends a failed negotiation. Both sides have sent their shutdown by then, so the channel is never
+   * used again. Mirrors: lnd negotiateCloseErrHandler. Deviates: a channel that cannot pay the
+   * estimate either stays open, instead of waiting for a force close.
+   */
+  #interrupt({ channel, by, deliverTo }: CloseRequest): void {
+    if (this.#findAffordableRetry(channel, { by, deliverTo }) === undefined) return;
+    const wasActive = channel.isActive;
+    const interruptedClose = { by, deliverTo, commitments: listCommitments(channel) };
+    Object.assign(channel, { interruptedClose, isActive: false, status: "closing" });
+    if (wasActive) this.#notify(channel, "INACTIVE_CHANNEL");
+    this.#deps.hangUp(channel.terms.funder, channel.terms.fundee);
+  }
+
+  /** Returns the request with which a close starts again. Mirrors: lnd restartCoopClose. */
+  #findAffordableRetry(
+    channel: Channel,
+    { by, deliverTo }: Pick<CloseRequest, "by" | "deliverTo">,
+  ): CloseRequest | undefined {
+    const { satPerKw } = this.#deps.fees;
+    const order = {
+      channel,
+      by,
+      deliverTo,
+      isForced: false,
+      satPerVbyte: satPerKw / 250n,
+      satPerKw,
+    };
+    try {
+      this.#plan(order);
+      return order;
+    } catch (error) {
+      if (error instanceof LedgerError) return undefined;
+      throw error;
+    }
   }
 
   /** Force closes a channel that is already closing. The chain rejects this second spend. */
@@ -231,6 +293,10 @@ function forceClose(channel: Channel, by: string) {
   const { outputs } = buildCommitment(channel, by);
   const balances = outputs.filter(({ kind }) => kind === "balance");
   return { outputs, payouts: new Map(balances.map(({ side, amount }) => [side, amount])) };
+}
+
+function listCommitments(channel: Channel): ReadonlyMap<string, string> {
+  return new Map(bothSides(channel).map((side) => [side, buildCommitment(channel, side).txid]));
 }
 
 function bothSides({ terms }: Channel): readonly string[] {

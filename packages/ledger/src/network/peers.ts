@@ -58,8 +58,13 @@ export class Peers {
     for (const [from, to] of pairs(a, b)) {
       this.#dialed.get(from)?.delete(to);
       this.#persistent.get(from)?.delete(to);
-      this.#connected.get(from)?.delete(to);
     }
+    this.drop(a, b);
+  }
+
+  /** Ends a connection, but not the wish to have it. */
+  drop(a: string, b: string): void {
+    for (const [from, to] of pairs(a, b)) this.#connected.get(from)?.delete(to);
   }
 
   has(a: string, b: string): boolean {

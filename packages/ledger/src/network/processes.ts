@@ -10,6 +10,7 @@ export interface ProcessesDeps {
   readonly channelsOf: (identity: string) => readonly Channel[];
   readonly emit: (to: string, event: LedgerEvent) => void;
   readonly syncGossip: (a: string, b: string) => void;
+  readonly resumeClose: (channel: Channel) => void;
 }
 
 /**
@@ -60,12 +61,13 @@ export class Processes {
     for (const channel of channelsOf(identity)) this.activate(channel);
   }
 
-  /** Activates an open channel if its sides are connected and running. */
+  /** Activates an open channel, or resumes its close, if its sides are connected and running. */
   activate(channel: Channel): void {
     const { funder, fundee } = channel.terms;
-    if (channel.isActive || channel.status !== "open" || !this.#deps.peers.has(funder, fundee))
-      return;
-    if (!this.isFrozen(funder) && !this.isFrozen(fundee)) activateLink(channel, this.#deps.emit);
+    if (channel.isActive || !this.#deps.peers.has(funder, fundee)) return;
+    if (this.isFrozen(funder) || this.isFrozen(fundee)) return;
+    if (channel.status === "open") activateLink(channel, this.#deps.emit);
+    else this.#deps.resumeClose(channel);
   }
 
   /** Notifies two newly connected peers and activates their channels. */
@@ -83,6 +85,13 @@ export class Processes {
     for (const channel of channelsOf(disconnected)) {
       if (channel.has(peer)) deactivateLink(channel, disconnected, emit);
     }
+  }
+
+  /** Drops a connection, and notifies both of its ends. */
+  hangUp(by: string, peer: string): void {
+    this.#deps.peers.drop(by, peer);
+    this.onDisconnected(by, peer);
+    this.#deps.emit(by, { kind: "peer", identity: peer, isOnline: false });
   }
 
   #takeOffline(identity: string): void {

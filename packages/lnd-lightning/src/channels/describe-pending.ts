@@ -60,7 +60,8 @@ function describeWaitingClose(
   { chain }: Ledger,
   includeRawTx: boolean,
 ): lnd.PendingChannelsResponse_WaitingCloseChannelInput {
-  const { txid = "", height, commitments, contestedBy } = channel.closing ?? {};
+  const { txid = "", height, contestedBy } = channel.closing ?? {};
+  const commitments = (channel.closing ?? channel.interruptedClose)?.commitments;
   const confirmations = height === undefined ? 0 : chain.tip.height - height + 1;
   const localTxid = commitments?.get(identity) ?? "";
   const closingTxid = contestedBy === identity ? localTxid : txid;
@@ -117,14 +118,14 @@ function describePendingChannel(
 }
 
 /** Formats the status flags of a closing channel. Mirrors: lnd channeldb ChannelStatus. */
-function statusFlags({ closing }: Channel, identity: string): string {
+function statusFlags({ closing, interruptedClose }: Channel, identity: string): string {
   const hasForced =
     closing?.contestedBy === identity || (closing?.isForced && closing.by === identity);
   if (hasForced)
     return "ChanStatusBorked|ChanStatusCommitBroadcasted|ChanStatusLocalCloseInitiator";
   // Only a node that has lost its state knows of its peer's force close this early.
-  if (closing?.isForced) return "ChanStatusLocalDataLoss";
-  const initiator = closing?.by === identity ? "Local" : "Remote";
+  if (closing?.isForced && !interruptedClose) return "ChanStatusLocalDataLoss";
+  const initiator = (interruptedClose ?? closing)?.by === identity ? "Local" : "Remote";
   // With rbf-coop-close, each side makes an offer of its own.
   const initiators = closing?.replaceable ? ["Local", "Remote"] : [initiator];
   return [

@@ -1,21 +1,51 @@
-import type { Channel, Ledger, Transaction } from "@leaderlab/ledger";
+import type { Clock } from "@leaderlab/clock";
+import type { Channel, DeferredClose, Ledger, Transaction } from "@leaderlab/ledger";
 import { LndError, until } from "@leaderlab/lnd-node";
+import { isLedgerError } from "../onchain/check-spendable.ts";
 import type { NodeStreams } from "../streams/node-streams.ts";
+import { redialMs } from "./peer-connections.ts";
 
 /** What a node needs to finish a cooperative close. */
 export interface DrainDeps {
   readonly ledger: Ledger;
   readonly identity: string;
   readonly streams: NodeStreams;
+  readonly clock: Clock;
   /** Aborts when the node shuts down. */
   readonly stopping: AbortSignal;
+}
+
+/**
+ * Closes a channel that has no HTLCs. If the two sides cannot agree on the fee, the funder hangs up,
+ * and they close at the estimate after this node has dialed again. The funder then gets an
+ * `LndError`. Its peer never hears of the outcome, and gets undefined.
+ */
+export function negotiateClose(
+  channel: Channel,
+  order: DeferredClose,
+  { ledger, identity, clock, stopping }: DrainDeps,
+): Transaction | undefined {
+  try {
+    return ledger.closeChannel({ ...order, channel, isForced: false });
+  } catch (error) {
+    if (channel.interruptedClose === undefined) throw error;
+    const redial = () => ledger.isOnline(identity) && ledger.reconnect(identity);
+    clock.sleep(redialMs, stopping).then(redial, () => {});
+    if (channel.terms.funder !== identity) return undefined;
+    throw isLedgerError(error, "closeFeeTooHigh")
+      ? new LndError("closeFeeOverMax", ...(error.args as [bigint, bigint]))
+      : new LndError("closeFeeUnaffordable");
+  }
 }
 
 /**
  * Carries out a channel's `deferredClose` once it has no HTLCs. Rejects with an `LndError` if the
  * channel is force closed first, or if the node stops. Its next process then takes over.
  */
-export async function closeWhenDrained(channel: Channel, deps: DrainDeps): Promise<Transaction> {
+export async function closeWhenDrained(
+  channel: Channel,
+  deps: DrainDeps,
+): Promise<Transaction | undefined> {
   const isReady = () =>
     channel.closing !== undefined || (channel.isActive && channel.htlcs.length === 0);
   if (!(await until(deps.streams.channels, isReady, deps.stopping)))
@@ -24,7 +54,7 @@ export async function closeWhenDrained(channel: Channel, deps: DrainDeps): Promi
   channel.isDraining = false;
   channel.deferredClose = undefined;
   if (order === undefined || !channel.isActive) throw new LndError("peerOfflineClose");
-  return deps.ledger.closeChannel({ ...order, channel, isForced: false });
+  return negotiateClose(channel, order, deps);
 }
 
 /** Continues the closes that the node's previous process began. Mirrors: lnd ShutdownInfo. */

@@ -20,7 +20,7 @@ import {
   toChannelPointMessage,
 } from "../channels/describe-channel.ts";
 import { describeGraphChange } from "../channels/describe-graph.ts";
-import { describeTransaction, isWalletTransaction } from "../onchain/describe-transaction.ts";
+import { describeTransactionEvents } from "../onchain/describe-transaction.ts";
 import { acceptChannel } from "../opening/accept-channel.ts";
 import type { HtlcInterceptor } from "../payments/htlc-interceptor.ts";
 import type { NodeStreams } from "../streams/node-streams.ts";
@@ -167,9 +167,8 @@ function publish(event: LedgerEvent, inbox: Inbox, deps: JoinLedgerDeps): void {
     if (!streams.channels.hasSubscribers && lag === undefined) return;
     publishLagging(streams.channels, describeChange(event.change, event.channel, deps));
   } else if (event.kind === "transaction") {
-    if (isWalletTransaction(event.transaction, deps)) {
-      publishLagging(streams.transactions, describeTransaction(event.transaction, deps));
-    }
+    for (const message of describeTransactionEvents(event.transaction, deps))
+      publishLagging(streams.transactions, message);
   } else send(streams.graph, describeGraphChange(ledger.gossip.viewOf(identity), event.change));
 }
 

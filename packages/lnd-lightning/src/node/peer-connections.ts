@@ -9,7 +9,7 @@ const noticeMs = 100;
 /** The detection delay after a partition heals, which models the TCP retransmission timeout. */
 const retransmitMs = 5000;
 /** lnd's `--minbackoff`. */
-const redialMs = 1000;
+export const redialMs = 1000;
 
 /** The dependencies of `PeerConnections`. */
 export interface PeerConnectionsDeps {

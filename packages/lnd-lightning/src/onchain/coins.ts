@@ -3,7 +3,6 @@ import type {
   ChainTransaction,
   Coin,
   Ledger,
-  LedgerError,
   Outpoint,
   OwnCoin,
   Selection,
@@ -18,6 +17,8 @@ import type { NetworkParams } from "../chain/network-params.ts";
 import { addressToScript } from "../chain/script.ts";
 import { type AddressBook, type IssuedAddress, purposes } from "./addresses.ts";
 import { checkOutput } from "./check-output.ts";
+import { checkSpendable, isLedgerError } from "./check-spendable.ts";
+import { PublishedTransactions } from "./published-transactions.ts";
 import { WalletScripts } from "./wallet-scripts.ts";
 
 /** The dependencies of the on-chain wallet. */
@@ -89,7 +90,7 @@ const maxReserve = 100_000n;
 export class Coins {
   readonly #deps: CoinsDeps;
   readonly scripts: WalletScripts;
-  readonly #published = new Set<string>();
+  readonly published: PublishedTransactions;
   #queue: Promise<unknown> = Promise.resolve();
   /** Watch-only scripts. */
   readonly imported: Set<string>;
@@ -97,6 +98,7 @@ export class Coins {
   constructor(deps: CoinsDeps) {
     this.#deps = deps;
     this.scripts = new WalletScripts(deps.addresses, deps.ledger);
+    this.published = new PublishedTransactions(deps.ledger, deps.identity);
     this.imported = deps.ledger?.watchedBy(deps.identity) ?? new Set();
   }
 
@@ -183,23 +185,12 @@ export class Coins {
     for (const script of [...ownScripts, ...imported]) {
       for (const tx of ledger.chain.historyOf(script)) found.set(tx.txid, tx);
     }
-    for (const tx of account !== "imported" ? this.#listForeign(ledger) : []) {
+    for (const tx of account !== "imported" ? this.published.list() : []) {
       // The wallet does not watch these transactions, so it never sees them confirm.
       if (!found.has(tx.txid)) found.set(tx.txid, { ...tx, height: undefined });
     }
     const sortHeight = ({ height = Number.MAX_SAFE_INTEGER }: ChainTransaction) => height;
     return [...found.values()].sort((a, b) => sortHeight(a) - sortHeight(b));
-  }
-
-  /** Returns the transactions that the node has published, whether or not they touch the wallet. */
-  #listForeign(ledger: Ledger): readonly ChainTransaction[] {
-    const { identity } = this.#deps;
-    const closes = ledger
-      .channelsOf(identity)
-      .flatMap(({ closing }) =>
-        closing && (!closing.isForced || closing.by === identity) ? [closing.txid] : [],
-      );
-    return [...closes, ...this.#published].flatMap((txid) => ledger.chain.transaction(txid) ?? []);
   }
 
   /** The amount that the wallet must reserve for its public anchor channels. */
@@ -327,18 +318,14 @@ export class Coins {
     return transaction;
   }
 
-  /** Broadcasts a transaction. Throws an `LndError` for a double spend. */
+  /** Broadcasts a transaction. Throws an `LndError` if the mempool refuses it. */
   publish(transaction: Transaction, label: string): void {
     const { ledger, identity } = this.#deps;
-    try {
-      ledger?.chain.checkSpend(transaction);
-    } catch (error) {
-      if (isLedgerError(error, "immatureCoinbase")) throw new LndError("notFinal");
-      throw isLedgerError(error, "missingInput") ? new LndError("doubleSpend") : error;
-    }
-    ledger?.setLabel(identity, transaction.txid, label);
-    ledger?.broadcast(transaction);
-    this.#published.add(transaction.txid);
+    if (ledger === undefined) return;
+    checkSpendable(ledger, transaction);
+    ledger.setLabel(identity, transaction.txid, label);
+    this.published.add(transaction.txid);
+    ledger.broadcast(transaction);
   }
 
   /** Builds, signs and broadcasts a transaction. Rejects with an `LndError`. */
@@ -377,13 +364,6 @@ export function formatOutpoint({ txid, index }: Outpoint): string {
 
 function capReserve(amount: bigint): bigint {
   return amount > maxReserve ? maxReserve : amount;
-}
-
-/** Returns whether an error is a `LedgerError` with the given reason. */
-function isLedgerError(error: unknown, reason: string): error is LedgerError {
-  return error instanceof Error && error.name === "LedgerError" && "reason" in error
-    ? error.reason === reason
-    : false;
 }
 
 /** lnd's names for the types of addresses. */

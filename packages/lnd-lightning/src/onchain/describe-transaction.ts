@@ -12,15 +12,24 @@ export interface TransactionViewContext {
   readonly identity: string;
 }
 
-/** Returns whether a transaction pays the wallet or spends from it. */
-export function isWalletTransaction(
-  { inputs, outputs }: ChainTransaction,
-  { ledger, coins }: TransactionViewContext,
-): boolean {
-  return (
+/** The outpoint that the input of a block reward refers to. */
+const coinbaseInput = { txid: "00".repeat(32), index: 0xffffffff };
+
+/** Returns the messages that SubscribeTransactions sends when a transaction is seen or confirms. */
+export function describeTransactionEvents(
+  transaction: ChainTransaction,
+  context: TransactionViewContext,
+): readonly lnd.TransactionInput[] {
+  const { ledger, coins } = context;
+  const { txid, inputs, outputs, height } = transaction;
+  const isRelevant =
     outputs.some(({ script }) => coins.watches(script)) ||
-    inputs.some((input) => isOwnOutput(input, ledger, coins))
-  );
+    inputs.some((input) => isOwnOutput(input, ledger, coins)) ||
+    (height === undefined && coins.published.has(txid));
+  if (!isRelevant) return [];
+  // bitcoind announces a block's transactions before the block, so a reward is first unconfirmed.
+  const earlier = inputs.length === 0 ? [{ ...transaction, height: undefined }] : [];
+  return [...earlier, transaction].map((state) => describeTransaction(state, context));
 }
 
 /**
@@ -59,7 +68,7 @@ export function describeTransaction(
     })),
     raw_tx_hex: Buffer.from(raw).toString("hex"),
     label: getLabel(transaction, context),
-    previous_outpoints: inputs.map((input) => ({
+    previous_outpoints: (inputs.length > 0 ? inputs : [coinbaseInput]).map((input) => ({
       outpoint: `${input.txid}:${input.index}`,
       is_our_output: isOwnOutput(input, ledger, coins),
     })),

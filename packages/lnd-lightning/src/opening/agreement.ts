@@ -1,5 +1,6 @@
 import type { Channel, Ledger, OpenOrder, Transaction, TxOutput } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
+import type { Coins } from "../onchain/coins.ts";
 import { fundingLabel } from "../onchain/describe-transaction.ts";
 
 /** A channel that both sides have agreed on, but that is not funded yet. */
@@ -19,18 +20,42 @@ export function checkPeerOnline(
   if (!ledger.peers.has(funder, fundee)) throw new LndError("peerNotOnline", fundee);
 }
 
+/** What a node needs to publish a funding transaction. */
+interface FunderDeps {
+  readonly ledger: Ledger;
+  readonly coins: Coins;
+}
+
 /**
  * Adds a negotiated channel to the ledger as pending. Publishes its funding transaction, unless
- * `isWithheld` is set because the caller will publish it.
+ * `isWithheld` is set because the caller will publish it. As in lnd, it is no error if the mempool
+ * refuses that transaction: the channel stays pending, and the node's next start tries again.
  */
 export function fundChannel(
-  ledger: Ledger,
+  { ledger, coins }: FunderDeps,
   { terms }: Agreement,
   transaction: Transaction,
   isWithheld = false,
 ): Channel {
   checkPeerOnline(ledger, terms);
-  const channel = ledger.openChannel({ ...terms, isWithheld, fund: () => transaction });
-  if (!isWithheld) ledger.setLabel(terms.funder, transaction.txid, fundingLabel);
+  const isRefused = !isWithheld && ledger.chain.limits.findExceededLimit(transaction) !== undefined;
+  const isSent = !isWithheld && !isRefused;
+  if (isSent) coins.published.add(transaction.txid);
+  const channel = ledger.openChannel({ ...terms, isWithheld: !isSent, fund: () => transaction });
+  if (isSent) ledger.setLabel(terms.funder, transaction.txid, fundingLabel);
+  if (isRefused) channel.refusedFunding = transaction;
   return channel;
+}
+
+/** Publishes the funding transactions that the mempool had refused. Mirrors: lnd rebroadcastFundingTx. */
+export function rebroadcastFundings({ ledger, coins }: FunderDeps, identity: string): void {
+  for (const channel of ledger.channelsOf(identity)) {
+    if (channel.refusedFunding === undefined || channel.terms.funder !== identity) continue;
+    try {
+      coins.publish(channel.refusedFunding, fundingLabel);
+      channel.refusedFunding = undefined;
+    } catch (error) {
+      if (!(error instanceof LndError)) throw error;
+    }
+  }
 }

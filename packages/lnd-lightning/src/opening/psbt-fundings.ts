@@ -120,7 +120,7 @@ export class PsbtFundings {
 
   #open(id: string, transaction: Transaction): void {
     const { agreement, isWithheld } = this.#find(id);
-    const channel = fundChannel(this.#deps.ledger, agreement, transaction, isWithheld);
+    const channel = fundChannel(this.#deps, agreement, transaction, isWithheld);
     this.#take(id).channel.resolve(channel);
   }
 

@@ -67,10 +67,10 @@ export function createMemoryLab(
   };
 }
 
-/** Like `createMemoryLab`, with a chain of 100 blocks, coins and channels. */
-export async function createChainLab() {
+/** Like `createMemoryLab`, with a chain of 100 blocks by default, coins and channels. */
+export async function createChainLab(initialHeight = 100) {
   const clock = createVirtualClock();
-  const lightning = await createChainNetwork(clock);
+  const lightning = await createChainNetwork(clock, { height: initialHeight });
   const { ledger } = lightning;
   const mine = async (blocks = 1) => {
     ledger.mine(blocks);

@@ -154,6 +154,13 @@ export const channelErrors = {
     (point: string) =>
       `cannot close channel ${point}: shutdown script does not match upfront shutdown script`,
   ),
+  closeFeeOverMax: goError(
+    (fee: bigint, max: bigint) =>
+      `unable to process close msg: latest fee proposal exceeds max fee: ${bitcoins(fee)} > ${bitcoins(max)}`,
+  ),
+  closeFeeUnaffordable: goError(
+    "unable to process close msg: unable to sign new co op close offer: initiator cannot afford proposed coop close fee",
+  ),
   maxCloseFee: goError(
     (max: bigint, rate: bigint) =>
       `max_fee_per_vbyte (${max} sat/kw) is less than the required fee rate (${rate} sat/kw)`,

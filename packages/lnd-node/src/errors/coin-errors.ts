@@ -43,6 +43,9 @@ export const coinErrors = {
   notFinal: goError("non final"),
   sequenceLocked: goError("non BIP68 final"),
   dustRejected: goError("dust"),
+  mempoolChainTooLong: goError("too long mempool chain"),
+  sweepUnpublished: wrappingError("unable to broadcast sweep transaction"),
+  batchUnpublished: wrappingError("error publishing final batch transaction"),
   insufficientFee: goError("insufficient fee"),
   invalidSignature: goError(
     (input: string, spent: string) =>

@@ -11,7 +11,7 @@ import {
 import type { NetworkParams } from "../../chain/network-params.ts";
 import { addressToScript } from "../../chain/script.ts";
 import { getChannelPoint } from "../../channels/describe-channel.ts";
-import { closeWhenDrained } from "../../node/close-when-drained.ts";
+import { closeWhenDrained, negotiateClose } from "../../node/close-when-drained.ts";
 import { type OnChainServices, requireLedger } from "../../node/on-chain.ts";
 import { waitForPeer } from "../../node/wait-for-peer.ts";
 import { oneSatPerVbyte, readFeeRate } from "../../onchain/read-spending.ts";
@@ -37,6 +37,9 @@ export function closingHandlers(deps: HandlerDeps): LightningHandlers {
         : cooperativeClose(services, channel, request);
       if (no_wait) yield { close_instant: { num_pending_htlcs } };
       const transaction = await closing;
+      // lnd forgets the request with the connection, so its stream stays open without an update.
+      if (transaction === undefined)
+        return void (await until(streams.blocks, () => false, call.signal));
       const replaceable = force ? undefined : channel.closing?.replaceable;
       yield {
         close_pending: {
@@ -98,7 +101,7 @@ function cooperativeClose(
   services: OnChainServices,
   channel: Channel,
   request: lnd.CloseChannelRequest,
-): Transaction | Promise<Transaction> {
+): Transaction | undefined | Promise<Transaction | undefined> {
   const { ledger, identity, network } = services;
   const peer = channel.peerOf(identity);
   const isReplaceable = bothSupport(ledger, [identity, peer], "rbfClose");
@@ -122,7 +125,7 @@ function cooperativeClose(
     isReplaceable,
     deliverTo: deliveryScript,
   };
-  if (htlcs.length === 0) return ledger.closeChannel({ ...order, channel, isForced: false });
+  if (htlcs.length === 0) return negotiateClose(channel, order, services);
   if (channel.isDraining) throw new LndError("alreadyClosing");
   channel.isDraining = true;
   channel.deferredClose = order;

@@ -1,35 +1,54 @@
 import type { Channel, Outpoint } from "@leaderlab/ledger";
-import { channelSizes, LndError, rethrowAs, toChannelLimits } from "@leaderlab/lnd-node";
+import { channelSizes, LndError, rethrowAs, toChannelLimits, wrapError } from "@leaderlab/lnd-node";
 import type { OnChainServices } from "../../node/on-chain.ts";
 import { waitForPeer } from "../../node/wait-for-peer.ts";
-import {
-  type CoinSelectionOptions,
-  formatOutpoint,
-  placeholderScripts,
-} from "../../onchain/coins.ts";
+import { checkSpendable } from "../../onchain/check-spendable.ts";
+import { type CoinSelectionOptions, formatOutpoint } from "../../onchain/coins.ts";
 import { checkFunding, computeMaxFunding } from "../../onchain/plan-funding.ts";
 import { oneSatPerVbyte } from "../../onchain/read-spending.ts";
 import { type Agreement, checkPeerOnline, fundChannel } from "../../opening/agreement.ts";
 import { bothSupport, negotiateChannelType } from "../../opening/channel-type.ts";
 import { checkLimits, dustLimit, withOverrides } from "../../opening/limits.ts";
 import { isValidUpfrontScript } from "../../opening/upfront-script.ts";
-import { leaseInputs } from "../lease-handlers.ts";
+import { internalLockId, leaseInputs } from "../lease-handlers.ts";
 import { type ChannelRequest, checkAmounts } from "./read-open-request.ts";
 
 const maxConfirmations = 144;
 const fundingRules = { estimator: "funding", isSorted: true } as const;
 
 /**
- * Opens a channel funded from the wallet. A capacity of 0 uses the largest possible amount. Rejects
- * with an `LndError`.
+ * Opens a channel funded from the wallet. A capacity of 0 uses the largest possible amount. Its coins
+ * are leased while the peer decides. Rejects with an `LndError`.
  */
 export async function openFromWallet(
   services: OnChainServices,
   requested: ChannelRequest,
   selection: CoinSelectionOptions,
 ): Promise<Channel> {
-  const { ledger, coins, reservations, stopping } = services;
-  const newChannels = Number(chooseType(services, requested).needsReserve);
+  const { ledger, coins, stopping } = services;
+  const { capacity, transaction } = await coins.withCoinSelectLock(() =>
+    reserveFunding(services, requested, selection),
+  );
+  try {
+    const agreement = await negotiate(services, { ...requested, capacity });
+    if (stopping.aborted) throw new LndError("peerNotOnline", requested.fundee);
+    return fundChannel(services, agreement, transaction);
+  } catch (error) {
+    for (const input of transaction.inputs)
+      if (ledger.leases.of(input)?.id === internalLockId) ledger.leases.release(input);
+    throw error;
+  }
+}
+
+/** Builds a funding transaction, and leases its coins. Mirrors: lnd WalletAssembler.ProvisionChannel. */
+async function reserveFunding(
+  services: OnChainServices,
+  requested: ChannelRequest,
+  selection: CoinSelectionOptions,
+) {
+  const { ledger, coins } = services;
+  const { needsReserve, commitment } = chooseType(services, requested);
+  const newChannels = Number(needsReserve);
   const available = new Set(
     (await coins.listAvailable(selection.minConfirmations)).map(formatOutpoint),
   );
@@ -42,25 +61,12 @@ export async function openFromWallet(
   const capacity =
     requested.capacity ||
     clampCapacity(services, requested, await computeMaxFunding(coins, selection, newChannels));
-  await checkFunding(coins, {
-    ...selection,
-    ...fundingRules,
-    outputs: [{ amount: capacity, script: placeholderScripts.taproot }],
-  });
-  // The peer's acceptor may be slow, so negotiate before taking the coin selection lock.
-  const agreement = await negotiate(services, { ...requested, capacity });
-  reservations.add(requested.fundee);
-  return coins
-    .withCoinSelectLock(async () => {
-      const params = { ...selection, ...fundingRules, outputs: [agreement.output] };
-      await checkFunding(coins, params);
-      const transaction = await coins.build(params, newChannels);
-      if (stopping.aborted) throw new LndError("peerNotOnline", requested.fundee);
-      const channel = fundChannel(ledger, agreement, transaction);
-      leaseInputs(services, transaction);
-      return channel;
-    })
-    .finally(() => reservations.release(requested.fundee));
+  const outputs = [ledger.fundingOf(requested.pendingId, capacity, commitment)];
+  const params = { ...selection, ...fundingRules, outputs };
+  await checkFunding(coins, params);
+  const transaction = await coins.build(params, newChannels);
+  leaseInputs(services, transaction);
+  return { capacity, transaction };
 }
 
 /** Opens several channels with one transaction. If this rejects, no channel is opened. */
@@ -101,8 +107,8 @@ function fundBatch(
       .catch(rethrowAs("psbtWithoutCoins"))
       .catch(rethrowAs("batchFunding"));
     for (const { terms } of agreements) checkPeerOnline(ledger, terms);
-    ledger.chain.checkSpend(transaction);
-    const channels = agreements.map((item) => fundChannel(ledger, item, transaction, true));
+    wrapError("batchUnpublished", () => checkSpendable(ledger, transaction));
+    const channels = agreements.map((item) => fundChannel(services, item, transaction, true));
     coins.publish(transaction, label);
     leaseInputs(services, transaction);
     return channels;

@@ -1,4 +1,4 @@
-import { LndError } from "@leaderlab/lnd-node";
+import { LndError, wrapError } from "@leaderlab/lnd-node";
 import type { NodeServices } from "../../node/node-services.ts";
 import { requireLedger } from "../../node/on-chain.ts";
 import { type CoinSelectionOptions, formatOutpoint } from "../../onchain/coins.ts";
@@ -70,7 +70,7 @@ function sendAll(
   const { coins } = services;
   return coins.withCoinSelectLock(async () => {
     const transaction = await buildSendAll(coins, selection, script);
-    coins.publish(transaction, label);
+    wrapError("sweepUnpublished", () => coins.publish(transaction, label));
     leaseInputs(requireLedger(services, "SendCoins"), transaction);
     return transaction.txid;
   });
