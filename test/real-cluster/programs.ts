@@ -12,6 +12,7 @@ export const programs = {
   lncli: process.env["LEADERLAB_REAL_LNCLI"] ?? "lncli",
   lndinit: process.env["LEADERLAB_LNDINIT"] ?? "lndinit",
   bitcoind: process.env["LEADERLAB_REAL_BITCOIND"] ?? "bitcoind",
+  bitcoinCli: process.env["LEADERLAB_REAL_BITCOIN_CLI"] ?? "bitcoin-cli",
   btcd: process.env["LEADERLAB_BTCD"] ?? "btcd",
   ldkPeer: process.env["LEADERLAB_LDK_PEER"] ?? "ldk-peer",
 };

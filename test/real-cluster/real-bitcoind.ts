@@ -37,7 +37,11 @@ export class RealBitcoind implements Chain {
   }
 
   /** Starts a bitcoind that follows the chain of `source`, or that has no peer. */
-  static async start(folder: string, source?: RealBitcoind): Promise<RealBitcoind> {
+  static async start(
+    folder: string,
+    source?: RealBitcoind,
+    flags: readonly string[] = [],
+  ): Promise<RealBitcoind> {
     mkdirSync(folder);
     const take = async () => `127.0.0.1:${await freePort()}`;
     const [rpc, peer, blocks, transactions] = [
@@ -47,13 +51,17 @@ export class RealBitcoind implements Chain {
       await take(),
     ];
     const bitcoind = new RealBitcoind(folder, { rpc, peer, blocks, transactions }, source);
-    await bitcoind.launch();
+    await bitcoind.launch(flags);
     return bitcoind;
   }
 
-  /** Starts the process with the chain that it had, and waits until it accepts calls. */
-  async launch(): Promise<void> {
-    this.#process = new TestProcess([programs.bitcoind, ...this.#flags]);
+  get url(): string {
+    return `http://${this.#addresses.rpc}`;
+  }
+
+  /** Starts the process with the chain that it had, and waits until it accepts calls. `flags` override its own. */
+  async launch(flags: readonly string[] = []): Promise<void> {
+    this.#process = new TestProcess([programs.bitcoind, ...this.#flags, ...flags]);
     await retry("bitcoind", () => this.call("getbestblockhash"));
   }
 
@@ -64,7 +72,7 @@ export class RealBitcoind implements Chain {
   /** Calls a method. It also has btcd's `generate`. */
   readonly call = async (method: string, ...params: readonly unknown[]): Promise<Json> => {
     if (method === "generate") return this.call("generatetoaddress", ...params, miningAddress);
-    const response = await fetch(`http://${this.#addresses.rpc}/`, {
+    const response = await fetch(this.url, {
       method: "POST",
       headers: { authorization: `Basic ${btoa("lab:lab")}` },
       body: JSON.stringify({ id: 1, method, params }),
