@@ -22,9 +22,11 @@ import {
 import { describeGraphChange } from "../channels/describe-graph.ts";
 import { describeTransactionEvents } from "../onchain/describe-transaction.ts";
 import { acceptChannel } from "../opening/accept-channel.ts";
+import { rebroadcastFundings } from "../opening/agreement.ts";
 import type { HtlcInterceptor } from "../payments/htlc-interceptor.ts";
 import type { NodeStreams } from "../streams/node-streams.ts";
 import type { ChannelServices } from "./channel-services.ts";
+import { resumeDeferredCloses } from "./close-when-drained.ts";
 import { Inbox } from "./inbox.ts";
 import type { PeerConnections } from "./peer-connections.ts";
 
@@ -115,7 +117,15 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<void> {
       publish(event, inbox, deps);
     },
   };
-  if (!deps.signal.aborted) connections.join(node);
+  if (deps.signal.aborted) return;
+  connections.join(node);
+  resumeChannels(deps);
+}
+
+/** Continues the closes and openings that the node's previous process left unfinished. */
+function resumeChannels(deps: JoinLedgerDeps): void {
+  resumeDeferredCloses({ ...deps, stopping: deps.signal });
+  rebroadcastFundings(deps, deps.identity);
 }
 
 /** Processes a forward that arrived while the node was paused. */

@@ -19,11 +19,9 @@ import type { InvoiceDependencies } from "../invoices/draft-invoice.ts";
 import { deleteCanceledInvoices } from "../invoices/invoice-gc.ts";
 import { createInvoiceStore } from "../invoices/invoice-store.ts";
 import { type AddressBook, createAddressBook } from "../onchain/addresses.ts";
-import { rebroadcastFundings } from "../opening/agreement.ts";
 import type { GetCapacity } from "../payments/describe-payment.ts";
 import { createNodeStreams, type NodeStreams } from "../streams/node-streams.ts";
 import { type ChannelServices, createChannelServices } from "./channel-services.ts";
-import { resumeDeferredCloses } from "./close-when-drained.ts";
 import { joinLedger } from "./join-ledger.ts";
 import { createPaymentServices, type PaymentServices } from "./payment-services.ts";
 import { PeerConnections } from "./peer-connections.ts";
@@ -140,10 +138,6 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   };
   if (ledger && connections) {
     await joinLedger({ ...ledgerDeps, ledger, connections, network, streams });
-    if (!signal.aborted) {
-      resumeDeferredCloses({ ledger, identity, streams, clock, stopping: signal });
-      rebroadcastFundings({ ledger, coins: channels.coins }, identity);
-    }
   } else onConnected(signal);
   await accepting;
   return {
