@@ -56,4 +56,81 @@ export const knownDifferences: Readonly<Record<string, readonly KnownDifference[
   "repeated-forwards": [],
   "key-value": [],
   "native-sql": [],
+  "bitcoind-rpc": [
+    {
+      reason:
+        "Results lack the fields that only Knots has or that Core 30 has dropped, and [those that the lab leaves out](#bitcoind). Only these steps compare such fields.",
+      steps: [
+        "empty_chain/getblockchaininfo: every field",
+        "empty_chain/getmempoolinfo: every field",
+        "empty_chain/getnetworkinfo: every field",
+        "mining/getblock: every field",
+        "wallets/getwalletinfo: every field",
+        "wallets/getaddressinfo: every field",
+        "deposit/getmempoolentry: every field",
+        "deposit/gettransaction: every field",
+      ],
+    },
+    {
+      reason: "A method that is not simulated is refused, with a message that says so.",
+      steps: [
+        "protocol/unknown method",
+        "other/getreceivedbyaddress: unused address",
+        "other/listsinceblock: tip",
+        "other/createrawtransaction: no input",
+      ],
+    },
+    {
+      reason: "Replacements and transactions of version 3 are refused as not simulated.",
+      steps: [
+        "raw/testmempoolaccept: version 3",
+        "raw/sendrawtransaction: version 3",
+        "relatives/testmempoolaccept: replacement",
+        "relatives/sendrawtransaction: replacement",
+      ],
+    },
+    {
+      reason:
+        "The minimum relay fee is 1 sat/vbyte, not 0.1, and `estimatesmartfee` has an estimate from the start.",
+      steps: [
+        "empty_chain/estimatesmartfee: 6 blocks",
+        "raw/testmempoolaccept: no fee",
+        "raw/sendrawtransaction: no fee",
+      ],
+    },
+    {
+      reason:
+        "Help has only the usage line, and the error for dust does not mention that a transaction without a fee may have some.",
+      steps: [
+        "empty_chain/getblockhash: no argument",
+        "empty_chain/help: known",
+        "raw/testmempoolaccept: dust",
+        "raw/sendrawtransaction: dust",
+      ],
+    },
+    {
+      reason:
+        'A request with `"jsonrpc": "1.1"` is refused, as in the source of Core 30. Knots answers it.',
+      steps: ["protocol/version 1.1"],
+    },
+  ],
+  "bitcoin-cli": [
+    {
+      reason:
+        "bitcoin-cli prints the lab's version and relay fee. Its errors name a method that is not simulated, and a missing cookie instead of `bitcoin.conf`.",
+      steps: [
+        "command_line/-getinfo",
+        "command_line/nosuch",
+        "command_line/-rpccookiefile=missing getblockcount",
+      ],
+    },
+  ],
+  "regtest-wallet": [
+    {
+      reason:
+        "The sender of a deposit cannot replace it. lnd counts both versions in its unconfirmed balance until one confirms.",
+      steps: ["replaced_deposit/replaced: balance"],
+    },
+  ],
+  "regtest-closes": [],
 };

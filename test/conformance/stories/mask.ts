@@ -1,6 +1,6 @@
 import { at, type Fields } from "./values.ts";
 
-const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));
+export const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));
 
 const timeKey =
   /(^|_)(date|time|timestamp|stamp|time_ns|timestamp_ns|last_update|expiration|flap_ns)$/;

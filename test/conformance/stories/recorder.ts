@@ -139,6 +139,13 @@ export class Recorder {
     await this.take(title, exchange, { ...options, close: true });
   }
 
+  /** Records a step that is not a single call to a node. */
+  note(title: string, step: Omit<Step, "id">, ignore: readonly string[] = []): void {
+    const id = `${this.chapter}/${title}`;
+    if (this.#steps.has(id)) throw new Error(`two steps are named ${id}`);
+    this.#steps.set(id, { step: toJson({ id, ...step }) as Step, ignore });
+  }
+
   /** Starts a streaming call. `take` records its messages. */
   open(node: NodeName, verb: string, path: string, body: unknown = null): Exchange {
     const exchange = new Exchange(node, { verb, path, body });
@@ -222,12 +229,7 @@ export class Recorder {
     response: Pick<Step, "reply" | "ended">,
     ignore: readonly string[] = [],
   ): void {
-    const id = `${this.chapter}/${title}`;
-    if (this.#steps.has(id)) throw new Error(`two steps are named ${id}`);
-    this.#steps.set(id, {
-      step: toJson({ id, node, request, status, ...response }) as Step,
-      ignore,
-    });
+    this.note(title, { node, request, status, ...response }, ignore);
   }
 }
 

@@ -9,18 +9,32 @@ import {
 } from "../../../packages/lnd-lightning/src/testing/memory-lab.ts";
 import { MemoryNode } from "../../../packages/lnd-lightning/src/testing/memory-node.ts";
 import { createRestListener } from "../../../packages/lnd-node/src/host/listeners.ts";
+import type { StoryDefinition } from "./play-story.ts";
+import { startSimulatedBitcoind } from "./regtest/simulated-bitcoind.ts";
 import type { StoryNetwork } from "./story-network.ts";
 import { type NodeName, nodeNames } from "./values.ts";
 
 /** A request and its response need fewer event loop turns than this over an in-memory socket. */
 const turnsPerWait = 6;
 
+/** The `min_relay_feerate` of the recordings' fee URL, in sat/kw. */
+const feeServiceRelayRate = 250n;
+
 const loopbackPeer = { remoteAddress: "127.0.0.1", remotePort: 50_000 };
 
-/** Starts three nodes in memory, on a virtual clock. They serve REST over in-memory sockets. */
-export async function startSimulatedNetwork(flags: readonly string[]): Promise<StoryNetwork> {
-  const lab = await createChainLab();
+/**
+ * Starts three nodes in memory, on a virtual clock. They serve REST over in-memory sockets. Their
+ * chain and fees are those of a network with btcd, unless `programs` asks for bitcoind.
+ */
+export async function startSimulatedNetwork(
+  flags: readonly string[],
+  programs?: StoryDefinition["programs"],
+): Promise<StoryNetwork> {
+  const lab = await createChainLab(programs && 0);
   const { clock, ledger } = lab;
+  const bitcoind = programs && (await startSimulatedBitcoind(ledger));
+  if (programs) ledger.fees.setRate(25);
+  else ledger.fees.relaySatPerKw = feeServiceRelayRate;
   const lightning = { ...lab.lightning, requiresChannels: true };
   const listeners = {} as Record<NodeName, HttpListener>;
   const nodes = {} as Record<NodeName, MemoryNode>;
@@ -41,6 +55,7 @@ export async function startSimulatedNetwork(flags: readonly string[]): Promise<S
     await start(name);
   }
   return {
+    ...(bitcoind && { bitcoind }),
     closedAddress: "127.0.0.1:9734",
     peerAddress,
     connect(name) {
@@ -77,6 +92,7 @@ export async function startSimulatedNetwork(flags: readonly string[]): Promise<S
     },
     async [Symbol.asyncDispose]() {
       await Promise.all(nodeNames.map((name) => nodes[name].process.kill()));
+      await bitcoind?.stop();
     },
   };
 }

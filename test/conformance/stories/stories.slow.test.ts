@@ -6,8 +6,8 @@ import { startSimulatedNetwork } from "./simulated-network.ts";
 import { stories } from "./stories.ts";
 
 for (const [name, story] of Object.entries(stories)) {
-  test(`the ${name} story matches a real lnd network, except for the known differences`, async () => {
-    await using network = await startSimulatedNetwork(story.flags);
+  test(`the ${name} story matches the real programs, except for the known differences`, async () => {
+    await using network = await startSimulatedNetwork(story.flags, story.programs);
     const [recorded, played] = [readRecording(name), await story.play(network)];
     const differing = compareSteps(recorded, played);
     const known = (knownDifferences[name] ?? []).flatMap(({ steps }) => steps);

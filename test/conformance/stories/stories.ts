@@ -9,6 +9,7 @@ import { mainStory } from "./main/index.ts";
 import { networkStory } from "./network/index.ts";
 import { paymentsStory } from "./payments/index.ts";
 import type { StoryDefinition } from "./play-story.ts";
+import { regtestStories } from "./regtest/index.ts";
 import { storeStories } from "./stores/index.ts";
 
 /** All stories, by the name of their recording in test/data/lnd-stories. */
@@ -24,4 +25,5 @@ export const stories: Readonly<Record<string, StoryDefinition>> = {
   "bug-reports": bugReportsStory,
   "repeated-forwards": repeatedForwardsStory,
   ...storeStories,
+  ...regtestStories,
 };

@@ -2,6 +2,22 @@ import type { Duplex } from "node:stream";
 import type { MethodDefinition, MethodTypes } from "@leaderlab/proto";
 import type { NodeName } from "./values.ts";
 
+/** The result of a run of bitcoin-cli. */
+export interface CliResult {
+  readonly code: number;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+/** A new bitcoind at height 0, without a wallet or a peer. It accepts the credentials `lab:lab`. */
+export interface StoryBitcoind {
+  readonly url: string;
+  /** The folder in which `regtest/.cookie` is. */
+  readonly dataDir: string;
+  /** Runs bitcoin-cli with the server's port, and without credentials. */
+  runCli(args: readonly string[]): Promise<CliResult>;
+}
+
 /** Three new nodes on a chain that is no higher than the story's start, simulated or real. */
 export interface StoryNetwork extends AsyncDisposable {
   /** Opens a connection to a node's REST port. */
@@ -18,6 +34,8 @@ export interface StoryNetwork extends AsyncDisposable {
   peerAddress(node: NodeName): string;
   /** An address at which nothing listens. */
   readonly closedAddress: string;
+  /** The chain backend, in the stories that call it. */
+  readonly bitcoind?: StoryBitcoind;
   mine(blocks: number): Promise<void>;
   /** Pays an address, mines one block and resolves with the txid. */
   fund(address: string, satoshis: number): Promise<string>;
