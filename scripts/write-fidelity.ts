@@ -37,7 +37,7 @@ export async function renderFidelity(): Promise<string> {
 ${generatedBy("write-fidelity.ts")}
 
 leaderlab imitates etcd 3.6.16, lnd 0.21.99 (master of August 2026; you can choose [an older version](#lnd-versions)) and Bitcoin Core 30. This page lists the known
-differences, and there will be others. Some errors are worded differently, and errors and logs [mask passwords](reference/troubleshooting.md#secrets-in-errors). Our etcd is tested against the real one. Our lnd follows recordings and lnd's source, and only models the
+differences, and there will be others. Some errors are worded differently, and errors and logs [mask passwords](reference/troubleshooting.md#secrets-in-errors). Our etcd is tested against the real one. Our bitcoind follows recordings of Bitcoin Knots. Our lnd follows recordings and lnd's source, and only models the
 Lightning protocol and the chain: **test against a real lnd before you move real funds.**
 
 ## The ten differences that matter most
@@ -50,7 +50,7 @@ The rest of this page is for reference:
 
 - Developing an app: [lnd](#lnd), [payments](#payments), [channels](#channels), [bitcoind](#bitcoind), [methods](#lnd-methods), [flags](#flags), [versions](#lnd-versions)
 - Testing a cluster: [etcd](#etcd), [the election library](#election-library), [scenarios](#scenarios), [Kubernetes](#kubernetes)
-- Evidence: [recorded incidents](#recorded-incidents), [recorded stories](#recorded-stories)
+- Evidence: [recorded incidents](#recorded-incidents), [recorded stories](#recorded-stories), [blind comparisons](#blind-comparisons)
 
 ## lnd
 

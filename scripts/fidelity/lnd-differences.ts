@@ -22,6 +22,8 @@ export const lndDifferences: Differences = {
     "A [`reboot`](reference/sweep.md#faults) answers with lnd's startup errors, but the node keeps running, and its port never closes. After a `disconnect`, the simulated node always notices that the caller has gone, and carries out the interrupted call before your app's retry. Real lnd guarantees neither, which can [cost a payment](guides/safe-payments.md#when-a-refund-is-safe). That fault is not injected into `SettleInvoice` and `CancelInvoice`, which real lnd also finishes without their caller. The error of an `abort` has the format of lnd's own errors, whereas a real proxy may send a REST client a page of HTML, or close that connection.",
   "Chain notifier":
     "RegisterConfirmationsNtfn and RegisterSpendNtfn stay open after their event. lnd ends them with status OK 144 blocks later.",
+  SubscribeTransactions:
+    "The event for a confirmation always has `num_confirmations` 1. If blocks arrive in a burst, lnd can report 2 or more, so test for at least 1. Whether lnd's event already has the transaction's label is a race. A block reward is always announced twice, first as unconfirmed. lnd with bitcoind did so in 2 of 3 runs.",
   QueryProbability:
     "While payments are direct and need no channels, any pair of nodes starts at 0.6. lnd returns 0 for a pair without a channel.",
   VerifyMessageWithAddr:
@@ -87,7 +89,7 @@ export const channelDifferences: Differences = {
     "Both sides agree instantly, without per-hop delays. A channel keeps the commitment fee rate that it was opened with: 500 sat per 1,000 weight units, unless the lab has a fee rate.",
   Aliases: "Both sides of a zero-conf channel use the same alias, and routes keep using it.",
   "Cooperative closes":
-    "A close above the funder's fee limit is refused, and the channel stays open; in lnd the negotiation breaks off. With rbf-coop-close, only the closing side publishes a transaction; in lnd its peer does too, if it can pay the fee. Between different lnd versions, the closing side decides when the close is final.",
+    "After [a failed negotiation](reference/payments.md#a-close-that-fails-still-closes), the peers reconnect in one second, and lnd can take longer. If the funder cannot pay the estimate either, the close is refused and the channel stays open; in lnd it waits for a force close. With rbf-coop-close, only the closing side publishes a transaction; in lnd its peer does too, if it can pay the fee. Between different lnd versions, the closing side decides when the close is final.",
   "Force closes":
     "Taproot commitments are spent by key path, so their claims show no preimage. A node that has settled an HTLC waits for its offline peer even past the expiry; lnd force closes shortly before. When a dust HTLC fails, the rest of its route fails too; in lnd the invoice stays `ACCEPTED`.",
   "On-chain sweeps":
@@ -99,18 +101,18 @@ export const channelDifferences: Differences = {
 /** Where the lab's chain and its JSON-RPC differ from Bitcoin Core 30 on regtest. */
 export const bitcoindDifferences: Differences = {
   Evidence:
-    "Our bitcoind follows Bitcoin Core's source, and has never been compared with a running one.",
+    "Our bitcoind follows Bitcoin Core's source, and is [held to recordings](#stories-of-bitcoind) of Bitcoin Knots 29.4. It has not been compared with a running Bitcoin Core.",
   Chain:
     "The chain ends at 100,000 blocks, and one call mines at most 10,000. Nodes count as synced at height 0. In a stored lab, blocks that an earlier release mined have no witness commitment.",
   Network:
-    "There are no peers, no ZMQ and no cookie file, and `addnode` has no effect. A real lnd cannot use the chain as a backend, and Core Lightning is untested.",
+    "There are no peers and no ZMQ, and `addnode` has no effect. The cookie file works beside the password; bitcoind writes none if it has `-rpcpassword`. A real lnd cannot use the chain as a backend, and Core Lightning is untested.",
   Fees: "The estimate for every target is the lab's fee rate, 1 sat/vbyte by default; bitcoind has none on regtest. The minimum relay fee is 1 sat/vbyte, not 0.1. A block takes up to 2,000 transactions, oldest first.",
   Wallets:
-    'The wallet `""` owns the blocks that the lab mines, at first 5,000 BTC or more, and serves every request until you create another. `listwallets` omits it, so that a set-up script goes on to create its own. With `--empty`, calls that name no wallet fail with `No wallet is loaded` until this wallet has coins, or an address from `getnewaddress` or `-generate`. Watch-only, blank and encrypted wallets and `avoid_reuse` are refused.',
+    'The wallet `""` owns the blocks that the lab mines, at first 5,000 BTC or more, and serves every request until you create another. `listwallets` omits it, so that a set-up script goes on to create its own. With `--empty`, calls that name no wallet fail with `No wallet is loaded` until this wallet has coins, or an address from `getnewaddress` or `-generate`. Watch-only, blank and encrypted wallets and `avoid_reuse` are refused. A payment takes the largest coins first, and its change is the last output; bitcoind puts it anywhere.',
   Faucet:
-    "On an empty chain, `leaderlab fund` first mines 100 blocks. If there are too few mature coins, `fund` and the default wallet spend immature block rewards. Software that validates blocks will reject the resulting block. Mine 100 blocks before you take 50 BTC or more.",
+    "On an empty chain, `leaderlab fund` first mines 100 blocks. If there are too few mature coins, `fund` and the default wallet spend immature block rewards. Software that validates blocks will reject the resulting block. Mine 100 blocks before you take 50 BTC or more. The faucet's own change does not count towards [the limit on unconfirmed chains](reference/bitcoind.md#unconfirmed-chains), and no closing transaction is refused because of that limit.",
   "Raw transactions":
-    "`sendrawtransaction` and lnd's PublishTransaction run scripts, but refuse OP_CODESEPARATOR, reserved opcodes, taproot annexes and more than 250 signatures in an input. `sendrawtransaction` also refuses version 3. Only sweeps and rbf-coop-close transactions can be replaced. Signature operations do not count towards the size.",
+    "`sendrawtransaction` and lnd's PublishTransaction run scripts, but refuse OP_CODESEPARATOR, reserved opcodes, taproot annexes and more than 250 signatures in an input. `sendrawtransaction` also refuses version 3. Only sweeps and rbf-coop-close transactions can be replaced, even though a payment of the wallet signals that it can. Signature operations do not count towards the size.",
   Results:
-    "`desc`, `parent_descs` and `hdkeypath` are left out. `size_on_disk` is 0, and the mempool's `usage` is its serialized size. `validateaddress` locates one mistyped character, not two. `help` prints only usage lines.",
+    "Descriptors, key paths and the dates of keys are left out. `keypoolsize` is always 4,000, and `unbroadcast` and `initialblockdownload` are always false. `size_on_disk` is 0, and the mempool's `usage` is its serialized size. `validateaddress` locates one mistyped character, not two. `help` prints only usage lines.",
 };
