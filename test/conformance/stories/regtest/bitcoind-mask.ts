@@ -51,7 +51,7 @@ export function readResponse(text: string, isComplete = false): unknown {
 }
 
 /** Sorts outputs, or a wallet's entries for them, by their amounts. */
-export function sortOutputs(outputs: readonly unknown[]): readonly unknown[] {
+function sortOutputs(outputs: readonly unknown[]): readonly unknown[] {
   const getAmount = (output: unknown) => Number(at(output, "value", at(output, "amount")));
   return outputs.toSorted((a, b) => getAmount(a) - getAmount(b));
 }
