@@ -101,10 +101,12 @@ function chooseChangeLock(recipients: readonly Recipient[]): keyof typeof change
 /** Selects coins that the mempool will accept. Mirrors: Bitcoin Core AutomaticCoinSelection. */
 function selectEligible(ledger: Ledger, order: SpendOrder): Selection {
   const { chain } = ledger;
-  const measured = order.coins.map((coin) => {
-    const parent = coin.height === undefined ? chain.transaction(coin.txid) : undefined;
-    return { coin, length: parent ? chain.limits.measure(parent) : 0 };
-  });
+  const unconfirmed = order.coins.filter(({ height }) => height === undefined);
+  const parents = new Set(unconfirmed.flatMap(({ txid }) => chain.transaction(txid) ?? []));
+  const lengths = new Map(
+    [...parents].map((parent) => [parent.txid, chain.limits.measure(parent)]),
+  );
+  const measured = order.coins.map((coin) => ({ coin, length: lengths.get(coin.txid) ?? 0 }));
   // Only the faucet has recent rewards to offer, and a block that spends one is invalid.
   for (const offered of [measured.filter(({ coin }) => !chain.isRecentReward(coin)), measured]) {
     for (const max of chainLengthSteps) {
