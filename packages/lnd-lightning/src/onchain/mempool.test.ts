@@ -24,7 +24,7 @@ test("a fee bump that would be the 26th transaction of a chain is not published"
     for (let sent = 0; sent < count; sent++) await node.call(ln.SendCoins, payment);
     const { utxos } = await node.call(ln.ListUnspent, { max_confs: 1 });
     await node.call(kit.BumpFee, {
-      outpoint: utxos[0]?.outpoint,
+      outpoint: utxos[0]?.outpoint ?? assert.fail("no change"),
       sat_per_vbyte: 5,
       immediate: true,
     });
