@@ -5,10 +5,8 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import { type Coins, formatOutpoint, sumAmounts } from "../onchain/coins.ts";
 import { readPsbt, readTransaction } from "../onchain/read-spending.ts";
 import { type Agreement, fundChannel } from "./agreement.ts";
-import type { Reservations } from "./reservations.ts";
+import { type Reservations, reservationMs } from "./reservations.ts";
 
-/** How long a peer waits for the funding. Mirrors: lnd chanfunding.DefaultReservationTimeout. */
-const reservationMs = 600_000;
 const maxPendingFundings = 1000;
 
 interface Funding {

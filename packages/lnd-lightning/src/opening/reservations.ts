@@ -1,3 +1,6 @@
+/** How long either side of an opening waits for the other. Mirrors: lnd DefaultReservationTimeout. */
+export const reservationMs = 600_000;
+
 /**
  * Counts the channels that a node has proposed to each peer but not funded yet. They count towards
  * the peer's `--maxpendingchannels`.

@@ -60,6 +60,11 @@ export const channelErrors = {
     (peer: string, id: string, reason: string) =>
       `received funding error from ${peer}: chan_id=${id}, err=${reason}`,
   ),
+  peerDisconnected: goError("peer disconnected"),
+  reservationTimedOut: goError(
+    (peer: string, id: string) =>
+      `reservation timed out waiting for peer (peer_id:${peer}, chan_id:${id})`,
+  ),
   peerCanceled: wrappingError("remote canceled funding, possibly timed out"),
   invalidUpfrontScript: goError("invalid shutdown script"),
   peerInternalError: goError("funding failed due to internal error"),

@@ -1,7 +1,8 @@
-import type { Channel, Outpoint } from "@leaderlab/ledger";
+import { withTimeout } from "@leaderlab/clock";
+import type { Channel, ChannelAcceptance, ChannelProposal, Outpoint } from "@leaderlab/ledger";
 import { channelSizes, LndError, rethrowAs, toChannelLimits, wrapError } from "@leaderlab/lnd-node";
 import type { OnChainServices } from "../../node/on-chain.ts";
-import { waitForPeer } from "../../node/wait-for-peer.ts";
+import { waitForPeer, whileConnected } from "../../node/wait-for-peer.ts";
 import { checkSpendable } from "../../onchain/check-spendable.ts";
 import { type CoinSelectionOptions, formatOutpoint } from "../../onchain/coins.ts";
 import { checkFunding, computeMaxFunding } from "../../onchain/plan-funding.ts";
@@ -9,6 +10,7 @@ import { oneSatPerVbyte } from "../../onchain/read-spending.ts";
 import { type Agreement, checkPeerOnline, fundChannel } from "../../opening/agreement.ts";
 import { bothSupport, negotiateChannelType } from "../../opening/channel-type.ts";
 import { checkLimits, dustLimit, withOverrides } from "../../opening/limits.ts";
+import { reservationMs } from "../../opening/reservations.ts";
 import { isValidUpfrontScript } from "../../opening/upfront-script.ts";
 import { internalLockId, leaseInputs } from "../lease-handlers.ts";
 import { type ChannelRequest, checkAmounts } from "./read-open-request.ts";
@@ -25,13 +27,17 @@ export async function openFromWallet(
   requested: ChannelRequest,
   selection: CoinSelectionOptions,
 ): Promise<Channel> {
-  const { ledger, coins, stopping } = services;
+  const { ledger, coins, clock, stopping } = services;
+  const { fundee, pendingId } = requested;
   const { capacity, transaction } = await coins.withCoinSelectLock(() =>
     reserveFunding(services, requested, selection),
   );
   try {
-    const agreement = await negotiate(services, { ...requested, capacity });
-    if (stopping.aborted) throw new LndError("peerNotOnline", requested.fundee);
+    const negotiation = negotiate(services, { ...requested, capacity });
+    const agreement = await withTimeout(clock, reservationMs, negotiation, {
+      createError: () => new LndError("reservationTimedOut", fundee, pendingId),
+    });
+    if (stopping.aborted) throw new LndError("peerNotOnline", fundee);
     return fundChannel(services, agreement, transaction);
   } catch (error) {
     for (const input of transaction.inputs)
@@ -145,23 +151,14 @@ async function negotiate(services: OnChainServices, requested: ChannelRequest): 
     commitment: type.commitment,
     feePerKw,
   };
-  await waitForPeer(fundee, services);
-  const response = await ledger
-    .nodeOf(fundee)
-    ?.negotiate?.({
-      ...commonTerms,
-      ...type,
-      demands,
-      closeScript,
-      unfunded: services.reservations.count(fundee),
-      isSetup: requested.isSetup === true,
-    })
-    .catch((error) => {
-      throw error instanceof LndError
-        ? new LndError("peerRefused", fundee, pendingId, error.message)
-        : error;
-    });
-  if (response === undefined) throw new LndError("peerNotOnline", fundee);
+  const proposal = {
+    ...commonTerms,
+    ...type,
+    demands,
+    closeScript,
+    isSetup: requested.isSetup === true,
+  };
+  const response = await whileConnected(fundee, services, propose(services, fundee, proposal));
   const { confirmations, ...remoteTerms } = response;
   if (confirmations > maxConfirmations)
     throw new LndError("depthTooLarge", confirmations, maxConfirmations);
@@ -183,6 +180,26 @@ async function negotiate(services: OnChainServices, requested: ChannelRequest): 
     output: ledger.fundingOf(pendingId, capacity, type.commitment),
     needsReserve,
   };
+}
+
+/** Resolves with the peer's terms. Rejects with an `LndError` if it refuses the channel. */
+async function propose(
+  services: OnChainServices,
+  fundee: string,
+  proposal: ChannelProposal,
+): Promise<ChannelAcceptance> {
+  const { ledger, reservations } = services;
+  await waitForPeer(fundee, services);
+  const response = await ledger
+    .nodeOf(fundee)
+    ?.negotiate?.({ ...proposal, unfunded: reservations.count(fundee) })
+    .catch((error) => {
+      throw error instanceof LndError
+        ? new LndError("peerRefused", fundee, proposal.pendingId, error.message)
+        : error;
+    });
+  if (response === undefined) throw new LndError("peerNotOnline", fundee);
+  return response;
 }
 
 /** Like `negotiate`, with lnd's wording for a channel that a PSBT funds. */
