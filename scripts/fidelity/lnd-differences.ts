@@ -87,9 +87,11 @@ export const paymentDifferences: Differences = {
 export const channelDifferences: Differences = {
   Updates:
     "Both sides agree instantly, without per-hop delays. A channel keeps the commitment fee rate that it was opened with: 500 sat per 1,000 weight units, unless the lab has a fee rate.",
+  Openings:
+    "A node that is killed while its peer considers a channel has its coins back at once. lnd still has them leased after its restart, by its source for ten minutes. A channel whose funding transaction is not in the mempool cannot be force closed; abandon it instead.",
   Aliases: "Both sides of a zero-conf channel use the same alias, and routes keep using it.",
   "Cooperative closes":
-    "After [a failed negotiation](reference/payments.md#a-close-that-fails-still-closes), the peers reconnect in one second, and lnd can take longer. If the funder cannot pay the estimate either, the close is refused and the channel stays open; in lnd it waits for a force close. With rbf-coop-close, only the closing side publishes a transaction; in lnd its peer does too, if it can pay the fee. Between different lnd versions, the closing side decides when the close is final.",
+    "After [a failed negotiation](reference/payments.md#a-close-that-fails-still-closes), the peers reconnect in one second, and lnd can take longer. If the funder cannot pay the estimate either, the close is refused and the channel stays open; by its source, lnd retries until someone force closes it. With rbf-coop-close, only the closing side publishes a transaction; in lnd its peer does too, if it can pay the fee. Between different lnd versions, the closing side decides when the close is final.",
   "Force closes":
     "Taproot commitments are spent by key path, so their claims show no preimage. A node that has settled an HTLC waits for its offline peer even past the expiry; lnd force closes shortly before. When a dust HTLC fails, the rest of its route fails too; in lnd the invoice stays `ACCEPTED`.",
   "On-chain sweeps":
