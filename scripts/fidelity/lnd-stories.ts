@@ -30,7 +30,7 @@ They call the JSON-RPC and \`bitcoin-cli\` of Bitcoin Knots 29.4 with \`-corepol
 
 ### Blind comparisons
 
-These are the first figures of leaderlab 0.9.0 against lnd 0.21.2 and Knots 29.4, before any correction. A language model wrote the calls without reading the simulator, and the last column is model-labelled.
+These are the first figures of leaderlab 0.9.0 against lnd 0.21.2 and Knots 29.4, before any correction. The generator of the random sequences was written without reading the simulator. The last column is model-labelled.
 
 | calls | equal steps | the others |
 |---|---|---|
