@@ -103,19 +103,22 @@ test("an attempt must fit the earlier ones, and cannot exceed the amount", () =>
   }
 });
 
-test("a payment ends with its last attempt, and keeps its first reason", () => {
+test("a payment ends with its last attempt, and has its last reason", () => {
   const both = { ...payment, attempts: [attempt(500), attempt(500, { id: 2 })] };
   const doomed = withResult(both, 1, { reason: "FAILURE_REASON_TIMEOUT" }, 5);
   assertHas(doomed, { status: "IN_FLIGHT", attempts: [{ status: "FAILED", endUnixMs: 5 }, {}] });
   assert.equal(withResult(doomed, 1, { preimage: "03" }, 6), doomed);
   assertHas(withResult(doomed, 2, { reason: "FAILURE_REASON_ERROR" }, 6), {
     status: "FAILED",
-    failureReason: "FAILURE_REASON_TIMEOUT",
+    failureReason: "FAILURE_REASON_ERROR",
   });
+  const generic = { defaultReason: "FAILURE_REASON_ERROR" } as const;
+  assertHas(withResult(doomed, 2, generic, 6), { failureReason: "FAILURE_REASON_TIMEOUT" });
+  assertHas(withResult(both, 2, generic, 6), { failureReason: "FAILURE_REASON_ERROR" });
   const paid = withResult(both, 1, { preimage: "03" }, 5);
   assertHas(withResult(paid, 2, { reason: "FAILURE_REASON_ERROR" }, 6), {
     status: "SUCCEEDED",
-    failureReason: "FAILURE_REASON_NONE",
+    failureReason: "FAILURE_REASON_ERROR",
   });
 });
 

@@ -15,8 +15,8 @@ import type { PaymentStoreRules } from "../stores/store-rules.ts";
 import type { HtlcSender } from "./htlc-sender.ts";
 import {
   type AttemptResult,
-  changeCount,
   hasTimedOut,
+  isNewer,
   liveAttempts,
   needsAttempt,
   withReason,
@@ -125,8 +125,8 @@ export class PaymentRegistry {
     const attempt = stored.attempts.at(-1) as PaymentAttempt;
     const result = await sender.send(stored, attempt);
     const isFatal = result.failure !== undefined && !skipTempErrors;
-    const reason = result.reason ?? (isFatal ? "FAILURE_REASON_ERROR" : undefined);
-    const resolved = await this.#resolveAttempt(stored, attempt.id, { ...result, reason });
+    const defaultReason = isFatal ? "FAILURE_REASON_ERROR" : undefined;
+    const resolved = await this.#resolveAttempt(stored, attempt.id, { ...result, defaultReason });
     return resolved.attempts.find(({ id }) => id === attempt.id) ?? attempt;
   }
 
@@ -235,7 +235,7 @@ export class PaymentRegistry {
       for await (const payment of events) {
         if (payment.index !== last.index) continue;
         const isFinal = payment.status !== "IN_FLIGHT";
-        if (!isFinal && changeCount(payment) <= changeCount(last)) continue;
+        if (!isFinal && !isNewer(payment, last)) continue;
         last = payment;
         yield payment;
         if (isFinal) return;
@@ -293,25 +293,13 @@ export class PaymentRegistry {
         pendingResults.delete(id);
         payment = await this.#resolveAttempt(payment, id, result);
         const reason = getInterruption?.();
-        if (reason !== undefined) payment = await this.#overwriteReason(payment, reason);
+        // lnd stores an interruption after each result, even a final one. Subscribers to all
+        // payments then get a second final event. Mirrors: lnd paymentLifecycle.checkContext.
+        if (reason !== undefined) payment = await this.#fail(payment, reason);
         // A retry of a failed payment may have started meanwhile, and has its own loop.
         if (payment.index !== started.index) return;
       } else payment = await this.#fail(payment, "FAILURE_REASON_NO_ROUTE");
     }
-  }
-
-  /**
-   * lnd stores an interruption after each result, even if that result was final. Subscribers to all
-   * payments then get a second final event. Mirrors: lnd paymentLifecycle.checkContext.
-   */
-  #overwriteReason(payment: PaymentRecord, failureReason: FailureReason): Promise<PaymentRecord> {
-    return this.#change(payment, () =>
-      this.#deps.store.update(payment.hash, (current) =>
-        current.index === payment.index
-          ? { ...withReason(current, failureReason), failureReason }
-          : current,
-      ),
-    );
   }
 
   async #addAttempt(payment: PaymentRecord, interruption?: FailureReason): Promise<PaymentRecord> {
@@ -354,7 +342,9 @@ export class PaymentRegistry {
 
   #fail(payment: PaymentRecord, reason: FailureReason): Promise<PaymentRecord> {
     return this.#change(payment, () =>
-      this.#deps.store.update(payment.hash, (current) => withReason(current, reason)),
+      this.#deps.store.update(payment.hash, (current) =>
+        current.index === payment.index ? withReason(current, reason) : current,
+      ),
     );
   }
 

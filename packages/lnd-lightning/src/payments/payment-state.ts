@@ -11,6 +11,8 @@ import {
 /** The result of an attempt. If `reason` is set, the whole payment fails. */
 export interface AttemptResult extends Pick<PaymentAttempt, "preimage" | "failure"> {
   readonly reason?: FailureReason | undefined;
+  /** Like `reason`, but only for a payment that has none yet. */
+  readonly defaultReason?: FailureReason | undefined;
 }
 
 /**
@@ -64,13 +66,15 @@ export function checkAttempt(payment: PaymentRecord, route: PaymentRoute): void 
   if (excess > 0n) throw new LndError("partsExceedAmount", value + excess, value);
 }
 
-/** Records why a payment fails. The first reason wins. */
+/**
+ * Records why a payment fails. The last reason wins, and stays even if another part succeeds.
+ * Mirrors: lnd payments/db Fail.
+ */
 export function withReason(
   payment: PaymentRecord,
   reason: FailureReason | undefined,
 ): PaymentRecord {
-  const isDecided = payment.preimage !== "" || payment.failureReason !== "FAILURE_REASON_NONE";
-  return reason === undefined || isDecided
+  return reason === undefined || reason === payment.failureReason
     ? payment
     : withStatus({ ...payment, failureReason: reason });
 }
@@ -79,21 +83,28 @@ export function withReason(
 export function withResult(
   payment: PaymentRecord,
   id: number,
-  { reason, ...result }: AttemptResult,
+  { reason, defaultReason, ...result }: AttemptResult,
   endUnixMs: number,
 ): PaymentRecord {
   const index = payment.attempts.findIndex((attempt) => attempt.id === id);
   const attempt = payment.attempts[index];
   if (attempt?.status !== "IN_FLIGHT") return payment;
   const status = result.preimage === undefined ? "FAILED" : "SUCCEEDED";
+  const hasReason = payment.failureReason !== "FAILURE_REASON_NONE";
   return withStatus({
-    ...withReason(payment, reason),
+    ...withReason(payment, reason ?? (hasReason ? undefined : defaultReason)),
     attempts: payment.attempts.with(index, { ...attempt, ...result, status, endUnixMs }),
     preimage: result.preimage ?? payment.preimage,
   });
 }
 
-/** Returns a number that increases with each change to a payment. */
+/** Returns whether `payment` is a later state than `previous`. */
+export function isNewer(payment: PaymentRecord, previous: PaymentRecord): boolean {
+  const changes = changeCount(payment) - changeCount(previous);
+  return changes > 0 || (changes === 0 && payment.failureReason !== previous.failureReason);
+}
+
+/** Returns a number that increases with each change to a payment, except for a replaced reason. */
 export function changeCount({ attempts, failureReason }: PaymentRecord): number {
   const resolved = attempts.filter(({ status }) => status !== "IN_FLIGHT");
   return attempts.length + resolved.length + Number(failureReason !== "FAILURE_REASON_NONE");
