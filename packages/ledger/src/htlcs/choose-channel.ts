@@ -51,6 +51,7 @@ export function chooseChannel(lookup: ChannelLookup, offer: HtlcOffer): Channel 
 function checkChannel(channel: Channel, offer: HtlcOffer): HtlcRefusal | undefined {
   const { node, incoming, height } = offer;
   const { amountMsat, timeLock } = offer.outgoing;
+  const maxBlocks = offer.forwarder?.maxExpiryBlocks ?? expiryBlocks.max;
   const policy = channel.policies.get(node);
   if (policy === undefined) return refusalFromCode("UNKNOWN_NEXT_PEER");
   if (incoming !== undefined) {
@@ -62,10 +63,10 @@ function checkChannel(channel: Channel, offer: HtlcOffer): HtlcRefusal | undefin
   }
   if (amountMsat > policy.maxHtlcMsat) return linkRefusals.exceedsMax;
   if (timeLock <= height + expiryBlocks.min) return refusalFromCode("EXPIRY_TOO_SOON");
-  if (timeLock > height + expiryBlocks.max) return refusalFromCode("EXPIRY_TOO_FAR");
+  if (timeLock > height + maxBlocks) return refusalFromCode("EXPIRY_TOO_FAR");
   if (amountMsat > channel.spendableOf(node)) return linkRefusals.noBandwidth;
   if (incoming === undefined) return undefined;
   const delta = incoming.timeLock - timeLock;
   if (delta < policy.timeLockDelta) return refusalFromCode("INCORRECT_CLTV_EXPIRY");
-  return delta > expiryBlocks.max ? refusalFromCode("EXPIRY_TOO_FAR") : undefined;
+  return delta > maxBlocks ? refusalFromCode("EXPIRY_TOO_FAR") : undefined;
 }

@@ -118,6 +118,8 @@ export interface Forwarder {
   readonly rejectsForwards: boolean;
   /** Whether an HTLC may be forwarded over the channel that it arrived on. */
   readonly allowsCircularRoutes: boolean;
+  /** How many blocks away an outgoing HTLC's expiry may be. Default: 2016. */
+  readonly maxExpiryBlocks?: number | undefined;
   /** Decides whether to forward, hold or fail an HTLC. */
   intercept(forward: HeldForward): "resume" | "hold" | WireFailure;
 }

@@ -93,6 +93,7 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<void> {
     forwarder: {
       rejectsForwards: forwarder.rejectsForwards,
       allowsCircularRoutes: forwarder.allowsCircularRoutes,
+      maxExpiryBlocks: deps.channelSettings.maxTimeLockDelta,
       intercept(forward) {
         if (inbox.frozen === undefined) return forwarder.intercept(forward);
         inbox.run(() => ledger.isConnected(node) && decideForward(forward, deps));

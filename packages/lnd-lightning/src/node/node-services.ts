@@ -106,6 +106,7 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     activity,
     identity,
     network: lightning,
+    maxExpiryBlocks: config.channelSettings.maxTimeLockDelta,
     canSend: () => connections?.canSend !== false,
     prepareToSend: (channel) => connections?.prepareToSend(channel),
     drawTransitMs: (hopCount) => channels.lag?.drawTransitMs(hopCount),

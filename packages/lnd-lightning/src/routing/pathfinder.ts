@@ -38,6 +38,8 @@ export interface PathfinderDeps {
   readonly blockHeight: () => number;
   /** Whether this process can use its channels. Default: true. */
   readonly canSend?: () => boolean;
+  /** Limits the time lock of a query that has no `cltvLimit`. Default: lnd's default. */
+  readonly maxExpiryBlocks?: number;
 }
 
 /** The size of an onion, and the approximate size of a hop without custom records. */
@@ -134,12 +136,13 @@ export class Pathfinder {
     if ((query.from ?? identity) === identity && this.#deps.canSend?.() === false)
       return "FAILURE_REASON_INSUFFICIENT_BALANCE";
     const height = blockHeight();
+    const maxBlocks = this.#deps.maxExpiryBlocks ?? maxCltvExpiry;
     const found = ledger.findRoute({
       ...query,
       viewer: identity,
       from: query.from ?? identity,
       finalExpiry: height + query.finalCltvDelta,
-      maxExpiry: height + (query.cltvLimit || maxCltvExpiry),
+      maxExpiry: height + (query.cltvLimit || maxBlocks),
       feeLimitMsat: BigInt(query.feeMsat),
       maxHops,
       minProbability,
