@@ -30,8 +30,8 @@ export function leaseHandlers({
       if (leaseId === internalLockId) throw new LndError("reservedLockId");
       const point = readOutpoint(outpoint);
       return coins.withCoinSelectLock(async () => {
-        if (!(await coins.list()).some((entry) => isSameOutpoint(entry, point)))
-          throw new LndError("outputNotFound");
+        await coins.refresh();
+        checkKnown(services, point);
         if ((ledger.leases.of(point)?.id ?? leaseId) !== leaseId)
           throw new LndError("outputLocked");
         const lease = leaseOutput(services, point, leaseId, Number(expiration_seconds));
@@ -39,11 +39,11 @@ export function leaseHandlers({
       });
     },
     ReleaseOutput({ id, outpoint }) {
-      const { ledger, coins } = requireLedger(getServices(), "ReleaseOutput");
+      const services = requireLedger(getServices(), "ReleaseOutput");
+      const { ledger } = services;
       if (id.length !== lockIdBytes) throw new LndError("lockId");
       const point = readOutpoint(outpoint);
-      if (!coins.watches(ledger.chain.outputOf(point)?.script ?? ""))
-        throw new LndError("outputNotFound");
+      checkKnown(services, point);
       const leaseId = id.toString("hex");
       if ((ledger.leases.of(point)?.id ?? leaseId) !== leaseId)
         throw new LndError("unlockNotAllowed");
@@ -61,6 +61,15 @@ export function leaseHandlers({
       };
     },
   };
+}
+
+/**
+ * Throws an `LndError` unless an output is the wallet's, and no confirmed transaction has spent it.
+ * Mirrors: btcwallet wtxmgr.isKnownOutput.
+ */
+function checkKnown({ ledger: { chain }, coins }: OnChainServices, point: Outpoint): void {
+  const isOurs = coins.watches(chain.outputOf(point)?.script ?? "");
+  if (!isOurs || chain.spenderOf(point)?.height !== undefined) throw new LndError("outputNotFound");
 }
 
 /** Leases an output. 0 seconds means lnd's default duration. */
