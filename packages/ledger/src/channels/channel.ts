@@ -35,9 +35,11 @@ export type ChannelStatus = "pending" | "open" | "closing" | "closed";
 
 /** The default commitment fee rate, in satoshis per 1000 weight units. */
 export const feePerKw: 500n = defaultCommitmentSatPerKw;
-/** Mirrors: lnd input.HTLCWeight. */
+/** Mirrors: lnd input.HTLCWeight, and BOLT 3 for the second-level transactions. */
 const weights = {
   htlc: 172n,
+  htlcTimeout: 663n,
+  htlcSuccess: 703n,
   empty: 428n,
   output: 172n,
   keyPathSaving: 158n,
@@ -213,8 +215,19 @@ export class Channel {
     return (this.feePerKw * (weight + weights.htlc * BigInt(count))) / 1000n;
   }
 
-  #nonDustHtlcs(): readonly Htlc[] {
-    return this.htlcs.filter(({ amountMsat }) => amountMsat / 1000n >= dustLimit);
+  /** Returns the fee that a second-level transaction takes out of its HTLC. With anchors it is 0. */
+  secondLevelFee({ from }: Htlc, holder: string): bigint {
+    const weight = from === holder ? weights.htlcTimeout : weights.htlcSuccess;
+    return this.anchor > 0n ? 0n : (this.feePerKw * weight) / 1000n;
+  }
+
+  /** Returns whether an HTLC has an output in `holder`'s commitment. Otherwise it is dust. */
+  hasOutput(htlc: Htlc, holder: string): boolean {
+    return htlc.amountMsat / 1000n >= dustLimit + this.secondLevelFee(htlc, holder);
+  }
+
+  #nonDustHtlcs(holder = this.terms.funder): readonly Htlc[] {
+    return this.htlcs.filter((htlc) => this.hasOutput(htlc, holder));
   }
 
   /** The commitment fee, excluding rounding remainders and dust. */
@@ -222,10 +235,13 @@ export class Channel {
     return this.#feeWith(this.#nonDustHtlcs().length);
   }
 
-  /** Returns a side's balance in millisatoshis. The funder pays the commitment fee. */
-  balanceOf(identity: string): bigint {
+  /**
+   * Returns a side's balance in millisatoshis. The funder pays the fee of the commitment that
+   * `holder` has, which is its own by default.
+   */
+  balanceOf(identity: string, holder = identity): bigint {
     if (identity === this.terms.fundee) return this.#fundeeMsat;
-    const fee = this.commitmentFee + 2n * this.anchor;
+    const fee = this.#feeWith(this.#nonDustHtlcs(holder).length) + 2n * this.anchor;
     const remaining = (this.terms.capacity - fee) * 1000n - this.#fundeeMsat - this.#lockedMsat();
     return remaining > 0n ? remaining : 0n;
   }
@@ -273,9 +289,9 @@ export class Channel {
   viewOf(identity: string): ChannelView {
     const [localMsat, remoteMsat] = [
       this.balanceOf(identity),
-      this.balanceOf(this.peerOf(identity)),
+      this.balanceOf(this.peerOf(identity), identity),
     ];
-    const nonDust = this.#nonDustHtlcs();
+    const nonDust = this.#nonDustHtlcs(identity);
     const outputs = [localMsat / 1000n, remoteMsat / 1000n].filter((sat) => sat >= dustLimit);
     const anchors = nonDust.length > 0 ? 2n : BigInt(outputs.length);
     const balances = outputs.reduce((total, sat) => total + sat, 0n);

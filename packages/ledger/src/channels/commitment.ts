@@ -1,6 +1,6 @@
 import { buildUnsigned } from "../chain/sign-inputs.ts";
 import type { TxOutput } from "../chain/transaction.ts";
-import { compareOutputs, feeForWeight } from "../chain/weight.ts";
+import { compareOutputs } from "../chain/weight.ts";
 import type { Channel, Htlc } from "./channel.ts";
 import { dustLimit } from "./channel-terms.ts";
 import { CommitmentScripts } from "./commitment-scripts.ts";
@@ -19,31 +19,20 @@ export interface Commitment {
   readonly outputs: readonly CommitmentOutput[];
 }
 
-/** The weights of the presigned second-level transactions. Mirrors: BOLT 3. */
-const secondLevelWeights = { timeout: 663n, success: 703n } as const;
 const finalSequence = 0xffffffff;
-
-/** Returns the fee that a second-level transaction takes out of its HTLC. With anchors it is 0. */
-export function secondLevelFee(channel: Channel, holder: string, { from }: Htlc): bigint {
-  if (channel.anchor > 0n) return 0n;
-  return feeForWeight(
-    channel.feePerKw,
-    secondLevelWeights[from === holder ? "timeout" : "success"],
-  );
-}
 
 /** Builds the commitment that `holder` can broadcast, without dust outputs. Mirrors: BOLT 3. */
 export function buildCommitment(channel: Channel, holder: string): Commitment {
   const scripts = new CommitmentScripts(channel, holder);
   const outputs = channel.htlcs
-    .filter((htlc) => htlc.amountMsat / 1000n >= dustLimit + secondLevelFee(channel, holder, htlc))
+    .filter((htlc) => channel.hasOutput(htlc, holder))
     .map((htlc): CommitmentOutput => {
       const { script } = scripts.htlc(htlc);
       return { kind: "htlc", side: htlc.from, htlc, amount: htlc.amountMsat / 1000n, script };
     });
   const hasHtlcs = outputs.length > 0;
   for (const side of [holder, channel.peerOf(holder)]) {
-    const amount = channel.balanceOf(side) / 1000n;
+    const amount = channel.balanceOf(side, holder) / 1000n;
     if (amount >= dustLimit) {
       const { script } = side === holder ? scripts.toLocal() : scripts.toRemote();
       outputs.push({ kind: "balance", side, amount, script });

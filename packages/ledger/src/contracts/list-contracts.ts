@@ -1,7 +1,7 @@
 import { buildUnsigned } from "../chain/sign-inputs.ts";
 import type { Channel, Htlc } from "../channels/channel.ts";
 import type { Closing, Contract } from "../channels/closing.ts";
-import { buildCommitment, secondLevelFee } from "../channels/commitment.ts";
+import { buildCommitment } from "../channels/commitment.ts";
 import { CommitmentScripts } from "../channels/commitment-scripts.ts";
 
 /** Returns both sides' contracts for a confirmed force close. */
@@ -19,7 +19,7 @@ export function listContracts(channel: Channel, closing: Closing): readonly Cont
       const maturity = height + (kind === "anchor" ? 0 : delay);
       return [{ ...common, owner: side, type, state: "contested", stage: 1, maturity }];
     }
-    const secondLevel = { amount: amount - secondLevelFee(channel, holder, htlc), script };
+    const secondLevel = { amount: amount - channel.secondLevelFee(htlc, holder), script };
     const lockTime = htlc.from === holder ? htlc.expiry : 0;
     const presigned = buildUnsigned([{ ...outpoint, sequence }], [secondLevel], lockTime);
     return [side, channel.peerOf(side)].map((owner) => ({
