@@ -310,6 +310,12 @@ export class Ledger extends LedgerFunctions {
     return this.#closings.close(order);
   }
 
+  /** Makes a channel unusable, because its peer rejects the close that `by` keeps asking for. */
+  stallClose(channel: Channel, by: string): void {
+    channel.hasStalledClose = true;
+    deactivateLink(channel, by, this.#emit);
+  }
+
   /** Makes one side forget a channel without closing it. The other side sees it as inactive. */
   abandonChannel(channel: Channel, by: string): void {
     deactivateLink(channel, by, this.#emit);

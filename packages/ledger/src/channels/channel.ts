@@ -89,6 +89,8 @@ export class Channel {
   readonly lostBy: Set<string> = new Set();
   /** The height at which a side abandoned the channel, keyed by that side's identity. */
   readonly abandonedAt: Map<string, number> = new Map();
+  /** Whether a side has asked for a close that its peer rejects. Only a force close ends this. */
+  hasStalledClose = false;
   /** Whether the channel rejects new HTLCs because it will close once the pending HTLCs resolve. */
   isDraining = false;
   /** The close that a draining channel is waiting for. */

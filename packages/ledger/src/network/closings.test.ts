@@ -249,6 +249,19 @@ test("a side that abandons a channel hears no more of it, and its peer keeps it 
   assert.equal(channel.closing, closing, "it is not closed a second time");
 });
 
+test("a stalled close keeps a channel inactive after a reconnect, until it is force closed", () => {
+  const { network, ledger, channel, close } = opened();
+  assert.deepEqual(
+    network.captureEvents(() => ledger.stallClose(channel, "alice")),
+    ["alice INACTIVE_CHANNEL", "bob INACTIVE_CHANNEL"],
+  );
+  network.join("bob");
+  assert.deepEqual([channel.status, channel.isActive], ["open", false]);
+  close("alice", { isForced: true });
+  ledger.mine(3);
+  assert.equal(channel.status, "closed");
+});
+
 test("restoring an abandoned channel makes the peer force close it, if it was ever funded", () => {
   for (const isWithheld of [false, true]) {
     const { network, ledger, channel } = opened({ isWithheld });

@@ -3,9 +3,9 @@ import type { LedgerEvent } from "./events.ts";
 
 type Emit = (to: string, event: LedgerEvent) => void;
 
-/** Makes a channel usable once its two sides are connected, unless one has abandoned it. */
+/** Makes a channel usable once its two sides are connected, unless it is abandoned or stalled. */
 export function activateLink(channel: Channel, emit: Emit): void {
-  if (channel.abandonedAt.size > 0) return;
+  if (channel.abandonedAt.size > 0 || channel.hasStalledClose) return;
   channel.isActive = true;
   for (const side of [channel.terms.fundee, channel.terms.funder]) {
     emit(side, { kind: "channel", change: "ACTIVE_CHANNEL", channel });

@@ -16,6 +16,7 @@ import { type OnChainServices, requireLedger } from "../../node/on-chain.ts";
 import { waitForPeer } from "../../node/wait-for-peer.ts";
 import { oneSatPerVbyte, readFeeRate } from "../../onchain/read-spending.ts";
 import { bothSupport } from "../../opening/channel-type.ts";
+import { isValidUpfrontScript } from "../../opening/upfront-script.ts";
 import { type HandlerDeps, type LightningHandlers, requireStarted } from "../handler-deps.ts";
 
 /** Returns the handlers that close and abandon channels. */
@@ -117,6 +118,7 @@ function cooperativeClose(
   const upfrontScript = channel.terms.sides?.get(identity)?.closeScript;
   if (upfrontScript && deliveryScript && upfrontScript !== deliveryScript)
     throw new LndError("closeAddressMismatch", getChannelPoint(channel));
+  if (!isValidUpfrontScript(deliveryScript) && !isBump) return stallClose(services, channel);
   const order = {
     by: identity,
     satPerVbyte: rate / oneSatPerVbyte,
@@ -129,6 +131,17 @@ function cooperativeClose(
   if (channel.isDraining) throw new LndError("alreadyClosing");
   channel.isDraining = true;
   channel.deferredClose = order;
+  const closed = closeWhenDrained(channel, services);
+  closed.catch(() => {});
+  return closed;
+}
+
+/**
+ * Asks for a close to an address that is not segwit. The peer hangs up, and does so again after
+ * each reconnect. Rejects once the channel is force closed, or the node stops.
+ */
+function stallClose(services: OnChainServices, channel: Channel) {
+  services.ledger.stallClose(channel, services.identity);
   const closed = closeWhenDrained(channel, services);
   closed.catch(() => {});
   return closed;
