@@ -46,11 +46,16 @@ export function createPaymentReceiver(stopping: AbortSignal, deps: ReceiveDeps):
     const { chanId: channelId, htlcIndex } = payment.htlc;
     const key: HtlcKey = { node: deps.identity, channelId, htlcIndex };
     const payments = deps.ledger?.payments.has(key) ? deps.ledger.payments : undefined;
-    // If an earlier HTLC on the route times out on chain, the payer gets a refund, so the invoice must not count this
-    // HTLC.
-    const unwatch = payments?.watch(key, () => {
-      deps.invoices.cancelHtlc(payment).catch(deps.onFault);
+    let unwatch: (() => void) | undefined;
+    const trimmed = new Promise<undefined>((resolve) => {
+      unwatch = payments?.watch(key, () => {
+        // lnd does not tell an invoice that its HTLC has gone to the miners, so it can still settle.
+        if (isTrimmed(key, deps)) resolve(undefined);
+        // An earlier HTLC on the route has timed out on chain, and the payer gets a refund.
+        else deps.invoices.cancelHtlc(payment).catch(deps.onFault);
+      });
     });
+    let processing: Promise<PaymentOutcome> | undefined;
     try {
       const wasRemoved = () => payments?.has(key) === false;
       const resumed = untilResumed(deps.clock, combined.signal);
@@ -61,9 +66,13 @@ export function createPaymentReceiver(stopping: AbortSignal, deps: ReceiveDeps):
         payment.htlc = { ...payment.htlc, acceptHeight };
       }
       // Return on abort even if the database hangs, so that the payer retries with the successor.
-      const processing = processHtlc(payment, deps, combined.signal, wasRemoved);
-      const outcome = await abortable(processing, combined.signal).finally(unwatch);
+      processing = abortable(
+        processHtlc(payment, deps, combined.signal, wasRemoved),
+        combined.signal,
+      );
+      const outcome = await Promise.race([processing, trimmed]).finally(unwatch);
       if (combined.signal.aborted) return { outcome: "lost" };
+      if (outcome === undefined) return { outcome: "refused" };
       const isUnknown = outcome.outcome === "refused" && outcome.detail === "UNKNOWN_INVOICE";
       if (isUnknown && !deps.acceptsKeysend && payment.records?.[keysendType] !== undefined) {
         deps.log("WRN", "INVC", keysendOffText);
@@ -77,9 +86,19 @@ export function createPaymentReceiver(stopping: AbortSignal, deps: ReceiveDeps):
       return { outcome: "lost" };
     } finally {
       unwatch?.();
-      combined.unlink();
+      // The invoice holds a trimmed HTLC until it is resolved, or the node stops.
+      const unlink = () => combined.unlink();
+      void Promise.resolve(processing).then(unlink, unlink);
     }
   };
+}
+
+/** Whether an incoming HTLC is too small for an output in the commitment that has closed its channel. */
+function isTrimmed({ channelId, htlcIndex }: HtlcKey, { ledger, identity }: ReceiveDeps): boolean {
+  const channel = ledger?.channelOf(channelId);
+  const htlc = channel?.htlcs.find(({ from, index }) => from !== identity && index === htlcIndex);
+  if (!channel?.closing?.isForced || htlc === undefined) return false;
+  return !channel.hasOutput(htlc, channel.closing.by);
 }
 
 /**
