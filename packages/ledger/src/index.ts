@@ -42,6 +42,7 @@ export type { Closing, Contract, DeferredClose, Resolution } from "./channels/cl
 export { type ChannelPolicy, feeOf } from "./channels/policy.ts";
 export type { PendingSweep, SweepParams, SweepRequest } from "./contracts/sweep-input.ts";
 export type { SweepWallet } from "./contracts/sweeper.ts";
+export { findNextChannel } from "./htlcs/choose-channel.ts";
 export type {
   Arrived,
   ArrivedHtlc,

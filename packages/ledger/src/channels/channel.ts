@@ -172,6 +172,15 @@ export class Channel {
     return sides?.get(this.peerOf(identity))?.demands ?? defaultLimits(capacity);
   }
 
+  /**
+   * Returns the ID by which others ask a side to forward over this channel. With option-scid-alias,
+   * a private channel hides its real ID.
+   */
+  forwardingIdAt(identity: string): string {
+    const { isPrivate, hasAliases } = this.terms;
+    return (isPrivate && hasAliases && this.aliases.get(identity)) || this.id;
+  }
+
   has(identity: string): boolean {
     return identity === this.terms.funder || identity === this.terms.fundee;
   }

@@ -28,7 +28,9 @@ const expiryBlocks = { min: 3, max: 2016 } as const;
 export function chooseChannel(lookup: ChannelLookup, offer: HtlcOffer): Channel | HtlcRefusal {
   const { node, incoming, forwarder } = offer;
   if (incoming && forwarder?.rejectsForwards) return linkRefusals.forwardsDisabled;
-  const requested = lookup.channelOf(offer.channelId);
+  const requested = incoming
+    ? findNextChannel(lookup, node, offer.channelId)
+    : lookup.channelOf(offer.channelId);
   if (requested?.has(node) !== true || !requested.hasLink(node))
     return refusalFromCode("UNKNOWN_NEXT_PEER");
   const isCircular = (channel: Channel) =>
@@ -45,6 +47,22 @@ export function chooseChannel(lookup: ChannelLookup, offer: HtlcOffer): Channel 
       (channel) => channel.hasLink(node) && !isCircular(channel) && !checkChannel(channel, offer),
     ) ?? refusal
   );
+}
+
+/**
+ * Returns the channel that an ID in a route means to the node that forwards. Mirrors: lnd
+ * htlcswitch getLinkByMapping.
+ */
+export function findNextChannel(
+  lookup: ChannelLookup,
+  node: string,
+  id: string,
+): Channel | undefined {
+  const channel = lookup.channelOf(id);
+  if (channel?.has(node) && !(channel.terms.isPrivate && channel.terms.hasAliases)) return channel;
+  return lookup
+    .channelsOf(node)
+    .find(({ terms, aliases }) => terms.hasAliases && aliases.get(node) === id);
 }
 
 /** Checks the channel's policy and balance, in lnd's order. */

@@ -36,10 +36,7 @@ const hintedCapacity = 1_000_000_000n;
 export function edgesTo(graph: RouteGraph, node: string, scope: GraphScope): RouteEdge[] {
   const { viewer = scope.from, hints = [] } = scope;
   const edges: RouteEdge[] = [];
-  for (const channel of graph.channelsOf(node)) {
-    const edge = toEdge(graph, channel, channel.peerOf(node), scope);
-    if (edge !== undefined) edges.push(edge);
-  }
+  // Hints come first, because lnd prefers them to an equally good channel of the graph.
   for (const hint of hints) {
     if (hint.to !== node || hint.from === viewer) continue;
     edges.push({
@@ -49,6 +46,10 @@ export function edgesTo(graph: RouteGraph, node: string, scope: GraphScope): Rou
       capacityMsat: hintedCapacity * 1000n,
       bandwidthMsat: undefined,
     });
+  }
+  for (const channel of graph.channelsOf(node)) {
+    const edge = toEdge(graph, channel, channel.peerOf(node), scope);
+    if (edge !== undefined) edges.push(edge);
   }
   return edges;
 }

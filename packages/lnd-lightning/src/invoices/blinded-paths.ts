@@ -118,7 +118,7 @@ function blind(
   const hints = policies.map(
     (policy, index): HopHint => ({
       nodeId: Buffer.from(relays[index]?.node ?? identity, "hex"),
-      channelId: BigInt(relays[index]?.channel.id ?? 0),
+      channelId: BigInt(relays[index]?.channel.forwardingIdAt(relays[index].node) ?? 0),
       feeBaseMsat: policy.baseFeeMsat,
       feeProportionalMillionths: policy.feeRate,
       cltvExpiryDelta: policy.timeLockDelta,

@@ -58,7 +58,7 @@ export function privateHints(ledger: Ledger, identity: string, amountMsat: bigin
     coveredMsat += inboundMsat;
     const hop = {
       nodeId: Buffer.from(peer, "hex"),
-      channelId: BigInt(channel.id),
+      channelId: BigInt(channel.forwardingIdAt(peer)),
       feeBaseMsat: Number(BigInt.asUintN(32, policy.baseFeeMsat)),
       feeProportionalMillionths: Number(policy.feeRate),
       cltvExpiryDelta: policy.timeLockDelta,

@@ -1,4 +1,4 @@
-import type { Channel, Ledger, WireFailure } from "@leaderlab/ledger";
+import { type Channel, findNextChannel, type Ledger, type WireFailure } from "@leaderlab/ledger";
 import type { AttemptFailure, PaymentRoute } from "../htlc/payment-record.ts";
 import { interpretResult } from "../routing/interpret-result.ts";
 import type { AttemptResult } from "./payment-state.ts";
@@ -42,13 +42,16 @@ export function failedAttempt(
     return withReason({ ...reported, code: "INVALID_ONION_BLINDING", sourceIndex: introduction });
   }
   const channelId = hops[isIntercepted ? sourceIndex - 1 : sourceIndex]?.chanId ?? "";
-  const channel = codesWithUpdate.has(code) ? ledger?.channelOf(channelId) : undefined;
+  const source = hops[sourceIndex - 1]?.pubKey ?? identity;
+  const channel =
+    ledger && codesWithUpdate.has(code)
+      ? (findNextChannel(ledger, source, channelId) ?? ledger.channelOf(channelId))
+      : undefined;
   const isCircular =
     !isIntercepted &&
     channelId === hops[sourceIndex - 1]?.chanId &&
     code === "TEMPORARY_CHANNEL_FAILURE";
   if (channel === undefined || isCircular) return withReason(reported);
-  const source = hops[sourceIndex - 1]?.pubKey ?? identity;
   ledger?.gossip.applyUpdate(identity, channel, source);
   return withReason({ ...reported, update: buildChannelUpdate(channel, channelId, source) });
 }
