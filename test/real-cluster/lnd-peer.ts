@@ -34,10 +34,10 @@ export class LndPeer extends LndClient implements AsyncDisposable {
   async launch(flags: readonly string[] = []): Promise<void> {
     this.#process = new TestProcess([
       programs.lnd,
-      ...[...(await this.listFlags("lnd")), ...this.#flags, ...flags],
       ...["--watchtower.active", `--watchtower.listen=127.0.0.1:${await freePort()}`],
       // Otherwise it would avoid its only route after an interrupted payment.
       "--routerrpc.apriori.penaltyhalflife=1ms",
+      ...[...(await this.listFlags("lnd")), ...this.#flags, ...flags],
     ]);
   }
 

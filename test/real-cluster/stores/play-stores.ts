@@ -5,7 +5,7 @@ import { type Step, writeRecording } from "../../conformance/stories/recording.t
 import { migrationStory, storeStories } from "../../conformance/stories/stores/index.ts";
 import type { Resources } from "../environment.ts";
 import { readWalletVersions } from "../programs.ts";
-import { startStoryNodes } from "./story-nodes.ts";
+import { startStoryNodes } from "../story-nodes.ts";
 
 /** Returns what each shop has missed in each incident of the chapter about catching up. */
 function listCatchUps(steps: readonly Step[]) {

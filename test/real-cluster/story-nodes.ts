@@ -1,43 +1,61 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
 import { join } from "node:path";
-import { toScript } from "../../../packages/lnd-lightning/src/testing/memory-lab.ts";
-import { connectRealNodes, type RealNode } from "../../conformance/stories/real-network.ts";
-import type { StoryNetwork } from "../../conformance/stories/story-network.ts";
-import { type NodeName, nodeNames } from "../../conformance/stories/values.ts";
-import { freePort } from "../../harness/free-port.ts";
-import { miningAddress } from "../../harness/real-btcd.ts";
-import { startRealPostgres } from "../../harness/real-postgres.ts";
-import { awaitSync, type Chain, startChain } from "../chain.ts";
-import type { Resources } from "../environment.ts";
-import { query } from "../fenced-database.ts";
-import { LndPeer } from "../lnd-peer.ts";
+import { toScript } from "../../packages/lnd-lightning/src/testing/memory-lab.ts";
+import { connectRealNodes, type RealNode } from "../conformance/stories/real-network.ts";
+import type { StoryNetwork } from "../conformance/stories/story-network.ts";
+import { type NodeName, nodeNames } from "../conformance/stories/values.ts";
+import { freePort } from "../harness/free-port.ts";
+import { miningAddress } from "../harness/real-btcd.ts";
+import { startRealPostgres } from "../harness/real-postgres.ts";
+import { awaitSync, type Chain, startChain } from "./chain.ts";
+import type { Resources } from "./environment.ts";
+import { query } from "./fenced-database.ts";
+import { LndPeer } from "./lnd-peer.ts";
 
 const feeSat = 10_000;
 const rewardSat = 50e8;
 
 const freeAddress = async () => `127.0.0.1:${await freePort()}`;
 
+/** leaderlab's fee rates, in satoshis per 1,000 vbytes. lnd takes a commitment's from target 3. */
+const feeEstimates = {
+  fee_by_block_target: { 1: 1000, 2: 1000, 3: 2000, 4: 1000, 1008: 1000 },
+  min_relay_feerate: 1000,
+};
+
+/** Serves leaderlab's fee rates, and returns the flag with which lnd uses them. */
+export async function serveFeeRates({ defer }: Resources): Promise<string> {
+  const server = createServer((_request, response) => response.end(JSON.stringify(feeEstimates)));
+  const port = await freePort();
+  await once(server.listen(port, "127.0.0.1"), "listening");
+  defer({ [Symbol.asyncDispose]: async () => void server.close() });
+  return `--fee.url=http://127.0.0.1:${port}`;
+}
+
 /**
- * Starts btcd, Postgres and a story's three nodes, each with a database of its own. A node that the
- * story restarts also gets `restartFlags`.
+ * Starts btcd and a story's three nodes. If they use Postgres, each gets a database of its own. A
+ * node that the story restarts also gets `restartFlags`.
  */
 export async function startStoryNodes(
   { folder, defer }: Resources,
   flags: readonly string[],
-  restartFlags: readonly string[],
+  restartFlags: readonly string[] = [],
 ): Promise<StoryNetwork> {
   const chain = defer(await startChain(folder));
-  const { dsn } = defer(await startRealPostgres(folder));
+  const usesPostgres = flags.includes("--db.backend=postgres");
+  const dsn = usesPostgres ? defer(await startRealPostgres(folder)).dsn : undefined;
   const processes = {} as Record<NodeName, LndPeer>;
   const nodes = {} as Record<NodeName, RealNode>;
   for (const name of nodeNames) {
-    await query(dsn, `CREATE DATABASE ${name}`);
+    if (dsn) await query(dsn, `CREATE DATABASE ${name}`);
     // These are further listeners, which keep their ports across restarts.
     const [rest, grpc, peer] = [await freeAddress(), await freeAddress(), await freeAddress()];
     const lnd = await LndPeer.start(join(folder, name), [
       ...[...chain.lndFlags, ...flags, `--alias=${name}`, "--trickledelay=50", "--debuglevel=warn"],
       ...[`--restlisten=${rest}`, `--rpclisten=${grpc}`, `--listen=${peer}`],
       `--externalip=${peer}`,
-      `--db.postgres.dsn=${dsn.replace("/postgres?", `/${name}?`)}`,
+      ...(dsn ? [`--db.postgres.dsn=${dsn.replace("/postgres?", `/${name}?`)}`] : []),
     ]);
     processes[name] = defer(lnd);
     await awaitSync(chain, lnd);
