@@ -133,4 +133,6 @@ export const knownDifferences: Readonly<Record<string, readonly KnownDifference[
     },
   ],
   "regtest-closes": [],
+  "sequence-findings": [],
+  "sequence-sample": [],
 };

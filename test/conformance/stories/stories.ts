@@ -10,6 +10,7 @@ import { networkStory } from "./network/index.ts";
 import { paymentsStory } from "./payments/index.ts";
 import type { StoryDefinition } from "./play-story.ts";
 import { regtestStories } from "./regtest/index.ts";
+import { sequenceStories } from "./sequences/index.ts";
 import { storeStories } from "./stores/index.ts";
 
 /** All stories, by the name of their recording in test/data/lnd-stories. */
@@ -26,4 +27,5 @@ export const stories: Readonly<Record<string, StoryDefinition>> = {
   "repeated-forwards": repeatedForwardsStory,
   ...storeStories,
   ...regtestStories,
+  ...sequenceStories,
 };
