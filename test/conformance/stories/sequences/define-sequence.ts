@@ -18,61 +18,67 @@ import { untilGossiped } from "./waits.ts";
 /** The title of the steps that compare the channels' balances after an action. */
 export const checkpointTitle = "checkpoint";
 
-const everydayActions: readonly (readonly [weight: number, action: Action])[] = [
-  [4, invoices.addInvoice],
-  [6, invoices.lookUp],
-  [2, invoices.decode],
-  [4, invoices.listInvoices],
-  [2, invoices.cancel],
-  [2, invoices.settle],
-  [2, invoices.deleteInvoice],
-  [9, payments.payNew],
-  [3, payments.pay],
-  [3, payments.payNearBalance],
-  [2, payments.rebalance],
-  [4, payments.paySpontaneously],
-  [2, payments.payByRoute],
-  [4, payments.payHoldInvoice],
-  [1, payments.outwait],
-  [1, payments.expire],
-  [3, payments.track],
-  [4, payments.listPayments],
-  [2, payments.deletePayments],
-  [5, routing.queryRoutes],
-  [3, routing.estimateRouteFee],
-  [3, routing.changePolicy],
-  [1, routing.disableChannel],
-  [5, routing.viewChannels],
-  [4, routing.viewGraph],
-  [3, routing.listForwards],
-  [2, routing.useMissionControl],
-  [2, channels.viewLifecycle],
-  [2, wallet.newAddress],
-  [3, wallet.sendCoins],
-  [1, wallet.sendOutputs],
-  [2, wallet.estimateFee],
-  [2, wallet.lease],
-  [2, wallet.spendWithPsbt],
-  [5, wallet.viewWallet],
-  [2, wallet.mineBlocks],
-  [4, useMacaroon],
-  [6, streams.subscribe],
-  [7, streams.readStream],
-];
+const everydayActions: Readonly<Record<string, readonly [weight: number, action: Action]>> = {
+  addInvoice: [4, invoices.addInvoice],
+  lookUp: [6, invoices.lookUp],
+  decode: [2, invoices.decode],
+  listInvoices: [4, invoices.listInvoices],
+  cancel: [2, invoices.cancel],
+  settle: [2, invoices.settle],
+  deleteInvoice: [2, invoices.deleteInvoice],
+  payNew: [9, payments.payNew],
+  pay: [3, payments.pay],
+  payNearBalance: [3, payments.payNearBalance],
+  rebalance: [2, payments.rebalance],
+  paySpontaneously: [4, payments.paySpontaneously],
+  payByRoute: [2, payments.payByRoute],
+  payHoldInvoice: [4, payments.payHoldInvoice],
+  outwait: [1, payments.outwait],
+  expire: [1, payments.expire],
+  track: [3, payments.track],
+  listPayments: [4, payments.listPayments],
+  deletePayments: [2, payments.deletePayments],
+  queryRoutes: [5, routing.queryRoutes],
+  estimateRouteFee: [3, routing.estimateRouteFee],
+  changePolicy: [3, routing.changePolicy],
+  disableChannel: [1, routing.disableChannel],
+  viewChannels: [5, routing.viewChannels],
+  viewGraph: [4, routing.viewGraph],
+  listForwards: [3, routing.listForwards],
+  useMissionControl: [2, routing.useMissionControl],
+  viewLifecycle: [2, channels.viewLifecycle],
+  newAddress: [2, wallet.newAddress],
+  sendCoins: [3, wallet.sendCoins],
+  sendOutputs: [1, wallet.sendOutputs],
+  estimateFee: [2, wallet.estimateFee],
+  lease: [2, wallet.lease],
+  spendWithPsbt: [2, wallet.spendWithPsbt],
+  viewWallet: [5, wallet.viewWallet],
+  mineBlocks: [2, wallet.mineBlocks],
+  useMacaroon: [4, useMacaroon],
+  subscribe: [6, streams.subscribe],
+  readStream: [7, streams.readStream],
+};
 
 /** These take many seconds each. A sequence has each of them once, at a random position. */
-const incidents: readonly Action[] = [
+const incidents: Readonly<Record<string, Action>> = {
   restart,
-  channels.useParallelChannels,
-  channels.replaceChannel,
-  channels.forceClose,
-];
+  useParallelChannels: channels.useParallelChannels,
+  replaceChannel: channels.replaceChannel,
+  forceClose: channels.forceClose,
+};
 
-function chooseActions(seed: number, count: number): readonly Action[] {
+type NamedAction = readonly [name: string, action: Action];
+
+function chooseActions(seed: number, count: number): readonly NamedAction[] {
   const dice = new Dice(seed, -2);
-  const actions = Array.from({ length: count }, () => dice.weighted(everydayActions));
-  for (const incident of incidents) actions.splice(dice.between(count >> 2, count), 0, incident);
-  return actions;
+  const choices = Object.entries(everydayActions).map(
+    ([name, [weight, action]]) => [weight, [name, action]] as const,
+  );
+  const actions = Array.from({ length: count }, () => dice.weighted<NamedAction>(choices));
+  for (const incident of Object.entries(incidents))
+    actions.splice(dice.between(count >> 2, count), 0, incident);
+  return [["openTriangle", openTriangle], ...actions];
 }
 
 /** Funds the wallets, and opens a triangle of channels. The last one may be private. */
@@ -121,9 +127,9 @@ async function checkpoint(story: Story): Promise<void> {
 export function defineSequence(seed: number, actionCount = 120): StoryDefinition {
   const play = async (story: Story) => {
     const q = new Sequence(story, seed);
-    const actions = [openTriangle, ...chooseActions(seed, actionCount)];
-    for (const [index, action] of actions.entries()) {
-      q.beginAction(action.name);
+    const actions = chooseActions(seed, actionCount);
+    for (const [index, [name, action]] of actions.entries()) {
+      q.beginAction(name);
       q.allowsRaces = index > 0.85 * actions.length;
       await action(q);
       if (q.hasMovedFunds) await checkpoint(story);

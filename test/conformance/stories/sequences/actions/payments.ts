@@ -18,11 +18,12 @@ import { addInvoice, cancel, choosePage, lookUp, settle } from "./invoices.ts";
 /** No payment times out, because a real run takes much longer than a simulated one. */
 export const generousLimits = { timeout_seconds: 3600, fee_limit_sat: 5000 };
 
-/** Chooses a payment's limits. */
-function chooseLimits(q: Sequence, payer: NodeName): Fields {
+/** Chooses a payment's limits. Unless races are allowed, its parts must take one direct channel. */
+function chooseLimits(q: Sequence, payer: NodeName, payee: NodeName): Fields {
   const { dice, story } = q;
   const { timeout_seconds, fee_limit_sat } = generousLimits;
-  const isPinned = dice.chance(0.3);
+  const pinned = dice.chance(0.35) ? q.channel(payer) : undefined;
+  const maySplit = q.allowsRaces || (payer !== payee && pinned?.ends.includes(payee));
   return {
     timeout_seconds,
     ...dice.weighted<Fields>([
@@ -31,8 +32,8 @@ function chooseLimits(q: Sequence, payer: NodeName): Fields {
       [1, { fee_limit_sat: dice.pick([1, 2, 10]) }],
       [1, { fee_limit_msat: dice.pick([999, 1000, 1001, 1020]) }],
     ]),
-    ...(isPinned && { outgoing_chan_ids: [q.channel(payer).id] }),
-    ...(isPinned || q.allowsRaces ? dice.some(0.3, { max_parts: [1, 2, 4] }) : { max_parts: 1 }),
+    ...(pinned && { outgoing_chan_ids: [pinned.id] }),
+    ...(maySplit ? dice.some(0.3, { max_parts: [1, 2, 4] }) : { max_parts: 1 }),
     ...dice.some(0.3, { no_inflight_updates: [true] }),
     ...dice.some(0.06, {
       cltv_limit: [40, 83, 100, 163, 1000],
@@ -74,8 +75,8 @@ export async function pay(
   if (invoice === undefined || payer === undefined) return;
   const { dice } = q;
   const { request, msat, kind } = invoice;
-  const limits = chooseLimits(q, payer);
-  const isSharded = msat > 2000 && "outgoing_chan_ids" in limits && dice.chance(0.4);
+  const limits = chooseLimits(q, payer, invoice.payee);
+  const isSharded = msat > 2000 && limits["max_parts"] !== 1 && dice.chance(0.5);
   const body = {
     payment_request: request,
     ...limits,
@@ -122,16 +123,17 @@ export async function rebalance(q: Sequence) {
 export async function paySpontaneously(q: Sequence) {
   const { dice, story } = q;
   const payer = q.node();
+  const payee = q.other(payer);
   const { dest_custom_records, payment_hash, ...target } = keysend(
     story,
     q.newName(),
-    q.other(payer),
+    payee,
     q.amount(),
   );
   const notes = [1, 40, 170].map((count) => text64("a note. ".repeat(count)));
   const records = { ...(dest_custom_records as Fields), ...dice.some(0.3, { 34349334: notes }) };
   await send(q, payer, {
-    ...chooseLimits(q, payer),
+    ...chooseLimits(q, payer, payee),
     ...target,
     ...dice.weighted<Fields>([
       [6, { payment_hash, dest_custom_records: records }],
