@@ -19,14 +19,11 @@ function listEventTypes(messages: readonly unknown[]) {
   return types.filter((type) => type !== "CHANNEL_UPDATE").sort();
 }
 
-/** Keeps transactions without what lnd looks up only when it sends the event, in a race. */
-function listTransactions(messages: readonly unknown[]) {
-  const reduce = (transaction: unknown) => ({
-    ...(transaction as Fields),
-    label: "",
-    num_confirmations: Math.min(1, Number(at(transaction, "num_confirmations", 0))),
-  });
-  return inAnyOrder(messages.map((message) => reduce(at(message, "result", message))));
+/** Keeps transactions without their labels, which lnd may store before or after it sends the event. */
+function withoutLabels(messages: readonly unknown[]) {
+  return inAnyOrder(
+    messages.map((item) => ({ ...(at(item, "result", item) as Fields), label: "" })),
+  );
 }
 
 export async function subscribe(q: Sequence) {
@@ -47,7 +44,7 @@ export async function subscribe(q: Sequence) {
     ["SubscribeHtlcEvents", "/v2/router/htlcevents", inAnyOrder],
     ["TrackPayments", "/v2/router/payments?no_inflight_updates=true", inAnyOrder],
     ["SubscribeChannelEvents", "/v1/channels/subscribe", listEventTypes],
-    ["SubscribeTransactions", "/v1/transactions/subscribe", listTransactions],
+    ["SubscribeTransactions", "/v1/transactions/subscribe", withoutLabels],
     ["SubscribeChannelGraph", "/v1/graph/subscribe", listChangedChannels],
   ]);
   const stream = await story.subscribe(node, path);
