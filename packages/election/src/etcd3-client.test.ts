@@ -340,3 +340,28 @@ test("channel options reach grpc-js: a given channel factory is used", async () 
   assert.deepEqual(asked, ["127.0.0.1:1"]);
   client.close();
 });
+
+test("closing while etcd3 is loading cancels the call, and creates no channel", async () => {
+  const channelFactoryOverride = () => assert.fail("a channel was created");
+  await using lab = await connect(() => ok, { channelOptions: { channelFactoryOverride } });
+  const call = lab.client.get({ key });
+  // The call starts to load etcd3 in the next microtask.
+  await Promise.resolve();
+  lab.client.close();
+  await assert.rejects(call, { code: "CANCELLED" });
+});
+
+test("invalid TLS options are reported at once, and empty ones count as left out", async () => {
+  const create = (tls: object) =>
+    createEtcd3Client({ endpoints: ["localhost:1"], clock: createVirtualClock(), tls }).close();
+  const junk = Buffer.from("junk");
+  assert.throws(() => create({ ca: "ca.pem" }), /tls\.ca must be a Buffer/);
+  assert.throws(() => create({ key: junk }), /both a key and a cert/);
+  assert.throws(() => create({ key: null, cert: junk }), /both a key and a cert/);
+  assert.throws(() => create({ key: junk, cert: junk }), /PEM/);
+  create({ key: null });
+  create({ cert: "" });
+  // JavaScript callers write `tls: isSecure && { ca }`.
+  await using lab = await connect(() => ok, { tls: false as never });
+  assert.equal((await lab.client.get({ key })).revision, 0);
+});

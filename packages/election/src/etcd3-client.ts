@@ -94,7 +94,7 @@ export function createEtcd3Client(given: WithDurations<Etcd3ClientOptions>): Etc
       'createEtcd3Client: endpoints is empty. Pass one such as "127.0.0.1:2379".',
     );
   }
-  if (options.tls !== undefined) checkTls(options.tls);
+  if (options.tls) checkTls(options.tls);
   return new GrpcEtcdClient({
     ...options,
     connections: options.endpoints.map((endpoint) => createLazyConnection(endpoint, options)),
@@ -104,11 +104,18 @@ export function createEtcd3Client(given: WithDurations<Etcd3ClientOptions>): Etc
 }
 
 /** Reports an invalid key or certificate now, rather than on the first call. */
-function checkTls({ key, cert }: NonNullable<Etcd3ClientOptions["tls"]>): void {
-  if ((key === undefined) !== (cert === undefined)) {
+function checkTls({ ca, key, cert }: NonNullable<Etcd3ClientOptions["tls"]>): void {
+  for (const [name, pem] of Object.entries({ ca, key, cert })) {
+    if (!pem || Buffer.isBuffer(pem)) continue;
+    // The message leaves out the value, which may be a private key.
+    throw new TypeError(
+      `createEtcd3Client: tls.${name} must be a Buffer with the file's contents.`,
+    );
+  }
+  if (Boolean(key) !== Boolean(cert)) {
     throw new TypeError("createEtcd3Client: tls needs both a key and a cert, or neither.");
   }
-  if (key !== undefined) createSecureContext({ key, cert });
+  if (key) createSecureContext({ key, cert });
 }
 
 /**

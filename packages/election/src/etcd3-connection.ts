@@ -69,7 +69,7 @@ export class Etcd3Connection implements Connection {
   #createClient(): PooledClient {
     const { tls, channelOptions } = this.#options;
     const { address, host, requiresTls } = this.#endpoint;
-    const isTls = requiresTls || tls !== undefined;
+    const isTls = requiresTls || Boolean(tls);
     const isTlsToIp = isTls && isIP(host) !== 0;
     const channel = () => this.#channel;
     return new PooledClient({
@@ -88,7 +88,7 @@ export class Etcd3Connection implements Connection {
         "grpc.max_send_message_length": -1,
         "grpc.enable_http_proxy": allowsProxy(this.#endpoint, process.env) ? 1 : 0,
         ...(isTlsToIp && { channelFactoryOverride: createIpChannelFactory(host, tls) }),
-        ...adaptChannelFactory(channelOptions, isTls ? (tls ?? {}) : undefined),
+        ...adaptChannelFactory(channelOptions, isTls ? tls || {} : undefined),
         // Called for each service's client: the first one creates the channel, the others reuse it.
         get channelOverride() {
           return channel();
