@@ -14,7 +14,8 @@ const runners = join(root, ".cache/test-runners/node_modules");
 
 /**
  * Installs the packed package, and writes the examples there. The manual tells readers to install
- * their test runner and their clients of lnd and etcd. Those are already installed, so they are linked into the parent folder, where Node finds them too.
+ * their test runner and their clients of lnd and etcd. Those are already installed, so they are
+ * linked into the parent folder, where Node finds them too.
  */
 export async function installWithExamples(examples: readonly Example[]): Promise<InstalledCopy> {
   using folder = temporaryFolder();
