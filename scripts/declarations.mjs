@@ -7,7 +7,7 @@ import { pruneDeclarations } from "./prune-declarations.mjs";
 import { replaceFiles, updateFiles } from "./replace-files.mjs";
 
 const types = join(root, "dist", "types");
-const zod = join("node_modules", "zod", sep);
+const zod = join("node_modules", "zod");
 /** Since version 6, TypeScript loads Node's types only if a file or the configuration asks for them. */
 const nodeTypes = '/// <reference types="node" />\n';
 /** Matches the specifier in `from "…"`, `import "…"` and `import("…")`. */
@@ -51,36 +51,62 @@ export function copyToPackage() {
   /** @type {Map<string, string>} */
   const texts = new Map();
   for (const file of queue) {
-    const text = readFileSync(join(file.startsWith(zod) ? root : declarationsFolder, file), "utf8");
+    const text = readFileSync(join(declarationsFolder, file), "utf8");
     const rewritten = text.replaceAll(specifiers, (match, specifier) => {
+      if (specifier === "zod") return toSpecifier(file, join(types, zod, "index.cjs"));
       const target = resolveDeclaration(specifier, file);
       if (target === undefined) return match;
       if (!seen.has(target)) queue.push(target);
       seen.add(target);
-      const path = relative(dirname(toOutputPath(file)), toOutputPath(target)).replaceAll(sep, "/");
-      return JSON.stringify(
-        `${path.startsWith(".") ? "" : "./"}${path.replace(/\.d\.ts$/, ".js")}`,
-      );
+      return toSpecifier(file, toOutputPath(target).replace(/\.d\.ts$/, ".js"));
     });
     const path = toOutputPath(file);
     texts.set(path, entryPaths.includes(path) ? nodeTypes + rewritten : rewritten);
   }
   for (const [path, contents] of pruneDeclarations(texts, entryPaths))
     outputs.push({ path, contents });
-  replaceFiles(types, outputs, { recursive: true });
+  replaceFiles(types, [...outputs, ...copyZodTypes()], { recursive: true });
 }
 
 /**
- * Resolves an import in `file` to its declaration file. Returns undefined for a module that is not
- * bundled.
+ * Returns zod's declarations, without its code. They keep their package's name, version and paths, so
+ * that TypeScript takes them for the same types as those of a user's own zod.
+ */
+function copyZodTypes() {
+  const { name, version } = readJson(zod, "package.json");
+  const outputs = [{ path: "package.json", contents: JSON.stringify({ name, version }) }];
+  const paths = new Set(["index.d.cts"]);
+  for (const path of paths) {
+    const contents = readFileSync(join(root, zod, path), "utf8");
+    outputs.push({ path, contents });
+    for (const [, specifier = ""] of contents.matchAll(specifiers)) {
+      if (specifier.startsWith("."))
+        paths.add(join(dirname(path), specifier.replace(/\.cjs$/, ".d.cts")));
+    }
+  }
+  return outputs.map(({ path, contents }) => ({ path: join(types, zod, path), contents }));
+}
+
+/**
+ * Returns the quoted specifier with which the output of `file` imports `target`.
+ * @param {string} file
+ * @param {string} target
+ */
+function toSpecifier(file, target) {
+  const path = relative(dirname(toOutputPath(file)), target).replaceAll(sep, "/");
+  return JSON.stringify(path.startsWith(".") ? path : `./${path}`);
+}
+
+/**
+ * Resolves an import in `file` to its declaration file. Returns undefined for a module outside the
+ * workspace.
  * @param {string} specifier
  * @param {string} file
  */
 function resolveDeclaration(specifier, file) {
   if (specifier.startsWith(".")) {
-    return join(dirname(file), specifier.replace(/\.(c?)[jt]s$/, ".d.$1ts"));
+    return join(dirname(file), specifier.replace(/\.[jt]s$/, ".d.ts"));
   }
-  if (specifier === "zod") return join(zod, "index.d.cts");
   const [, name, subpath = ""] = /^@leaderlab\/([^/]+)(\/.*)?$/.exec(specifier) ?? [];
   if (name === undefined) return undefined;
   const folder = join(existsSync(join(root, "apps", name)) ? "apps" : "packages", name);
@@ -97,8 +123,7 @@ function resolveDeclaration(specifier, file) {
  * @param {string} file
  */
 function toOutputPath(file) {
-  const [parent = "", name = "", ...rest] = file.replace(/\.d\.cts$/, ".d.ts").split(/[\\/]/);
-  if (parent === "node_modules") return join(types, name, rest.join("."));
+  const [parent = "", name = "", ...rest] = file.split(/[\\/]/);
   return join(types, parent, name, rest.slice(1).join(parent === "apps" ? sep : "."));
 }
 

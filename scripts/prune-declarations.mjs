@@ -26,6 +26,7 @@ export function pruneDeclarations(files, entries) {
     /** @type {(specifier: string, names: string[]) => void} */
     const want = (specifier, names) => {
       const target = join(dirname(path), specifier.replace(/\.js$/, ".d.ts"));
+      if (!files.has(target)) return;
       const before = wanted.get(target);
       const after = new Set([...(before ?? []), ...names]);
       wanted.set(target, after);
