@@ -3,7 +3,7 @@ import type { FeeEstimator } from "../chain/fee-estimator.ts";
 import { LedgerError } from "../chain/ledger-error.ts";
 import { sumAmounts } from "../chain/spend.ts";
 import { pointText, type Transaction } from "../chain/transaction.ts";
-import type { Channel } from "../channels/channel.ts";
+import type { Channel, Htlc } from "../channels/channel.ts";
 import { channelKeys, spendFunding } from "../channels/channel-transactions.ts";
 import type { Closing } from "../channels/closing.ts";
 import { buildCommitment } from "../channels/commitment.ts";
@@ -156,17 +156,21 @@ export class Closings {
   }
 
   #createResolver(channel: Channel, closing: Closing, side: string): Resolver {
-    const { payments, emit } = this.#deps;
-    const circuit = { incomingChannel: channel.id, outgoingChannel: "0", outgoingIndex: 0 };
+    const { payments } = this.#deps;
     const deps: ResolverDeps = {
       ...this.#deps,
       onOutgoingResolved: (htlc, preimage) => payments.resolveOnChain(htlc, preimage),
-      onIncomingResolved({ index: incomingIndex }, isSettled) {
-        const change = { kind: "final", isSettled, isOnChain: true } as const;
-        emit(side, { kind: "htlc", htlc: { ...circuit, incomingIndex, type: "UNKNOWN", change } });
-      },
+      onIncomingResolved: (htlc, isSettled) => this.#notifyResolved(channel, htlc, isSettled),
     };
     return new Resolver(deps, channel, closing, side);
+  }
+
+  /** Tells the receiver of an HTLC how it has ended on chain. */
+  #notifyResolved(channel: Channel, { from, index }: Htlc, isSettled: boolean): void {
+    const circuit = { incomingChannel: channel.id, outgoingChannel: "0", outgoingIndex: 0 };
+    const change = { kind: "final", isSettled, isOnChain: true } as const;
+    const htlc = { ...circuit, incomingIndex: index, type: "UNKNOWN", change } as const;
+    this.#deps.emit(channel.peerOf(from), { kind: "htlc", htlc });
   }
 
   /** Plans a cooperative close. If it bumps the fee of an earlier one, evicts that one. */
@@ -275,6 +279,8 @@ export class Closings {
     closing.contracts?.push(...listContracts(channel, closing));
     if (wasActive) this.#notify(channel, "INACTIVE_CHANNEL", [channel.peerOf(closing.by)]);
     this.#notifyClosed(channel);
+    for (const htlc of listDustHtlcs(channel, closing.by))
+      this.#notifyResolved(channel, htlc, false);
     this.#failDust(channel, closing.by, bothSides(channel));
     this.#deps.payments.failDangling(channel);
   }

@@ -8,8 +8,8 @@ const flag = "--store-final-htlc-resolutions";
 const preimage = bytes(32);
 const hash = createHash("sha256").update(preimage).digest();
 
-async function payHeldInvoice({ bob, pay }: Pair) {
-  const { payment_request } = await bob.call(invoices.AddHoldInvoice, { hash, value: 50_000 });
+async function payHeldInvoice({ bob, pay }: Pair, value = 50_000) {
+  const { payment_request } = await bob.call(invoices.AddHoldInvoice, { hash, value });
   assert.equal(await pay({ payment_request }), "IN_FLIGHT");
 }
 
@@ -45,6 +45,19 @@ test("an HTLC that is claimed after a force close was resolved on chain", async 
     offchain: false,
   });
 });
+
+for (const closer of ["alice", "bob"] as const) {
+  test(`a dust HTLC has failed on chain once ${closer}'s force close is final`, async () => {
+    const pair = await startPair([flag]);
+    const { id: chan_id, point: channel_point } = await pair.openChannel();
+    const lookUp = () => pair.bob.call(ln.LookupHtlcResolution, { chan_id });
+    await payHeldInvoice(pair, 200);
+    await pair[closer].stream(ln.CloseChannel, { channel_point, force: true }).next();
+    assert.equal(await outcomeOf(lookUp()), "NOT_FOUND htlc unknown");
+    for (let blocks = 0; blocks < 6; blocks++) await pair.mine();
+    assert.deepEqual(await lookUp(), { settled: false, offchain: false });
+  });
+}
 
 test("without the flag, LookupHtlcResolution is unavailable", async () => {
   const { bob } = await startPair([]);
