@@ -46,10 +46,12 @@ test("the schemas fit the types of a program's own zod", {
 }, async () => {
   const copy = await sharedCopy();
   const project = join(copy.folder, "with-zod");
-  cpSync(join(root, "node_modules/zod"), join(project, "node_modules/zod"), { recursive: true });
+  const name = "zod";
+  const path = join("node_modules", name);
+  cpSync(join(root, path), join(project, path), { recursive: true });
   const program = `import { spanSchema } from "leaderlab/cluster";
-import type * as z from "zod";
-export const schema: z.ZodType = spanSchema;`;
+import type { ZodType } from "${name}";
+export const schema: ZodType = spanSchema;`;
   writeFileSync(join(project, "use.ts"), program);
   const tsc = join(root, "node_modules/typescript/bin/tsc");
   const flags = ["--strict", "--noEmit", "--module", "nodenext"];

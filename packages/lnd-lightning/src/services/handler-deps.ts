@@ -3,6 +3,7 @@ import {
   type LndRelease,
   type LogLevels,
   type MiddlewareChain,
+  type ResolvedLndConfig,
 } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
@@ -26,6 +27,7 @@ export interface HandlerDeps {
   describeFlags(): Readonly<Record<string, string>>;
   /** False with `--no-macaroons`. */
   readonly hasMacaroons: boolean;
+  readonly config: Pick<ResolvedLndConfig, "db" | "release">;
 }
 
 /** A subset of the handlers of lnd's Lightning service. */

@@ -130,12 +130,14 @@ const nativeSqlPayments: PaymentStoreRules = {
 
 /**
  * Returns the rules of a node's stores. They depend only on `--db.use-native-sql` and the release,
- * and not on the database that holds the data. Payments have an SQL store only since 0.21.
+ * and not on the database that holds the data. The graph has an SQL store only since 0.20, and
+ * payments since 0.21.
  */
 export function selectStoreRules({ db, release }: Pick<ResolvedLndConfig, "db" | "release">) {
   const isNative = db.postgres.usesNativeSql === true;
   return {
     invoices: isNative ? nativeSqlInvoices : keyValueInvoices,
     payments: isNative && hasChange(release, "migrations21") ? nativeSqlPayments : keyValuePayments,
+    hasSqlGraph: isNative && hasChange(release, "migrations20"),
   };
 }

@@ -6,10 +6,15 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import { describeEdge, describeGraphMember } from "../../channels/describe-graph.ts";
 import { computeBetweenness, computeDiameter } from "../../channels/graph-metrics.ts";
 import { describeGraphNode } from "../../node/describe-node.ts";
+import { selectStoreRules } from "../../stores/store-rules.ts";
 import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 
 /** Returns the graph handlers. Without a ledger, the graph contains only this node. */
-export function graphHandlers({ getNodeInfo, getServices }: HandlerDeps): LightningHandlers {
+export function graphHandlers({
+  getNodeInfo,
+  getServices,
+  config,
+}: HandlerDeps): LightningHandlers {
   const getGraph = () => {
     const { ledger, identity } = getServices();
     return ledger?.gossip.viewOf(identity);
@@ -61,6 +66,7 @@ export function graphHandlers({ getNodeInfo, getServices }: HandlerDeps): Lightn
       const graph = getGraph();
       const channel = point ? getServices().ledger?.channelAt(point) : graph?.channelOf(chan_id);
       if (channel && graph?.has(channel)) return describeEdge(graph, channel);
+      if (selectStoreRules(config).hasSqlGraph) throw new LndError("sqlEdgeNotFound");
       throw point ? new LndError("edgeAtPointNotFound", point) : new LndError("edgeNotFound");
     },
     SubscribeChannelGraph: (_request, call) => getServices().streams.graph.subscribe(call.signal),
