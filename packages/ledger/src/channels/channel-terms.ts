@@ -45,6 +45,11 @@ export interface ChannelTerms {
   readonly confirmations: number;
   /** Whether each side assigns it an alias, as nodes with option-scid-alias do. Default: true. */
   readonly hasAliases?: boolean;
+  /**
+   * Whether a forward that names its real ID fails. Default: false, because the invoices that
+   * leaderlab 0.9.0 and earlier stored have that ID in their route hints.
+   */
+  readonly requiresAlias?: boolean;
   /** Default: ANCHORS. */
   readonly commitment?: CommitmentType;
   /** The commitment fee rate in sat/kw. `Ledger.openChannel` defaults it to the lab's estimate. */

@@ -59,7 +59,7 @@ export function findNextChannel(
   id: string,
 ): Channel | undefined {
   const channel = lookup.channelOf(id);
-  if (channel?.has(node) && !(channel.terms.isPrivate && channel.terms.hasAliases)) return channel;
+  if (channel?.has(node) && !channel.terms.requiresAlias) return channel;
   return lookup
     .channelsOf(node)
     .find(({ terms, aliases }) => terms.hasAliases && aliases.get(node) === id);

@@ -168,6 +168,7 @@ async function negotiate(services: OnChainServices, requested: ChannelRequest): 
     [funder, { demands, closeScript, policy }],
     [fundee, remoteTerms],
   ]);
+  const hasAliases = bothSupport(ledger, [funder, fundee], "alias");
   return {
     terms: {
       ...commonTerms,
@@ -175,7 +176,8 @@ async function negotiate(services: OnChainServices, requested: ChannelRequest): 
       memo,
       confirmations,
       sides,
-      hasAliases: bothSupport(ledger, [funder, fundee], "alias"),
+      hasAliases,
+      requiresAlias: hasAliases && commonTerms.isPrivate,
     },
     output: ledger.fundingOf(pendingId, capacity, type.commitment),
     needsReserve,
