@@ -89,6 +89,7 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<void> {
     },
     wallet: coins.forSweeper,
     closeConfirmations: deps.channelSettings.closeConfirmations,
+    acceptsAnyRbfScript: deps.channelSettings.acceptsAnyRbfScript,
     negotiate: (proposal) => acceptChannel(proposal, deps),
     forwarder: {
       rejectsForwards: forwarder.rejectsForwards,

@@ -48,6 +48,8 @@ export interface ChannelSettings {
   readonly maxAnchorFeeRate?: number;
   /** The confirmations that make a close final. Default: 3 to 6, depending on the capacity. */
   readonly closeConfirmations?: number;
+  /** Whether its peer's rbf-coop-close may pay any script, as in older releases. Default: false. */
+  readonly acceptsAnyRbfScript?: boolean;
   /** Whether `maxSize` also limits `fund_max`, as before lnd 0.21. Default: false. */
   readonly limitsFundMax?: boolean;
   /** The close address of new channels that name none. */
@@ -89,6 +91,7 @@ export function readChannelSettings(values: FlagValues): ChannelSettings {
     upfrontAddress: values.get("upfront-shutdown-address"),
     issuesUpfrontAddresses: values.get("enable-upfront-shutdown"),
     ...(!hasChange(values.release, "closeConfirmations") && { closeConfirmations: 1 }),
+    ...(!hasChange(values.release, "rbfDeliveryScript") && { acceptsAnyRbfScript: true }),
     ...(!hasChange(values.release, "fundMaxLimit") && { limitsFundMax: true }),
     ...(!hasChange(values.release, "feeBuffer") && { hasFeeBuffer: false }),
   };

@@ -71,6 +71,11 @@ export const refusalChanges = {
     "The last hop fails an HTLC that expires more than `max-cltv-expiry` blocks ahead.",
     { methods: router("SendToRouteV2") },
   ),
+  rbfDeliveryScript: simulated(
+    ["0.20.3", "0.21.2"],
+    "A peer also rejects a close to an address that is not segwit if both sides have rbf-coop-close.",
+    { methods: lightning("CloseChannel") },
+  ),
   legacyPayments: simulated(
     "0.21",
     "Lightning's `SendPayment`, `SendPaymentSync`, `SendToRoute` and `SendToRouteSync` are gone with their REST routes, and so are the Router's `SendPayment`, `SendToRoute` and `TrackPayment`.",

@@ -118,7 +118,9 @@ function cooperativeClose(
   const upfrontScript = channel.terms.sides?.get(identity)?.closeScript;
   if (upfrontScript && deliveryScript && upfrontScript !== deliveryScript)
     throw new LndError("closeAddressMismatch", getChannelPoint(channel));
-  if (!isValidUpfrontScript(deliveryScript) && !isBump) return stallClose(services, channel);
+  if (channel.isDraining && htlcs.length > 0) throw new LndError("alreadyClosing");
+  const isChecked = !isBump && !(isReplaceable && ledger.nodeOf(peer)?.acceptsAnyRbfScript);
+  if (isChecked && !isValidUpfrontScript(deliveryScript)) return stallClose(services, channel);
   const order = {
     by: identity,
     satPerVbyte: rate / oneSatPerVbyte,
@@ -128,7 +130,6 @@ function cooperativeClose(
     deliverTo: deliveryScript,
   };
   if (htlcs.length === 0) return negotiateClose(channel, order, services);
-  if (channel.isDraining) throw new LndError("alreadyClosing");
   channel.isDraining = true;
   channel.deferredClose = order;
   const closed = closeWhenDrained(channel, services);
