@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
+import { request } from "node:https";
 import { createServer } from "node:net";
 import { test } from "node:test";
 import { LabError, type LabOptions, startLab } from "@leaderlab/lab";
@@ -95,4 +96,22 @@ test("channels open and close through a failover, and a force close does not wai
   await lab.node("lnd").kill();
   const { isForced } = await lab.closeChannel(first?.channelPoint ?? "", { force: true });
   assert.deepEqual([isForced, lab.status().leader], [true, null]);
+});
+
+test("a channel whose close has stalled can only be force closed, and the error says so", async () => {
+  await using lab = await startLab({ clock: "virtual" });
+  const point = lab.status().channels[0]?.channelPoint ?? "";
+  const { restUrl, cert, macaroon } = lab;
+  const query = "no_wait=true&delivery_address=2ND8PB9RrfCaAcjfjP1Y6nAgFd9zWHYX4DN";
+  const close = request(`${restUrl}/v1/channels/${point.replace(":", "/")}?${query}`, {
+    method: "DELETE",
+    ca: cert,
+    headers: { "grpc-metadata-macaroon": macaroon },
+  });
+  const [response] = await once(close.end(), "response");
+  response.destroy();
+  await assert.rejects(lab.closeChannel(point), {
+    message: /is stuck in a close to an address that is not segwit\. Pass `force: true` to force/,
+  });
+  assert.equal((await lab.closeChannel(point, { force: true })).isForced, true);
 });

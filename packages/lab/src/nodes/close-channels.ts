@@ -109,6 +109,11 @@ function planClose(channel: Channel, nodes: LabNodes, { force, by }: CloseOption
   if (force || (blocker ?? problem) === undefined) {
     return { closer, isForced: (blocker ?? problem) !== undefined };
   }
+  if (channel.hasStalledClose) {
+    throw conflict(
+      (spell) => `${subject} ${blocker}. Pass ${spell("force", true)} to force close it.`,
+    );
+  }
   if (problem !== undefined && channel.lostBy.size === 0) {
     throw unavailable(
       (spell) =>
@@ -121,7 +126,9 @@ function planClose(channel: Channel, nodes: LabNodes, { force, by }: CloseOption
 }
 
 /** Says why two nodes that serve cannot close a channel cooperatively, and what to do about it. */
-function explainNonCooperative({ htlcs, lostBy, status, isActive }: Channel): string | undefined {
+function explainNonCooperative(channel: Channel): string | undefined {
+  const { htlcs, lostBy, status, isActive, hasStalledClose } = channel;
+  if (hasStalledClose) return "is stuck in a close to an address that is not segwit";
   if (lostBy.size > 0) return "was abandoned or lost by one side. Restore it from a backup";
   if (htlcs.length === 1) return "has a payment in flight. Settle or cancel it";
   if (htlcs.length > 1) return `has ${htlcs.length} payments in flight. Settle or cancel them`;
