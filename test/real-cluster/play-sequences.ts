@@ -3,25 +3,17 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import type { StoryDefinition } from "../conformance/stories/play-story.ts";
-import { type Step, writeRecording } from "../conformance/stories/recording.ts";
+import type { Step } from "../conformance/stories/recording.ts";
 import {
   compareSequence,
   describeShare,
 } from "../conformance/stories/sequences/compare-sequence.ts";
 import { defineSequence } from "../conformance/stories/sequences/define-sequence.ts";
-import { sequenceStories } from "../conformance/stories/sequences/index.ts";
 import { startSimulatedNetwork } from "../conformance/stories/simulated-network.ts";
 import { programs, readLndVersion } from "./programs.ts";
 import { ResourceStack } from "./resource-stack.ts";
-import { serveFeeRates, startStoryNodes } from "./story-nodes.ts";
+import { startSequenceNodes } from "./story-nodes.ts";
 import { startStopwatch } from "./wait-for.ts";
-
-const realFlags = [
-  // This is lnd's default, which `LndPeer` changes.
-  "--routerrpc.apriori.penaltyhalflife=1h",
-  // Gossip is neither delayed nor rate limited.
-  ...["--gossip.sub-batch-delay=5ms", "--gossip.max-channel-update-burst=1000"],
-];
 
 function exitWith(message: string): never {
   console.error(message);
@@ -29,16 +21,11 @@ function exitWith(message: string): never {
 }
 
 function readArguments() {
-  const usage = `Usage: npm run sequence -- SEED... [--twice] [--keep FOLDER]
-       npm run sequence -- --record ${Object.keys(sequenceStories).join("|")}`;
-  const text = { type: "string" } as const;
-  const options = { twice: { type: "boolean" }, keep: text, record: text } as const;
+  const usage = "Usage: npm run sequence -- SEED... [--twice] [--keep FOLDER]";
+  const options = { twice: { type: "boolean" }, keep: { type: "string" } } as const;
   try {
     const { values, positionals } = parseArgs({ options, allowPositionals: true });
-    const isValid =
-      values.record === undefined
-        ? positionals.length > 0 && positionals.every((seed) => /^\d{1,6}$/.test(seed))
-        : Object.hasOwn(sequenceStories, values.record) && positionals.length === 0;
+    const isValid = positionals.length > 0 && positionals.every((seed) => /^\d{1,6}$/.test(seed));
     return isValid ? { ...values, seeds: positionals.map(Number) } : exitWith(usage);
   } catch {
     return exitWith(usage);
@@ -53,7 +40,7 @@ function readVersion(program: string, variable: string): string {
   }
 }
 
-const { seeds, twice, keep, record } = readArguments();
+const { seeds, twice, keep } = readArguments();
 const lndVersion = readVersion(programs.lnd, "LEADERLAB_REAL_LND");
 readVersion(programs.btcd, "LEADERLAB_BTCD");
 
@@ -64,10 +51,7 @@ const interrupted = new Promise<never>((_resolve, reject) => {
 
 async function playOnLnd(story: StoryDefinition): Promise<readonly Step[]> {
   await using resources = new ResourceStack();
-  const play = async () => {
-    const flags = [...story.flags, ...realFlags, await serveFeeRates(resources)];
-    return story.play(await startStoryNodes(resources, flags));
-  };
+  const play = async () => story.play(await startSequenceNodes(resources, story.flags));
   return await Promise.race([play(), interrupted]);
 }
 
@@ -107,12 +91,6 @@ async function playSeed(seed: number) {
 }
 
 try {
-  for (const [name, story] of Object.entries(sequenceStories)) {
-    if (name !== record) continue;
-    const steps = await playOnLnd(story);
-    writeRecording(name, steps);
-    console.log(`Recorded ${steps.length} steps`);
-  }
   const results = [];
   for (const seed of seeds) results.push(await playSeed(seed));
   if (results.length > 1) console.log(`In all, ${describeShare(results)}.`);

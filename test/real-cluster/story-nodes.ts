@@ -25,12 +25,24 @@ const feeEstimates = {
 };
 
 /** Serves leaderlab's fee rates, and returns the flag with which lnd uses them. */
-export async function serveFeeRates({ defer }: Resources): Promise<string> {
+async function serveFeeRates({ defer }: Resources): Promise<string> {
   const server = createServer((_request, response) => response.end(JSON.stringify(feeEstimates)));
   const port = await freePort();
   await once(server.listen(port, "127.0.0.1"), "listening");
   defer({ [Symbol.asyncDispose]: async () => void server.close() });
   return `--fee.url=http://127.0.0.1:${port}`;
+}
+
+const sequenceFlags = [
+  // This is lnd's default, which `LndPeer` changes.
+  "--routerrpc.apriori.penaltyhalflife=1h",
+  // Gossip is neither delayed nor rate limited.
+  ...["--gossip.sub-batch-delay=5ms", "--gossip.max-channel-update-burst=1000"],
+];
+
+/** Starts the network of a random sequence: btcd, three nodes, and a server for their fee rates. */
+export async function startSequenceNodes(resources: Resources, flags: readonly string[]) {
+  return startStoryNodes(resources, [...flags, ...sequenceFlags, await serveFeeRates(resources)]);
 }
 
 /**

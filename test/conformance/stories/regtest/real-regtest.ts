@@ -4,10 +4,10 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { TestProcess } from "../../../harness/child-process.ts";
 import { freePort } from "../../../harness/free-port.ts";
+import type { Resources } from "../../../real-cluster/environment.ts";
 import { programs } from "../../../real-cluster/programs.ts";
 import { RealBitcoind } from "../../../real-cluster/real-bitcoind.ts";
 import { requestJson } from "../../../real-cluster/request-json.ts";
-import { ResourceStack } from "../../../real-cluster/resource-stack.ts";
 import { waitFor } from "../../../real-cluster/wait-for.ts";
 import type { StoryDefinition } from "../play-story.ts";
 import { connectRealNodes, type RealNode } from "../real-network.ts";
@@ -27,21 +27,11 @@ const bitcoindFlags = [
 
 const freeAddress = async () => `127.0.0.1:${await freePort()}`;
 
-/** Starts a real bitcoind, and the nodes if the story needs them. Disposing of it stops them all. */
-export async function startRealRegtest(story: StoryDefinition): Promise<StoryNetwork> {
-  const resources = new ResourceStack();
-  const stop = () => resources[Symbol.asyncDispose]();
-  for (const signal of ["SIGINT", "SIGTERM"])
-    process.once(signal, () => void stop().finally(() => process.exit(1)));
-  try {
-    return { ...(await startPrograms(resources, story)), [Symbol.asyncDispose]: stop };
-  } catch (error) {
-    await stop();
-    throw error;
-  }
-}
-
-async function startPrograms(resources: ResourceStack, story: StoryDefinition) {
+/** Starts a real bitcoind, and the nodes if the story needs them. */
+export async function startRealRegtest(
+  resources: Resources,
+  story: StoryDefinition,
+): Promise<StoryNetwork> {
   const dataDir = join(resources.folder, "bitcoind");
   const chain = resources.defer(await RealBitcoind.start(dataDir, undefined, bitcoindFlags));
   const mine = (blocks: number) => chain.call("generatetoaddress", blocks, foreignAddress);
