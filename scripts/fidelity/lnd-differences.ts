@@ -24,6 +24,10 @@ export const lndDifferences: Differences = {
     "RegisterConfirmationsNtfn and RegisterSpendNtfn stay open after their event. lnd ends them with status OK 144 blocks later.",
   SubscribeTransactions:
     "The event for a confirmation always has `num_confirmations` 1. If blocks arrive in a burst, lnd can report 2 or more, so test for at least 1. Whether lnd's event already has the transaction's label is a race. A block reward is always announced twice, first as unconfirmed. lnd with bitcoind did so in 2 of 3 runs.",
+  GetTransactions:
+    "A node's own force close stays listed as unconfirmed, with amount 0. By its source, lnd drops that entry when it restarts after the confirmation.",
+  GetNetworkInfo:
+    "Every channel counts. lnd skips some at random, so its counts and sums can be too low.",
   QueryProbability:
     "While payments are direct and need no channels, any pair of nodes starts at 0.6. lnd returns 0 for a pair without a channel.",
   VerifyMessageWithAddr:
@@ -89,13 +93,14 @@ export const channelDifferences: Differences = {
     "Both sides agree instantly, without per-hop delays. A channel keeps the commitment fee rate that it was opened with: 500 sat per 1,000 weight units, unless the lab has a fee rate.",
   Openings:
     "A node that is killed while its peer considers a channel has its coins back at once. lnd still has them leased after its restart, by its source for ten minutes. A channel whose funding transaction is not in the mempool cannot be force closed; abandon it instead.",
-  Aliases: "Both sides of a zero-conf channel use the same alias, and routes keep using it.",
+  Aliases:
+    "Both sides of a zero-conf channel use the same alias, and routes keep using it. A private channel that leaderlab 0.9.0 or earlier opened also forwards by its real ID, so that its invoices stay payable.",
   "Cooperative closes":
-    "After [a failed negotiation](reference/payments.md#a-close-that-fails-still-closes), the peers reconnect in one second, and lnd can take longer. If the funder cannot pay the estimate either, the close is refused and the channel stays open; by its source, lnd retries until someone force closes it. A close to an address that is not segwit stalls only that channel; in lnd, the peers also keep disconnecting. With rbf-coop-close, only the closing side publishes a transaction; in lnd its peer does too, if it can pay the fee. Between different lnd versions, the closing side decides when the close is final.",
+    "After [a failed negotiation](reference/payments.md#a-close-that-fails-still-closes), the peers reconnect in one second, and lnd can take longer. If the funder cannot pay the estimate either, the close is refused and the channel stays open; by its source, lnd retries until someone force closes it. A close to an address that is not segwit stalls only that channel; in lnd, the peers also keep disconnecting. If a close pays both shares into one node's wallet, that node's `settled_balance` has only its own; lnd adds both. With rbf-coop-close, only the closing side publishes a transaction; in lnd its peer does too, if it can pay the fee. Between different lnd versions, the closing side decides when the close is final.",
   "Force closes":
     "Taproot commitments are spent by key path, so their claims show no preimage. A node that has settled an HTLC waits for its offline peer even past the expiry; lnd force closes shortly before. When a dust HTLC fails before a route's last hop, the rest of the route fails too; by its source, lnd leaves that pending.",
   "On-chain sweeps":
-    "They confirm in the next block, so their fee rate never rises, and `--sweeper.*` has no effect. Nodes react to each block before the next is mined; a real node's sweep during `generate 150` needs one more block.",
+    "They confirm in the next block, so their fee rate never rises, and `--sweeper.*` has no effect. A sweep's fee can differ by a few satoshis. Nodes react to each block before the next is mined; a real node's sweep during `generate 150` needs one more block.",
   Backups:
     "They contain no keys, so they restore only channels of the same lab, and a real lnd cannot use them.",
 };

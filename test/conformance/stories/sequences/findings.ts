@@ -178,6 +178,12 @@ async function trimmedHtlc(s: Story): Promise<void> {
     updates,
     viewResults((invoice) => at(invoice, "state")),
   );
+  await s.get("transactions", carol, "/v1/transactions", {
+    view: (reply) =>
+      list(reply, "transactions")
+        .filter((item) => at(item, "amount") === "0")
+        .map((item) => pick(item, "amount num_confirmations total_fees")),
+  });
 }
 
 /** A peer accepts only a segwit address for a cooperative close. */
