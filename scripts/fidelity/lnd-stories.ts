@@ -37,5 +37,8 @@ These are the first figures of leaderlab 0.9.0 against lnd 0.21.2 and Knots 29.4
 | random sequences of everyday calls to lnd | 1,247 of 1,301 (95.8 %) | None would mislead an app. Real lnd agreed with itself in 483 of 500. |
 | the same with streams, closes, PSBTs and other flags | 1,419 of 1,563 (90.8 %) | Four kinds of difference would mislead an app. |
 | lnd on chain | 222 of 247 (89.9 %) | 11 were errors of the lab, 13 cosmetic, and 1 refused as not simulated. |
-| bitcoind and bitcoin-cli | 294 of 453 (64.9 %) | 21 were errors of the lab, 49 documented, 37 cosmetic, 17 refused as not simulated, and 35 put down to Knots or its version. |`;
+| bitcoind and bitcoin-cli | 294 of 453 (64.9 %) | 21 were errors of the lab, 49 documented, 37 cosmetic, 17 refused as not simulated, and 35 put down to Knots or its version. |
+
+After the corrections, five new random sequences on lnd 0.21.2 had **1,099 of 1,103 equal steps (99.6 %)** in their first run. They add restarts, force closes, parallel channels and native SQL, but were not written blind, and they leave out what depends on lnd's timing.
+Two steps differed in the \`errors\` of ListPeers. The other two were errors of the lab, a missing HTLC event and an error text, which are corrected.`;
 }
