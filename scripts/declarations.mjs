@@ -118,8 +118,8 @@ function resolveDeclaration(specifier, file) {
 
 /**
  * Maps a declaration file such as `packages/lab/src/api/routes.d.ts` to its path in dist/types, which
- * is `packages/lab/api.routes.d.ts`. Only the entry points
- * keep their subfolders, because each folder takes a block of the user's disk.
+ * is `packages/lab/api.routes.d.ts`. Only the entry points keep their subfolders, because each folder
+ * takes a block of the user's disk.
  * @param {string} file
  */
 function toOutputPath(file) {

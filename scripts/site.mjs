@@ -167,17 +167,16 @@ function readLessons(readLesson) {
 /**
  * Marks Node's built-in modules as free of side effects, so that esbuild drops them along with the
  * unused code that imports them. `buffer` and `zlib` get browser shims. The parts of `check` that
- * start programs and the gRPC clients are left out, because the page never loads them.
+ * start programs are left out, because the page never loads them.
  * @type {Plugin}
  */
 const stubNodeModules = {
   name: "stub-node-modules",
   setup({ onResolve }) {
-    const nodeOnly =
-      /\/(run-proxy|run-in-real-shells|etcd3-connection|embedded-lab)\.ts$|\/rpc\/client$/;
-    onResolve({ filter: nodeOnly }, ({ path, kind }) =>
-      kind === "dynamic-import" ? { path, external: true } : undefined,
-    );
+    onResolve({ filter: /\/run-(proxy|in-real-shells)\.ts$/ }, ({ path }) => ({
+      path,
+      external: true,
+    }));
     onResolve({ filter: /^node:/ }, ({ path }) =>
       /^node:(buffer|zlib)$/.test(path)
         ? { path: join(page, "web", `${path.replace(":", "-")}.ts`) }

@@ -111,6 +111,7 @@ function listGate() {
     suite("", select(["packages", "apps"], leftOut).filter(isSlow)),
     suite("", select(["test/conformance", "test/compatibility"], leftOut).filter(isSlow)),
     suite("", named("test/e2e", "playground project-lab loaded-code")),
+    suite("", named("test/simulation", "bundles.slow")),
     suite(
       "",
       named("test", "sweep/first-answer sweep/used-node package.slow tooling/cache-inputs.slow"),
@@ -216,7 +217,7 @@ function listClusterArea() {
         "test/interop",
         "clients ln-service/ln-service ready-file-examples scale-out terminal-keys",
       ),
-      ...named("test/simulation", "bundles.slow determinism.slow timing.slow"),
+      ...named("test/simulation", "determinism.slow timing.slow"),
       ...named("test", "lnd-flag-effects.slow"),
       ...packages(
         "bitcoind clock drill experiments files leader-proxy ledger lncli options secrets",
