@@ -11,7 +11,7 @@ import { dirname, join } from "node:path";
  * @property {() => Promise<void>} run
  */
 
-/** What a folder of inputs contains besides inputs. */
+/** Matches the names in an input folder that do not affect the build. */
 const notInputs = /^(dist|node_modules|\.turbo|README\.md)$|\.test\.ts$/;
 
 /**

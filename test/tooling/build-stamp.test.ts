@@ -5,7 +5,7 @@ import { type TestContext, test } from "node:test";
 import { runIfChanged } from "../../scripts/build-stamp.mjs";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-/** Creates a step that has run once. `build` returns whether the step has run again. */
+/** Creates a build step and runs it once. The returned `build` resolves to false if the step is skipped. */
 async function setUp(t: TestContext) {
   const folder = temporaryFolder();
   t.after(() => folder[Symbol.dispose]());

@@ -32,7 +32,7 @@ export function withTimeout<T>(
   return withTimeLimit(clock, timeoutMs, run, options);
 }
 
-/** Has a signal that aborts on timeout. It is created when it is first read. */
+/** Provides a signal that aborts on timeout. The signal is created on first access. */
 export interface TimeLimit {
   readonly signal: AbortSignal;
 }

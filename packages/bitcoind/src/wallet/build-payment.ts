@@ -18,7 +18,7 @@ export interface Recipient extends TxOutput {
   readonly paysFee: boolean;
 }
 
-/** What the caller of a payment chooses. */
+/** The parameters of a payment. */
 export interface PaymentOrder {
   readonly recipients: readonly Recipient[];
   /** The fee rate in satoshis per 1,000 vbytes. */

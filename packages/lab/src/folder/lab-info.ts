@@ -53,7 +53,7 @@ export interface LabInfo {
   readonly version: 1;
   /** The process that last ran the lab. */
   readonly pid: number;
-  /** Tells the lab from others that use its ports later. Missing unless the user chose its folder. */
+  /** Distinguishes the lab from others that use its ports later. Missing unless the user chose its folder. */
   readonly id?: string | undefined;
   readonly network: "regtest";
   /** The base URL of the control API, and of the page if there is one. */

@@ -15,7 +15,7 @@ export interface LabPaths {
   /** Marks the folder as a lab. Its lock marks the lab as running. */
   readonly manifest: string;
   readonly database: string;
-  /** Says why a failure ended the last run. */
+  /** The file that records why the last run failed. */
   readonly exitReason: string;
 }
 

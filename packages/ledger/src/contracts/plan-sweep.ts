@@ -12,7 +12,7 @@ import {
 } from "../chain/weight.ts";
 import type { PendingSweep } from "./sweep-input.ts";
 
-/** The rate that a replacement must add to the fees of what it replaces, in sat/kw. */
+/** The incremental relay fee rate in sat/kw, which a replacement pays on top of the fees that it replaces. */
 const incrementalRate = 250n;
 /** The highest fee rate of a sweep in sat/kw. Mirrors: lnd sweep.DefaultMaxFeeRate. */
 const maxRate = 250_000n;

@@ -20,7 +20,7 @@ export function checkPeerOnline(
   if (!ledger.peers.has(funder, fundee)) throw new LndError("peerNotOnline", fundee);
 }
 
-/** What a node needs to publish a funding transaction. */
+/** The dependencies for publishing a funding transaction. */
 interface FunderDeps {
   readonly ledger: Ledger;
   readonly coins: Coins;

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createChainLab, ln } from "../testing/memory-lab.ts";
 
-/** Has alice propose a channel with her only coin to bob, whose acceptor has yet to answer. */
+/** Starts to open a channel from alice to bob with her only coin. Bob's acceptor has not answered yet. */
 async function propose() {
   const lab = await createChainLab();
   const [alice, bob] = [await lab.start(), await lab.start("--acceptortimeout=1h")];

@@ -41,7 +41,7 @@ export async function commandLine(b: BitcoindClient): Promise<void> {
   );
 }
 
-/** What a set-up script does with a wallet. */
+/** Covers the wallet calls of a typical set-up script. */
 export async function setUpScript(b: BitcoindClient): Promise<void> {
   await runEach(b, ["loadwallet miner", "createwallet miner"], "first");
   await runEach(b, [

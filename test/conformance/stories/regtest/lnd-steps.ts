@@ -3,7 +3,7 @@ import type { Story } from "../story.ts";
 import { alice, at, type Fields, foreignAddress, list, type NodeName, text } from "../values.ts";
 import { BitcoindClient } from "./bitcoind-client.ts";
 
-/** What the chapters about lnd on bitcoind share. */
+/** The state that is shared by the chapters about lnd on bitcoind. */
 export interface OnChain {
   /** bitcoind, with one wallet that has mature coins. */
   miner: BitcoindClient;
@@ -35,7 +35,7 @@ export async function newAddress(
   return text(await s.ask(node, "GET", `/v1/newaddress?type=${type}`), "address");
 }
 
-/** Has bitcoind's wallet pay a node, and confirms the payment. */
+/** Funds a node from bitcoind's wallet, and confirms the payment. */
 export async function deposit(
   s: Story,
   v: OnChain,

@@ -15,7 +15,7 @@ export interface OpenCoin {
   readonly sequence?: number;
 }
 
-/** An amount in satoshis for `openScript`, or an amount and a script. */
+/** An output: its amount in satoshis, and optionally its script. The default script is `openScript`. */
 export type RawOutput = number | readonly [number, string];
 
 /** Returns a transaction in hex. */
@@ -43,7 +43,7 @@ export function spendOpenCoins(
   return Buffer.from(raw).toString("hex");
 }
 
-/** Has a wallet pay one bitcoin to `openScript`, and returns the unconfirmed coin. */
+/** Sends 1 BTC from the wallet to `openScript`, and returns the unconfirmed coin. */
 export async function createOpenCoin(wallet: BitcoindClient): Promise<OpenCoin> {
   const txid = String(await wallet.ask("sendtoaddress", scriptToAddress(openScript), 1));
   const outputs = list(await wallet.ask("getrawtransaction", txid, 1), "vout");

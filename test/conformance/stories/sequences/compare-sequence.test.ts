@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Step } from "../recording.ts";
 import { compareSequence, describeShare } from "./compare-sequence.ts";
 
-/** Builds a run from its replies, by the IDs of their steps. */
+/** Builds the steps of a run from a map of step IDs to replies. */
 function toRun(replies: Record<string, unknown>): Step[] {
   const request = { verb: "GET", path: "/", body: null };
   return Object.entries(replies).map(([id, reply]) => ({

@@ -19,7 +19,7 @@ function listEventTypes(messages: readonly unknown[]) {
   return types.filter((type) => type !== "CHANNEL_UPDATE").sort();
 }
 
-/** Keeps transactions without their labels, which lnd may store before or after it sends the event. */
+/** Clears the label of each transaction, because lnd may store it before or after it sends the event. */
 function withoutLabels(messages: readonly unknown[]) {
   return inAnyOrder(
     messages.map((item) => ({ ...(at(item, "result", item) as Fields), label: "" })),
