@@ -2,6 +2,7 @@ import { p2pkh, p2sh, p2tr, p2wpkh, Transaction } from "@scure/btc-signer";
 import { hexToBytes } from "./bytes.ts";
 import type { Coin } from "./chain.ts";
 import { LedgerError } from "./ledger-error.ts";
+import { finalSequence } from "./time-locks.ts";
 import { readTransaction, type Transaction as Signed, type TxOutput } from "./transaction.ts";
 import {
   baseWeight,
@@ -66,7 +67,6 @@ export interface Selection {
 
 /** The smallest change output of a channel opening, in satoshis. */
 const dustLimit = 354n;
-const finalSequence = 0xffffffff;
 
 /** Builds and signs a transaction. Throws a LedgerError if the coins are insufficient. */
 export function spend(order: SpendOrder): Signed {

@@ -1,4 +1,5 @@
 import { buildUnsigned } from "../chain/sign-inputs.ts";
+import { finalSequence } from "../chain/time-locks.ts";
 import type { TxOutput } from "../chain/transaction.ts";
 import { compareOutputs } from "../chain/weight.ts";
 import type { Channel, Htlc } from "./channel.ts";
@@ -18,8 +19,6 @@ export interface Commitment {
   readonly txid: string;
   readonly outputs: readonly CommitmentOutput[];
 }
-
-const finalSequence = 0xffffffff;
 
 /** Builds the commitment that `holder` can broadcast, without dust outputs. Mirrors: BOLT 3. */
 export function buildCommitment(channel: Channel, holder: string): Commitment {
