@@ -6,7 +6,7 @@ import type { Command } from "../apps/cli/src/command-line/command-line.ts";
 import { listVisibleFlags } from "../apps/cli/src/command-line/flag.ts";
 import { commands } from "../apps/cli/src/command-table.ts";
 import { runAt } from "../apps/cli/src/testing/fake-terminal.ts";
-import { contentsPath, isGuide, parseContents } from "../scripts/manual/contents.ts";
+import { contentsPath, isGuide, pointerPaths, readContents } from "../scripts/manual/contents.ts";
 import { listExamples, listExcerpts } from "../scripts/manual/example-links.ts";
 import { referencePages } from "../scripts/write-reference.ts";
 import { assertShows } from "./harness/sample-output.ts";
@@ -49,21 +49,18 @@ test("every link leads to a file, and to a heading in it", () => {
 
 test("the table of contents, which is the site's sidebar, lists every page of the manual once", () => {
   const isManual = (path: string) => /^docs\/(?!decisions\/)/.test(path) && path !== contentsPath;
-  const listed = parseContents(read(contentsPath)).flatMap((section) => section.pages);
+  const listed = readContents(read).flatMap((section) => section.pages);
   const manual = pages.map(({ path }) => path).filter(isManual);
   assert.ok(manual.includes("docs/guides/start.md"));
   assert.deepEqual(
-    listed
-      .map(({ path }) => path)
-      .filter(isManual)
-      .sort(),
+    [...listed.map(({ path }) => path).filter(isManual), ...pointerPaths].sort(),
     manual.sort(),
   );
   assert.ok(read("README.md").includes(`(${contentsPath})`), "the README links to it");
 });
 
 test("the table of contents lists each guide by its title", () => {
-  const guides = parseContents(read(contentsPath))
+  const guides = readContents(read)
     .flatMap((section) => section.pages)
     .filter(({ path }) => isGuide(path));
   assert.deepEqual(

@@ -9,10 +9,9 @@ import { clock } from "./wait-for.ts";
 
 /** The two statements with which the manual repairs an interrupted migration. */
 const repairs =
-  readFileSync(
-    new URL("../../docs/guides/maintain-the-watchdog.md", import.meta.url),
-    "utf8",
-  ).match(/UPDATE schema_migrations .*;/g) ?? [];
+  readFileSync(new URL("../../docs/guides/operations.md", import.meta.url), "utf8").match(
+    /UPDATE schema_migrations .*;/g,
+  ) ?? [];
 
 const describeSchema = `SELECT string_agg(line, E'\\n' ORDER BY line) AS text FROM (
   SELECT concat_ws(' ', table_name, column_name, data_type, is_nullable) AS line
