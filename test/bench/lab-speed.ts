@@ -48,11 +48,11 @@ This is the time from nothing to a funded cluster: a leader and a standby, with 
 | cluster | time | ratio |
 |---|---|---|
 ${skip ? "" : row(`real lnd ${lnd}, btcd ${btcd} and etcd ${etcd}`, "real")}${row("`up --dir --nodes 2 --detach`", "up")}${row("`startLab({ nodes: 2 })` in a new process, with the import", "cold")}${row("`startLab({ nodes: 2 })`, after five labs in the same process", "cluster")}
-\`npm run bench -- --lab\` runs them in turn; figures are medians over ${rounds.length} rounds, on ${cpus().length} cores with ${measuredWith}.
-The real programs run on tmpfs, without containers, macaroons or a proxy, and are polled every 50 ms. Much of their time goes into deriving wallet keys,
-which is cheap in the lab and in lnd's \`integration\` build. Mining the blocks that activate segwit is not timed.
 With one node, \`startLab\` takes ${ms("node").toFixed(0)} ms. A payment through the HTTP API costs a lab ${ms("pay").toFixed(0)} ms of CPU time.
 Advancing a cluster of two nodes by a day on a virtual clock takes ${ms("day").toFixed(0)} ms.
+
+The figures are medians of ${rounds.length} rounds of \`npm run bench -- --lab\`, on ${cpus().length} cores with ${measuredWith}.
+The real programs run on tmpfs, without containers, macaroons or a proxy. Their time leaves out the mining that activates segwit.
 `;
   return { section, isComplete: !skip };
 }

@@ -1,4 +1,4 @@
 import { version } from "../../apps/cli/src/process/version.ts";
 
-/** Names the release and the runtime that a figure in docs/performance.md comes from. */
+/** Names the release and the runtime that a published figure comes from. */
 export const measuredWith = `leaderlab ${version} and Node ${process.versions.node}`;

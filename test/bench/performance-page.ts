@@ -44,7 +44,7 @@ export function renderPage({
   const gib = Math.round(totalmem() / 2 ** 30);
   return `## etcd
 
-![The speed of our etcd, as a multiple of the real one](pictures/performance.svg)
+![The speed of our etcd, as a multiple of the real one](etcd-ratios.svg)
 
 \`npm run bench\` alternates between our etcd and the real etcd 3.6, both in memory (tmpfs, \`--unsafe-no-fsync\`).
 The load comes from ${load}, ${seconds} s per case. **Each rate comes from the round in which our ratio was lowest**,

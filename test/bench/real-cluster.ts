@@ -56,6 +56,7 @@ async function startLnd(folder: string, flags: readonly string[]) {
 /**
  * Builds from real programs what `up --dir --nodes 2` simulates: a leader and a standby on etcd, with
  * a channel to alice. Returns the milliseconds until both ends report the channel as active.
+ * Much of that time goes into deriving wallet keys, which is cheap in the lab.
  */
 export async function timeRealCluster(): Promise<number> {
   const folder = memoryFolder();

@@ -1,6 +1,6 @@
 /**
  * `npm run bench` benchmarks our etcd against a real one, as well as simulations and everyday
- * tasks, and updates docs/performance.md. LEADERLAB_ETCD36 is the path of the real etcd.
+ * tasks, and updates docs/performance.md and results.md. LEADERLAB_ETCD36 is the path of the real etcd.
  *
  * - `--quick` does a short run and writes no files.
  * - `--etcd` measures only etcd.
@@ -8,8 +8,8 @@
  * - `--simulation` measures only simulations.
  * - `--lab` measures only a sweep and a lab, the latter beside a real cluster if lnd and btcd are on the PATH.
  * - `--everyday` measures only lnd, `check` and the page.
- * - `--proxy [COMMAND]` times the check of a proxy against 0.8.0, which it builds unless COMMAND is its path.
- * - `--commands [COMMAND]` prints the CPU time of `mine` and `check` against 0.9.0, which it builds in the same way.
+ * - `--proxy` times the check of a proxy.
+ * - `--commands [COMMAND]` prints the CPU time of `mine` and `check` against 0.9.0, which it builds unless COMMAND is its path.
  * - `--check` prints the accuracy of `check`. It takes half an hour, so the default run skips it.
  */
 
@@ -27,7 +27,7 @@ import { compareCommands } from "./command-ratios.ts";
 import { type CostAt, notifyCosts, putCosts } from "./core-costs.ts";
 import { withCpuPerCall } from "./cpu-per-call.ts";
 import { measureEveryday } from "./everyday-speed.ts";
-import { figuresPage, writeSection } from "./figures-page.ts";
+import { resultsPage, writeSection } from "./figures-page.ts";
 import { measureLabs } from "./lab-speed.ts";
 import { buildLoad, doLoad, findCoreLoad } from "./load.ts";
 import { type Measured, type Row, renderPage, replaceRows } from "./performance-page.ts";
@@ -42,11 +42,11 @@ if (process.argv.includes("--check")) {
   process.exit(0);
 }
 if (process.argv.includes("--proxy")) {
-  report(await measureProxyCheck(isQuick, readBaseline("--proxy")));
+  report(await measureProxyCheck(isQuick));
   process.exit(0);
 }
 if (process.argv.includes("--commands")) {
-  console.log(await compareCommands(isQuick, readBaseline("--commands")));
+  console.log(await compareCommands(isQuick, readBaseline()));
   process.exit(0);
 }
 if (process.argv.includes("--lab")) {
@@ -82,9 +82,9 @@ if (!isRealThere) {
 const sides: readonly Side[] = isRealThere ? ["ours", "real"] : ["ours"];
 const rows = new Map<string, Row>();
 
-/** Returns the path of an earlier release's command, if one follows the flag. */
-function readBaseline(flag: string): string | undefined {
-  const next = process.argv[process.argv.indexOf(flag) + 1];
+/** Returns the path of an earlier release's command, if one follows `--commands`. */
+function readBaseline(): string | undefined {
+  const next = process.argv[process.argv.indexOf("--commands") + 1];
   return next?.startsWith("-") ? undefined : next;
 }
 
@@ -101,7 +101,7 @@ if (process.argv.includes("--members")) {
     for (const side of round % 2 === 0 ? sides : sides.toReversed()) await measureCluster(side);
   }
   if (!isQuick && isRealThere) {
-    writeFileSync(figuresPage, replaceRows(readFileSync(figuresPage, "utf8"), [...rows.values()]));
+    writeFileSync(resultsPage, replaceRows(readFileSync(resultsPage, "utf8"), [...rows.values()]));
   }
   process.exit(0);
 }
@@ -171,7 +171,7 @@ const costs: { readonly puts: readonly CostAt[]; readonly notifies: readonly Cos
   puts: putCosts(sizes),
   notifies: notifyCosts([0, 1e2, 1e3, 1e4, 1e5]),
 };
-const picture = fileURLToPath(new URL("../../docs/pictures/performance.svg", import.meta.url));
+const picture = fileURLToPath(new URL("etcd-ratios.svg", import.meta.url));
 const text = renderPage({
   load: load.words,
   rows: [...rows.values()],

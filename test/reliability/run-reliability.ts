@@ -1,5 +1,5 @@
 /**
- * Measures reliability for docs/performance.md: `npm run reliability`. `-- --quick` is a short run that only prints.
+ * Measures reliability for test/bench/results.md: `npm run reliability`. `-- --quick` is a short run that only prints.
  */
 import { fileURLToPath } from "node:url";
 import { drawSchedule, simulate } from "@leaderlab/experiments";
