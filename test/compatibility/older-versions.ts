@@ -14,6 +14,7 @@ export const listedVersions = [
   "0.6.0",
   "0.7.0",
   "0.8.0",
+  "0.9.0",
 ] as const;
 export type OlderVersion = (typeof listedVersions)[number];
 
@@ -31,6 +32,7 @@ const fileNames: Readonly<Record<OlderVersion, string>> = {
   "0.6.0": "0.6.0",
   "0.7.0": "0.7.0",
   "0.8.0": "0.8.0",
+  "0.9.0": "0.9.0",
 };
 
 /** A version's public surface: exported values by module, flags by command, and playground API routes. */
