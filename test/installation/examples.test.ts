@@ -59,7 +59,9 @@ for (const runner of listRunners(examples)) {
   });
 }
 
-for (const [release, changed] of [...oldExamples].slice(0, isThorough ? undefined : 1)) {
+// Just after a release, its examples are the same as today's, so the gate takes the one before.
+const differing = [...oldExamples].filter(([, changed]) => changed.length > 0);
+for (const [release, changed] of differing.slice(0, isThorough ? undefined : 1)) {
   for (const runner of listRunners(changed)) {
     test(`the examples of ${release} for ${runner} still run`, { ...needed, timeout }, async () => {
       const own = changed.filter((example) => example.runner === runner);
