@@ -8,8 +8,8 @@ import { defaultInRelease } from "./release-flags.ts";
 export class FlagValues {
   /** The release whose defaults apply. */
   readonly release: LndRelease;
-  private readonly layers: readonly FlagSettings[];
-  private readonly resolveDefault: (row: FlagRow) => string;
+  readonly #layers: readonly FlagSettings[];
+  readonly #resolveDefault: (row: FlagRow) => string;
 
   /** `layers` are in order of precedence. `resolveDefault` expands variables in a default. */
   constructor(
@@ -18,29 +18,29 @@ export class FlagValues {
     release: LndRelease = masterRelease,
   ) {
     this.release = release;
-    this.layers = layers;
-    this.resolveDefault = resolveDefault;
+    this.#layers = layers;
+    this.#resolveDefault = resolveDefault;
   }
 
   /** Returns the value of a flag. */
   get<N extends FlagName>(name: N): FlagValueByType[TypeOfFlag<N>] {
-    const layer = this.layers.find((settings) => settings.has(name));
-    const value = layer?.get(name) ?? this.getDefault(lndFlagRow(name));
+    const layer = this.#layers.find((settings) => settings.has(name));
+    const value = layer?.get(name) ?? this.#getDefault(lndFlagRow(name));
     return value as FlagValueByType[TypeOfFlag<N>];
   }
 
-  private getDefault(row: FlagRow): FlagValue {
-    const text = this.resolveDefault({ ...row, default: defaultInRelease(row, this.release) });
+  #getDefault(row: FlagRow): FlagValue {
+    const text = this.#resolveDefault({ ...row, default: defaultInRelease(row, this.release) });
     return defaultValue(row, text);
   }
 
   /** Returns whether a flag was set explicitly, even if to its default. */
   isSet(name: FlagName): boolean {
-    return this.layers.some((settings) => settings.has(name));
+    return this.#layers.some((settings) => settings.has(name));
   }
 
   /** Returns the names of all flags that were set explicitly. */
   namesSet(): ReadonlySet<string> {
-    return new Set(this.layers.flatMap((settings) => [...settings.keys()]));
+    return new Set(this.#layers.flatMap((settings) => [...settings.keys()]));
   }
 }

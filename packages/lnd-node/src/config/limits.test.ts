@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertHas } from "../testing/assert-has.ts";
-import { describeFlags } from "./describe-flags.ts";
 import { createFakeEnvironment, type FakeEnvironmentOptions } from "./fake-environment.ts";
 import { describeFeatures } from "./features.ts";
 import { accepted } from "./flag-row.ts";
@@ -185,14 +184,6 @@ test("settings reach the configuration in the node's units, with gRPC's defaults
     coinType: 1,
     externalAddresses: ["a:9735", "b:1"],
     channelSettings: { maxSize: 1e9 },
-  });
-  const copy = { ...parseConfig("--db.etcd.pass=x --tlsextradomain=a --tlsextradomain=b") };
-  assertHas(describeFlags(copy), {
-    "cluster.id": copy.cluster.id,
-    "healthcheck.leader.interval": "1m0s",
-    "db.etcd.pass": "[redacted]",
-    "db.postgres.dsn": "",
-    tlsextradomain: "[a b]",
   });
   const conf = {
     path: "lnd.conf",

@@ -13,7 +13,6 @@ import {
 } from "./channel-settings.ts";
 import { cleanAndExpandPath } from "./clean-path.ts";
 import { ConfigError } from "./config-error.ts";
-import { rememberFlags } from "./describe-flags.ts";
 import type { FlagValues } from "./flag-values.ts";
 import { maxFolderBytes } from "./folder-limits.ts";
 import { type LagConfig, readLagConfig } from "./lag-config.ts";
@@ -200,6 +199,11 @@ export interface LndConfig {
    * @internal
    */
   readonly isDatabaseShared?: boolean;
+  /**
+   * The flags that this configuration was parsed from, which GetDebugInfo reports.
+   * @internal
+   */
+  readonly flagValues?: FlagValues;
 }
 
 /** An `LndConfig` with its optional Lightning settings filled in, as the parser returns it. */
@@ -225,7 +229,7 @@ export function buildLndConfig(
 ): ResolvedLndConfig {
   const { network } = validated;
   const ttlSeconds = values.get("cluster.leader-session-ttl");
-  const config: ResolvedLndConfig = {
+  return {
     strict: values.get("sim.strict"),
     middleware: readMiddlewareConfig(values),
     release: values.release,
@@ -279,9 +283,8 @@ export function buildLndConfig(
       ...(!hasChange(values.release, "leaderCheck") && { attempts: 0 }),
     },
     chainCheck: readHealthCheck(values, "chainbackend"),
+    flagValues: values,
   };
-  rememberFlags(config, values);
-  return config;
 }
 
 function buildDatabase(values: FlagValues): LndConfig["db"] {
