@@ -1,5 +1,6 @@
 import { statesWithTraffic } from "@leaderlab/lnd-timing";
 import type { TrafficContract } from "../../model/check-report.ts";
+import { leaderProxyDefaults } from "../proxies/leader-proxy-flags.ts";
 
 /** An lnd node that a generated configuration routes to. */
 export interface NamedNode {
@@ -52,7 +53,7 @@ export const generateDefaults: GenerateOptions = {
   })),
   listen: { host: "", grpcPort: 10_009, restPort: 8080 },
   contract: "serving",
-  leaderProxy: { host: "127.0.0.1", grpcPort: 11_009, restPort: 8090, adminPort: 9110 },
+  leaderProxy: leaderProxyDefaults,
 };
 
 /** Returns the pattern that matches the State response of a node that should get traffic. */
