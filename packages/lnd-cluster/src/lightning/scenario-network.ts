@@ -1,3 +1,4 @@
+import { withTimeout } from "@leaderlab/clock";
 import {
   type CallableNode,
   type ChannelOrder,
@@ -6,6 +7,7 @@ import {
 } from "@leaderlab/lnd-sim";
 import { formatInput } from "@leaderlab/options";
 import * as lnd from "@leaderlab/proto/lnd";
+import { RpcError } from "@leaderlab/rpc";
 import type { Cluster } from "../cluster/cluster-api.ts";
 import { NodeStateError } from "../cluster/node-state-error.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
@@ -14,10 +16,14 @@ import { callNode } from "./call-node.ts";
 import { networkOf } from "./network-of.ts";
 import { watchLedger } from "./watch-ledger.ts";
 
-/** The payment timeout, in seconds. */
 const paymentTimeoutSeconds = 10;
 const maxFeeSatoshis = 1000;
 const startTimeoutMs = 120_000;
+
+interface NetworkPlan {
+  readonly peers: readonly string[];
+  readonly channels: readonly ChannelOrder[];
+}
 
 interface PaymentOrder {
   readonly from: string;
@@ -44,24 +50,13 @@ export class ScenarioNetwork {
    * scenario has no peers.
    */
   static async open(
-    {
-      peers,
-      channels,
-    }: { readonly peers: readonly string[]; readonly channels: readonly ChannelOrder[] },
+    { peers, channels }: NetworkPlan,
     cluster: Cluster,
   ): Promise<ScenarioNetwork | undefined> {
     const { ledger } = cluster.lightning;
     if (peers.length === 0 || ledger === undefined) return undefined;
     for (const name of peers) await cluster.peers.start(name);
-    const { timeline } = cluster;
-    const timeout = new AbortController();
-    const timer = cluster.clock.setTimer(startTimeoutMs, () =>
-      timeout.abort(new Error("no node served within 2 minutes, so the channels cannot be opened")),
-    );
-    const isServing = (event: TimelineEvent) =>
-      event.kind === "state" && event.state === "SERVER_ACTIVE";
-    await awaitEvent(timeline, isServing, { signal: timeout.signal });
-    timer.cancel();
+    await waitUntilServing(cluster);
     const network = networkOf(ledger, cluster, cluster.peers.nodes);
     await watchLedger(ledger, cluster, cluster.peers.nodes);
     await network.openChannels(channels);
@@ -74,7 +69,7 @@ export class ScenarioNetwork {
 
   /**
    * Creates an invoice on node `to`, pays it from node `from`, and records the payment on the
-   * timeline. Rejects if the invoice cannot be created.
+   * timeline. Rejects if a node is unknown, or if the invoice cannot be created.
    */
   async pay({ from, to, satoshis, invoice: name }: PaymentOrder): Promise<{
     readonly payment: string;
@@ -88,19 +83,9 @@ export class ScenarioNetwork {
       ));
     if (name !== undefined) this.#invoices.set(name, invoice);
     const payment = invoice.r_hash.toString("hex");
+    const payer = this.#node(from);
     timeline.append({ kind: "paymentSent", payment, from, to, satoshis });
-    const status = await callNode(this.#node(from), async (client, settings) => {
-      const request = {
-        payment_request: invoice.payment_request,
-        timeout_seconds: paymentTimeoutSeconds,
-        fee_limit_sat: maxFeeSatoshis,
-        no_inflight_updates: true,
-      };
-      const states = client.serverStream(lnd.router.methods.SendPaymentV2, request, settings);
-      for await (const state of states) return state.status;
-      return "UNKNOWN";
-    }).catch(() => "FAILED");
-    const result = { payment, isSettled: status === "SUCCEEDED" };
+    const result = { payment, isSettled: await sendPayment(payer, invoice.payment_request) };
     timeline.append({ kind: "paymentEnded", ...result });
     return result;
   }
@@ -115,4 +100,47 @@ export class ScenarioNetwork {
       `there is no node ${formatInput(name)}, only ${allNodes.map((node) => node.name).join(", ")}`,
     );
   }
+}
+
+async function waitUntilServing({ clock, timeline }: Cluster): Promise<void> {
+  const isServing = (event: TimelineEvent) =>
+    event.kind === "state" && event.state === "SERVER_ACTIVE";
+  await withTimeout(
+    clock,
+    startTimeoutMs,
+    (signal) => awaitEvent(timeline, isServing, { signal }),
+    {
+      createError: () =>
+        new Error("no node served within 2 minutes, so the channels cannot be opened"),
+    },
+  );
+}
+
+/**
+ * Pays an invoice, and returns whether the payer reported success. Scenarios pay from standbys and
+ * deposed leaders on purpose, so a call that the payer refuses or drops counts as a failed payment.
+ */
+async function sendPayment(payer: CallableNode, paymentRequest: string): Promise<boolean> {
+  const request = {
+    payment_request: paymentRequest,
+    timeout_seconds: paymentTimeoutSeconds,
+    fee_limit_sat: maxFeeSatoshis,
+    no_inflight_updates: true,
+  };
+  try {
+    return await callNode(payer, async (client, settings) => {
+      const updates = client.serverStream(lnd.router.methods.SendPaymentV2, request, settings);
+      // Without in-flight updates, the first update is the final one.
+      for await (const { status } of updates) return status === "SUCCEEDED";
+      return false;
+    });
+  } catch (error) {
+    if (error instanceof RpcError || isMissingCredential(error)) return false;
+    throw error;
+  }
+}
+
+/** A node has no certificate until it has run, and no macaroon until it has led. */
+function isMissingCredential(error: unknown): boolean {
+  return error instanceof Error && "code" in error && error.code === "ENOENT";
 }
