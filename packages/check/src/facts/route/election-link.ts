@@ -12,7 +12,7 @@ import type { DeployedProgram, Infrastructure } from "../../model/route/infrastr
 import type { ResolvedLink } from "../../model/route/resolved-route.ts";
 import { findRepeatedIds, findReplicatedId } from "../nodes/shared-ids.ts";
 import { isLocalHost, parseEtcdHost } from "./addresses.ts";
-import { matchesHost } from "./certificate-names.ts";
+import { matchesHost } from "./certificates/certificate-names.ts";
 import { brokenLink, type Defect, soundLink, supplyOption, unknownLink } from "./create-link.ts";
 import { type Dialed, dialServer } from "./dial-server.ts";
 import { explainMissingFile, listMountedDnsNames } from "./file-origin.ts";

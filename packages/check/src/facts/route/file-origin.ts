@@ -4,7 +4,7 @@ import type { Uncertainty } from "../../model/policy.ts";
 import type { FileMount, ProvidedFile, VolumeFile } from "../../model/route/file-mount.ts";
 import { baseName } from "../../model/route/file-mount.ts";
 import type { DeployedProgram, Infrastructure } from "../../model/route/infrastructure.ts";
-import { readDnsNames } from "./certificate-names.ts";
+import { readDnsNames } from "./certificates/certificate-names.ts";
 import { expandPath, locateFile, type Member } from "./members.ts";
 
 /** Where a file that lnd needs comes from: a mount (`provided`), or a script (`written`). */

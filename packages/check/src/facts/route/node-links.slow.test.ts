@@ -10,7 +10,7 @@ import {
   soundManifest,
   type TextEdit,
 } from "../../testing/sound-clusters.ts";
-import { readDnsNames } from "./certificate-names.ts";
+import { readDnsNames } from "./certificates/certificate-names.ts";
 import { groupNodes } from "./node-groups.ts";
 import { addNodeLinks } from "./node-links.ts";
 
@@ -242,7 +242,10 @@ testRows("certificate on Kubernetes", soundManifest, [
   [/warning ROUTE006: lnd ignores tlscertpath/, withFlag("lnddir=/data")],
   [/error ROUTE006: with tlsautorefresh/, withFlag("tlsautorefresh")],
   [/warning ROUTE006: clients dial lnd/, ["[lnd.pay.svc, ", "[lnd-0, "]],
+  [/warning ROUTE006: clients dial lnd/, ["[lnd.pay.svc, ", "[lnd-0.lnd, "]],
+  [/warning ROUTE006: clients dial lnd/, ["[lnd.pay.svc, ", "[other.pay, "]],
   [/sound/, ["[lnd.pay.svc, ", "[lnd.example.com, "]],
+  [/sound/, ["[lnd.pay.svc, ", "[mynode.dev, "]],
   [/sound/, ["[lnd.pay.svc, ", "[lnd.pay.svc.corp.example, "]],
   [/warning ROUTE006: clients dial lnd.pay.svc,/, ["[lnd.pay.svc, ", "[lnd.default.svc, "]],
   [/warning ROUTE006: clients dial lnd.pay.svc,/, ["[lnd.pay.svc, ", '["*.other.svc", ']],
@@ -251,6 +254,15 @@ testRows("certificate on Kubernetes", soundManifest, [
   [/error ROUTE006: Job smoke.* dials lnd,/, withClient("--rpcserver lnd:10009")],
   [/warning ROUTE006: clients dial lnd/, sharedTls],
   [/sound/, sharedTls, withFlag("tlsextradomain=lnd")],
+  // The script's text does not show all of the certificate's names.
+  [
+    /sound/,
+    sharedTls,
+    withInit(
+      "openssl req -x509 -addext subjectAltName=DNS:localhost,$MORE_NAMES -out /out/tls.crt -keyout /out/tls.key",
+      "tls",
+    ),
+  ],
 ]);
 
 const noPasswordFiles = Array<TextEdit>(3).fill([

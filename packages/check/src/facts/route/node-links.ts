@@ -1,6 +1,6 @@
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import type { ClientAccess, NodeGroup, ResolvedLink } from "../../model/route/resolved-route.ts";
-import { resolveCertificateLink } from "./certificate-link.ts";
+import { resolveCertificateLink } from "./certificates/certificate-link.ts";
 import { resolveDatabaseLink } from "./database-link.ts";
 import { resolveElectionLink } from "./election-link.ts";
 import { listMembers } from "./members.ts";
