@@ -5,64 +5,86 @@ import { createHash } from "node:crypto";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, test } from "node:test";
+import { after, type TestContext, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
+import { createRealClock, poll } from "@leaderlab/clock";
 import type { LabCall, NetworkStatus } from "@leaderlab/lnd-sim";
 import { invoices, lightning, router } from "@leaderlab/proto/lnd";
-import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
+import { createRpcClient } from "@leaderlab/rpc/client";
 import type { LabOptions } from "../options/lab-options.ts";
-import type { Lab } from "../running/lab.ts";
 import { startLab } from "../start-lab.ts";
 
-let dir: string;
-let lab: Lab;
-let app: RpcClient;
-let auth: { readonly metadata: { readonly macaroon: string } };
+const clock = createRealClock();
+const pollTimeoutMs = 30_000;
+const root = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
+after(() => rmSync(root, { recursive: true }));
 
-async function up(options: LabOptions): Promise<void> {
-  lab = await startLab({ web: false, bitcoind: false, ...options });
-  app = createRpcClient(lab.grpcHost, { ca: Buffer.from(lab.cert) });
-  auth = { metadata: { macaroon: lab.macaroon } };
-}
+/** Starts a lab that stops when the test ends, and returns its API and a client of lnd. */
+async function startTestLab(t: TestContext, options: LabOptions) {
+  const lab = await startLab({ web: false, bitcoind: false, ...options });
+  const app = createRpcClient(lab.grpcHost, { ca: Buffer.from(lab.cert) });
+  const auth = { metadata: { macaroon: lab.macaroon } };
 
-async function down(): Promise<void> {
-  app.close();
-  await lab.stop();
-}
-
-/** Sends a request such as `GET lab`, and checks the response's status. */
-async function api(line: string, body?: object, status = /^20/) {
-  const [method = "", path] = line.split(" ");
-  const response = await fetch(new URL(`/api/${path}`, lab.apiUrl), {
-    method,
-    ...(body && { headers: { "content-type": "application/json" }, body: JSON.stringify(body) }),
-  });
-  const text = await response.text();
-  assert.match(String(response.status), status, text);
-  return JSON.parse(text);
-}
-
-const readNetwork = (query = ""): Promise<NetworkStatus> => api(`GET network${query}`);
-
-/** Polls until `find` returns something. The test's timeout ends the wait. */
-async function poll<T>(find: (network: NetworkStatus) => T | undefined): Promise<T> {
-  for (;;) {
-    const found = find(await readNetwork());
-    if (found !== undefined) return found;
+  async function stop(): Promise<void> {
+    app.close();
+    await lab.stop();
   }
+  t.after(stop);
+
+  /** Sends a request such as `GET lab`, and checks the response's status. */
+  async function api(line: string, body?: object, status = /^20/) {
+    const [method = "", path] = line.split(" ");
+    const response = await fetch(new URL(`/api/${path}`, lab.apiUrl), {
+      method,
+      ...(body && { headers: { "content-type": "application/json" }, body: JSON.stringify(body) }),
+    });
+    const text = await response.text();
+    assert.match(String(response.status), status, text);
+    return JSON.parse(text);
+  }
+
+  const readNetwork = (query = ""): Promise<NetworkStatus> => api(`GET network${query}`);
+
+  /** Polls the network until `find` returns something, and fails if that takes too long. */
+  async function waitFor<T>(
+    what: string,
+    find: (network: NetworkStatus) => T | false | undefined,
+  ): Promise<T> {
+    const found = await poll(clock, async () => find(await readNetwork()), {
+      timeoutMs: pollTimeoutMs,
+    });
+    return found ?? assert.fail(`timed out waiting for ${what}`);
+  }
+
+  const addInvoice = async (value: number, memo = "") =>
+    (await app.unary(lightning.methods.AddInvoice, { value, memo }, auth)).payment_request;
+
+  /** Pays as the app, and resolves with the payment's final status. */
+  async function pay(payment_request: string): Promise<unknown> {
+    const request = { payment_request, timeout_seconds: 60, fee_limit_sat: 100 };
+    let status: unknown;
+    for await (const update of app.serverStream(router.methods.SendPaymentV2, request, auth)) {
+      status = update.status;
+    }
+    return status;
+  }
+
+  return { app, auth, api, readNetwork, waitFor, addInvoice, pay, stop };
 }
 
-const addInvoice = async (value: number, memo = "") =>
-  (await app.unary(lightning.methods.AddInvoice, { value, memo }, auth)).payment_request;
+/** Starts a stored lab with four peers. dave and erin have no route to the others. */
+async function startStoredLab(t: TestContext) {
+  const dir = mkdtempSync(join(root, "lab-"));
+  const peers = ["bob", "carol", "dave", "erin"];
+  const channels = ["lnd:bob=1000000,200000", "bob:carol=500000,100000", "dave:erin=5000000"];
+  const lab = await startTestLab(t, { dir, peers, channels });
 
-/** Pays as the app, and resolves with the payment's final status. */
-async function pay(payment_request: string): Promise<unknown> {
-  const request = { payment_request, timeout_seconds: 60, fee_limit_sat: 100 };
-  let status: unknown;
-  for await (const update of app.serverStream(router.methods.SendPaymentV2, request, auth)) {
-    status = update.status;
+  /** Stops the lab, and returns a new one that runs from the same folder. */
+  async function restart() {
+    await lab.stop();
+    return startTestLab(t, { dir });
   }
-  return status;
+  return { ...lab, restart };
 }
 
 /** Asserts the fields of `actual` that `expected` names. */
@@ -70,17 +92,8 @@ function assertHas<T extends object>(actual: T | undefined, expected: Partial<T>
   assert.deepEqual(actual, { ...actual, ...expected });
 }
 
-beforeEach(() => {
-  dir = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
-  const channels = ["lnd:bob=1000000,200000", "bob:carol=500000,100000", "dave:erin=5000000"];
-  return up({ dir, peers: ["bob", "carol", "dave", "erin"], channels });
-});
-afterEach(async () => {
-  await down();
-  rmSync(dir, { recursive: true });
-});
-
-test("each node has its balances and peers, and a poll is not one of the app's calls", async () => {
+test("each node has its balances and peers, and a poll is not one of the app's calls", async (t) => {
+  const { app, auth, api, readNetwork } = await startStoredLab(t);
   await api("POST chain/fund", { to: "lnd", satoshis: 7000, confirmed: false });
   const { nodes } = await readNetwork();
   assert.deepEqual(await api("GET calls"), []);
@@ -95,7 +108,8 @@ test("each node has its balances and peers, and a poll is not one of the app's c
   await api("GET network?node=bob&node=carol", undefined, /400/);
 });
 
-test("deposits leave out change, and survive a restart", async () => {
+test("deposits leave out change, and survive a restart", async (t) => {
+  const { app, auth, api, readNetwork, restart } = await startStoredLab(t);
   await api("POST chain/fund", { to: "lnd", satoshis: 7000, confirmed: false });
   const { deposits = [] } = await readNetwork();
   assertHas(deposits[0], { satoshis: 7000, confirmations: 0 });
@@ -104,12 +118,12 @@ test("deposits leave out change, and survive a restart", async () => {
     deposits.map(({ txid }) => txid),
     transactions.filter(({ amount }) => Number(amount) > 0).map(({ tx_hash }) => tx_hash),
   );
-  await down();
-  await up({ dir });
-  assert.deepEqual((await readNetwork()).deposits, deposits);
+  const restarted = await restart();
+  assert.deepEqual((await restarted.readNetwork()).deposits, deposits);
 });
 
-test("an invoice is open, paid or expired, and a peer with a route pays it", async () => {
+test("an invoice is open, paid or expired, and a peer with a route pays it", async (t) => {
+  const { api, readNetwork, addInvoice } = await startStoredLab(t);
   await api("POST invoices/pay", { invoice: await addInvoice(2100, "Order 1") });
   await api("POST invoices/expire", { invoice: await addInvoice(5, "Order 2") });
   await addInvoice(0, "Order 3");
@@ -131,7 +145,8 @@ test("an invoice is open, paid or expired, and a peer with a route pays it", asy
   assert.equal((await api("POST invoices/pay", { invoice })).from, "frank");
 });
 
-test("a failed payment has its reason, and its call is among the failed ones", async () => {
+test("a failed payment has its reason, and its call is among the failed ones", async (t) => {
+  const { api, readNetwork, pay } = await startStoredLab(t);
   const { invoice } = await api("POST invoices", { payee: "erin", satoshis: 5000 });
   assert.equal(await pay(invoice), "FAILED");
   const code = "FAILURE_REASON_NO_ROUTE";
@@ -144,7 +159,8 @@ test("a failed payment has its reason, and its call is among the failed ones", a
   await api("GET calls?failed=yes", undefined, /400/);
 });
 
-test("a stuck payment is held, and only the app can settle its own hold invoice", async () => {
+test("a stuck payment is held, and only the app can settle its own hold invoice", async (t) => {
+  const { app, auth, api, readNetwork } = await startStoredLab(t);
   await api("POST payments/fail-next", { reason: "stuck" });
   assert.equal((await readNetwork()).nextFailure, "IN_FLIGHT");
   const hash = createHash("sha256").update("the app's secret").digest();
@@ -160,31 +176,49 @@ test("a stuck payment is held, and only the app can settle its own hold invoice"
   assert.equal((await readNetwork()).nextFailure, null);
 });
 
-test("a held payment outlasts newer invoices and a restart, and is then settled", async () => {
+test("a held payment outlasts newer invoices and a restart, and is then settled", async (t) => {
+  const { api, readNetwork, waitFor, addInvoice, pay, restart } = await startStoredLab(t);
   const terms = { payee: "carol", satoshis: 40_000, outcome: "hold" };
   const { invoice } = await api("POST invoices", terms);
-  pay(invoice).catch(() => {});
+  const paymentEnded = assert.rejects(pay(invoice), { name: "RpcError" });
   const findHeld = ({ payments }: NetworkStatus) => payments.find((p) => p.status === "held");
-  await poll(findHeld);
-  for (let count = 1; count <= 101; count++) await addInvoice(count);
-  for (let count = 1; count <= 21; count++) await api("POST invoices", { payee: "carol" });
+  await waitFor("a held payment", findHeld);
+  // Each node lists only its newest invoices, and those that are held.
+  const maxListed = { lnd: 100, peer: 20 };
+  for (let count = 0; count <= maxListed.lnd; count++) await addInvoice(1 + count);
+  for (let count = 0; count <= maxListed.peer; count++)
+    await api("POST invoices", { payee: "carol" });
   const { invoices: before, channels } = await readNetwork();
   assert.deepEqual(channels[1]?.htlcs, [{ from: "bob", count: 1, satoshis: 40_000 }]);
-  assert.equal(before.length, 100 + 20 + 1);
-  await down();
-  await up({ dir });
-  assertHas(await poll(findHeld), { invoice, to: "carol", via: ["bob"], feeMsat: null });
+  assert.equal(before.length, maxListed.lnd + maxListed.peer + 1);
+  const restarted = await restart();
+  await paymentEnded;
+  assertHas(await restarted.waitFor("the held payment", findHeld), {
+    invoice,
+    to: "carol",
+    via: ["bob"],
+    feeMsat: null,
+  });
   // The nodes read their invoices once they serve.
   const byHash = (all: typeof before) => new Map(all.map((each) => [each.paymentHash, each]));
-  await poll(({ invoices: all }) => isDeepStrictEqual(byHash(all), byHash(before)) || undefined);
-  await api("POST invoices/settle", { invoice });
-  const settled = await poll(({ payments }) => payments.find((p) => p.status === "settled"));
+  await restarted.waitFor("the same invoices", ({ invoices: all }) =>
+    isDeepStrictEqual(byHash(all), byHash(before)),
+  );
+  await restarted.api("POST invoices/settle", { invoice });
+  const settled = await restarted.waitFor("a settled payment", ({ payments }) =>
+    payments.find((p) => p.status === "settled"),
+  );
   assertHas(settled, { invoice, feeMsat: 1040 });
-  await app.unary(lightning.methods.DeleteAllPayments, { failed_payments_only: true }, auth);
-  assert.deepEqual((await readNetwork()).payments, [settled]);
+  await restarted.app.unary(
+    lightning.methods.DeleteAllPayments,
+    { failed_payments_only: true },
+    restarted.auth,
+  );
+  assert.deepEqual((await restarted.readNetwork()).payments, [settled]);
 });
 
-test("a channel is listed from its funding until its force close has been swept", async () => {
+test("a channel is listed from its funding until its force close has been swept", async (t) => {
+  const { api, readNetwork } = await startStoredLab(t);
   const order = { from: "carol", to: "dave", capacity: 300_000, private: true, confirmed: false };
   const { channelPoint } = await api("POST channels", order);
   const find = async () =>
@@ -209,7 +243,8 @@ test("a channel is listed from its funding until its force close has been swept"
   assert.equal(await find(), undefined);
 });
 
-test("a stopped node keeps its invoices, and its channels are inactive", async () => {
+test("a stopped node keeps its invoices, and its channels are inactive", async (t) => {
+  const { api, readNetwork, addInvoice } = await startStoredLab(t);
   await addInvoice(7);
   await api("POST nodes/lnd-1/kill", {});
   const { nodes, channels, invoices: listed } = await readNetwork();
@@ -218,10 +253,14 @@ test("a stopped node keeps its invoices, and its channels are inactive", async (
   assert.equal(listed.filter(({ payee }) => payee === "lnd").length, 1);
 });
 
-test("a cluster without peers is one node, whose invoices outlast a failover", async () => {
-  await down();
+test("a cluster without peers is one node, whose invoices outlast a failover", async (t) => {
   // With the default of 3 s, the standby could lose its session on a busy machine.
-  await up({ nodes: 2, ttl: "10m", db: "etcd", peers: [] });
+  const { api, readNetwork } = await startTestLab(t, {
+    nodes: 2,
+    ttl: "10m",
+    db: "etcd",
+    peers: [],
+  });
   await api("POST invoices", { payee: "lnd", memo: "before" });
   await api("POST nodes/lnd-1/stop", {});
   await api("POST invoices", { payee: "lnd", memo: "after" });
