@@ -88,7 +88,9 @@ test("a proxy that stays disconnected is a violation", async () => {
   assert.match(violations[0]?.message ?? "", /^the proxy connects to no node/);
 });
 
-const planted = plantedBugs.find(({ breaks }) => breaks === "leaderKeyHasLease");
+const planted =
+  plantedBugs.find(({ breaks }) => breaks === "leaderKeyHasLease") ??
+  assert.fail("no planted bug breaks leaderKeyHasLease");
 
 test("a run ends within a minute of its first violation", async () => {
   const { violations, ranMs } = await simulate(oneNode, [killForGood], { planted });
