@@ -6,7 +6,12 @@ import {
   type RunVerdict,
   type TimelineEvent,
 } from "@leaderlab/lnd-cluster/state";
-import { type ExpectationResult, isUpperBound, judgeInvariants } from "./judge-expectation.ts";
+import {
+  type ExpectationResult,
+  isUpperBound,
+  judgeInvariants,
+  matches,
+} from "./judge-expectation.ts";
 import type { Expectation, Scenario } from "./scenario.ts";
 
 /** The result of a scenario. */
@@ -19,7 +24,10 @@ export interface ScenarioOutcome {
   readonly evidence: ScenarioEvidence;
   /** For an inconclusive verdict, the evidence that is missing and how to obtain it. */
   readonly missing: readonly string[];
-  /** What the real lnd would have done differently, if anything. It does not affect the verdict. */
+  /**
+   * What the real lnd would have done differently, if anything. The run then cannot pass unless it
+   * expects the `notSimulated` event.
+   */
   readonly notSimulated?: readonly string[];
 }
 
@@ -85,6 +93,7 @@ export function judgeScenario(run: FinishedScenario): ScenarioOutcome {
     ...findUnusedSettings(run),
     ...findIneffectiveSteps(run.log),
     ...findMissingObservations(run),
+    ...findUnsimulatedNodes(run),
   ];
   const verdict = decideVerdict(
     verdicts.some(({ problem }) => problem !== undefined),
@@ -98,6 +107,22 @@ export function judgeScenario(run: FinishedScenario): ScenarioOutcome {
 function listNotSimulated(events: readonly TimelineEvent[]): readonly string[] {
   const messages = events.flatMap((event) => (event.kind === "notSimulated" ? event.message : []));
   return [...new Set(messages)];
+}
+
+/** A pass says nothing about the real lnd if a node behaved differently, unless the scenario is about that. */
+function findUnsimulatedNodes({ scenario, events }: FinishedScenario): readonly string[] {
+  const expectedPatterns = scenario.expect.flatMap((expectation) => {
+    if ("event" in expectation) return expectation.event;
+    return "order" in expectation ? expectation.order : [];
+  });
+  const nodes = events
+    .filter((event) => event.kind === "notSimulated")
+    .filter((event) => !expectedPatterns.some((pattern) => matches(event, pattern)))
+    .map(({ node }) => node);
+  return [...new Set(nodes)].map(
+    (node) =>
+      `the real lnd would not behave as ${node} did; run one version on every node, or accept the difference by expecting \`event: { kind: notSimulated }\``,
+  );
 }
 
 function collectEvidence({ cluster, events, log }: FinishedScenario): ScenarioEvidence {

@@ -56,19 +56,36 @@ for (const database of [{}, { database: "postgres" }, { database: "postgres", fe
   });
 }
 
-test("0.20.3 serves after 0.21.1, and the result says what is not simulated", async () => {
+/** Hands over from 0.21.1 to 0.20.3, which serves from a database that it cannot fully read. */
+async function runRollback(...expect: readonly object[]) {
   const scenario = buildScenario({
     database: "postgres",
     lnd: { "*": ["--db.use-native-sql"] },
     lndVersion: { "lnd-1": "0.21.1", "lnd-2": "0.20.3" },
     steps: handOver,
-    expect: [
-      { state: { "lnd-2": "SERVER_ACTIVE" } },
-      { event: { kind: "notSimulated", node: "lnd-2" } },
-    ],
+    expect,
   });
   await using cluster = await startMemoryCluster({ seed: 1, ...scenarioCluster(scenario) });
-  const { verdict, notSimulated } = await runScenario(scenario, cluster);
+  return await runScenario(scenario, cluster);
+}
+
+const olderServes = { state: { "lnd-2": "SERVER_ACTIVE" } };
+
+test("0.20.3 serves after 0.21.1, and the result says what is not simulated", async () => {
+  const { verdict, notSimulated } = await runRollback(olderServes, {
+    event: { kind: "notSimulated", node: "lnd-2" },
+  });
   assert.equal(verdict, "pass");
   assert.match(notSimulated?.join() ?? "", /0\.20\.3 .* 0\.21\.1 .*pay a keysend twice/);
+});
+
+test("a run is inconclusive if something is not simulated, and the scenario does not expect that", async () => {
+  const { verdict, missing } = await runRollback(olderServes);
+  assert.equal(verdict, "inconclusive");
+  assert.match(missing.join(), /^the real lnd would not behave as lnd-2 did; .*notSimulated/);
+});
+
+test("a broken expectation fails a run, even if something is not simulated", async () => {
+  const { verdict } = await runRollback({ state: { "lnd-2": "down" } });
+  assert.equal(verdict, "fail");
 });
