@@ -116,6 +116,21 @@ test("the package has every module that the docs import, the page, and no more t
   );
 });
 
+test("the nightly audit, which omits development dependencies, covers every bundled package", () => {
+  const read = (path: string) => readFileSync(join(root, path), "utf8");
+  const { packages } = JSON.parse(read("package-lock.json"));
+  const audited = Object.entries<{ version?: string; dev?: boolean }>(packages)
+    .filter(([, { dev }]) => dev !== true)
+    .map(([path, { version }]) => `${path.split("node_modules/").at(-1)} ${version}`);
+  const licenses = read("dist/LICENSES.txt") + read("dist/site/LICENSES.txt");
+  const bundled = licenses.match(/^\S+ \d+\.\d+\.\d+\S*(?= \(.*\)$)/gm) ?? [];
+  assert.ok(bundled.length > 0);
+  assert.deepEqual(
+    bundled.filter((name) => !audited.includes(name)),
+    [],
+  );
+});
+
 test("every link and picture in the package's pages leads to a file in the package", () => {
   const pages = packedFiles.filter((path) => path.endsWith(".md"));
   assert.ok(pages.includes("README.md") && pages.includes("docs/README.md"));
