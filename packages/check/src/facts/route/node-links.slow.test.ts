@@ -224,6 +224,12 @@ const withClient = (flags: string): TextEdit => [
   `---\n{apiVersion: batch/v1, kind: Job, metadata: {name: smoke, namespace: pay}, spec: {template: {spec: {containers: [{name: cli, image: alpine, ${shell(`lncli ${flags} getinfo`)}}]}}}}\n---\n`,
 ];
 
+const withAltNames = (names: string) =>
+  withInit(
+    `openssl req -x509 -addext subjectAltName=${names} -out /out/tls.crt -keyout /out/tls.key`,
+    "tls",
+  );
+
 testRows("certificate on Kubernetes", soundManifest, [
   [/warning ROUTE006: each node generates/, ...noPaths],
   [/warning ROUTE006: each node generates/, ownTls],
@@ -254,15 +260,11 @@ testRows("certificate on Kubernetes", soundManifest, [
   [/error ROUTE006: Job smoke.* dials lnd,/, withClient("--rpcserver lnd:10009")],
   [/warning ROUTE006: clients dial lnd/, sharedTls],
   [/sound/, sharedTls, withFlag("tlsextradomain=lnd")],
-  // The script's text does not show all of the certificate's names.
-  [
-    /sound/,
-    sharedTls,
-    withInit(
-      "openssl req -x509 -addext subjectAltName=DNS:localhost,$MORE_NAMES -out /out/tls.crt -keyout /out/tls.key",
-      "tls",
-    ),
-  ],
+  [/warning ROUTE006: clients dial lnd/, sharedTls, withAltNames("DNS:localhost,IP:127.0.0.1")],
+  [/sound/, sharedTls, withAltNames("DNS:localhost,DNS:lnd")],
+  // These scripts do not show all of the certificate's names.
+  [/sound/, sharedTls, withAltNames("DNS:localhost,$MORE_NAMES")],
+  [/sound/, sharedTls, withAltNames("DNS:localhost$SUFFIX")],
 ]);
 
 const noPasswordFiles = Array<TextEdit>(3).fill([

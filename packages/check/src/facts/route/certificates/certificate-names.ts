@@ -51,3 +51,16 @@ export function coversHost(name: string, host: string): boolean {
   const mayBeLonger = pattern.startsWith(`${wanted}.`) || pattern.startsWith("*.");
   return matchesHost(name, host) || (!wanted.includes(".") && mayBeLonger);
 }
+
+/**
+ * Returns the DNS names that a script passes to openssl, if it spells out a single `subjectAltName`
+ * in full. Returns undefined if a variable or a configuration file could add a name.
+ */
+export function readScriptNames(script: string): readonly string[] | undefined {
+  const [, value, ...others] = script.split(/subjectAltName *= */);
+  if (value === undefined || others.length > 0) return undefined;
+  const entries = (value.split(/["']?(?:\s|$)/, 1)[0] ?? "").split(",");
+  if (!entries.every((entry) => /^(?:DNS|IP):[\w.*:-]+$/.test(entry))) return undefined;
+  const names = entries.flatMap((entry) => (entry.startsWith("DNS:") ? entry.slice(4) : []));
+  return names.length === 0 ? undefined : names;
+}

@@ -3,7 +3,7 @@
 import type { Infrastructure } from "../../../model/route/infrastructure.ts";
 import { type FileOrigin, findFileOrigin } from "../file-origin.ts";
 import { expandPath, getValue, type Member } from "../members.ts";
-import { readDnsNames } from "./certificate-names.ts";
+import { readDnsNames, readScriptNames } from "./certificate-names.ts";
 
 /** The TLS files of one node. */
 export interface KeyPair {
@@ -107,8 +107,8 @@ export function listDnsNames({ member, cert }: KeyPair): readonly string[] | und
       const extraDomains = member.entries.filter(({ name }) => name === "tlsextradomain");
       return ["localhost", ...extraDomains.map(({ value }) => value)];
     }
-    // A script can take names from variables and configuration files, so its text does not list them all.
     case "written":
+      return readScriptNames(cert.writer.text);
     case "unknown":
       return undefined;
   }
