@@ -184,7 +184,15 @@ export const checkCommandLine: CommandLine<typeof flags, CheckOptions> = {
     "[flags] --command 'timeout 1 lncli state | grep -q SERVER_ACTIVE'",
     "[flags] --url https://localhost:8080/v1/state",
   ],
-  about: `Checks that a probe or proxy finds the leader: runs it against a node in every state, applies the rules (leaderlab explain), and takes it through failovers, an etcd outage and a long wait. FILE is a Kubernetes manifest, compose file, proxy configuration, script or other --kind; - is standard input. For a FOLDER, the report shows how clients reach each cluster's leader, which failures the cluster survives, and the findings. --verbose adds the simulated runs. Charts, kustomizations and compose projects are loaded by helm, kustomize or docker compose, offline. Commands and scripts run in a virtual shell isolated from this machine; --shell and --run-anything also run them in a real one.`,
+  about: [
+    "Checks that a probe, a proxy or a deployment finds the leader.",
+    "",
+    "  FILE    a manifest, compose file, proxy configuration or script; - is stdin",
+    "  FOLDER  a chart, a kustomization, a compose project or a cluster's files",
+    "",
+    "Commands and scripts run in a virtual shell, isolated from this machine.",
+    "`leaderlab explain` lists the rules.",
+  ].join("\n"),
   flags,
   groups: {
     Everyday: ["command", "url", "strict", "verbose", "ignore", "format", "output"],

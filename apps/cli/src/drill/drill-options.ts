@@ -92,7 +92,7 @@ const flags = {
 /** The command-line definition of `leaderlab drill`. */
 export const drillCommandLine: CommandLine<typeof flags, DrillCommandOptions> = {
   name: "drill",
-  forms: ["--url URL --node NODE ... --macaroon FILE [--stop COMMAND] [flags]"],
+  forms: ["--url URL --macaroon FILE [--node NODE ...] [--stop COMMAND] [flags]"],
   about:
     "Proves that your running lnd cluster fails over. It stops the leader with your command until every node has taken over once, and checks what clients see and that channels recover. It only reads from lnd, and stops nothing on mainnet, on bolt or sqlite, or if something is already wrong.",
   flags,
