@@ -6,6 +6,7 @@
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { flagTable } from "../packages/etcd-server/src/command/config/flag-table.ts";
+import { renderComparisons, renderRecordedDifferences } from "./fidelity/comparisons.ts";
 import { renderDifferences, renderRankedDifferences } from "./fidelity/differences.ts";
 import { electionDifferences, etcdDifferences } from "./fidelity/etcd-differences.ts";
 import { findRefusedEtcdMethods } from "./fidelity/etcd-methods.ts";
@@ -15,9 +16,7 @@ import {
   lndDifferences,
   paymentDifferences,
 } from "./fidelity/lnd-differences.ts";
-import { renderChannelIncidents, renderLndIncidents } from "./fidelity/lnd-incidents.ts";
 import { renderLndMethods } from "./fidelity/lnd-methods.ts";
-import { renderLndStories } from "./fidelity/lnd-stories.ts";
 import { renderLndVersions } from "./fidelity/lnd-versions.ts";
 import { mainDifferences } from "./fidelity/main-differences.ts";
 import { kubernetesModel, scenarioDifferences } from "./fidelity/scenario-differences.ts";
@@ -37,7 +36,7 @@ export async function renderFidelity(): Promise<string> {
 ${generatedBy("write-fidelity.ts")}
 
 leaderlab imitates etcd 3.6.16, lnd 0.21.99 (master of August 2026; you can choose [an older version](#lnd-versions)) and Bitcoin Core 30. This page lists the known
-differences, and there will be others. Some errors are worded differently, and errors and logs [mask passwords](reference/troubleshooting.md#secrets-in-errors). Our etcd is tested against the real one. Our bitcoind follows recordings of Bitcoin Knots. Our lnd follows recordings and lnd's source, and only models the
+differences, and there will be others. Some errors are worded differently, and errors and logs [mask passwords](reference/troubleshooting.md#secrets-in-errors). Our lnd only models the
 Lightning protocol and the chain: **test against a real lnd before you move real funds.**
 
 ## The ten differences that matter most
@@ -50,7 +49,7 @@ The rest of this page is for reference:
 
 - Developing an app: [lnd](#lnd), [payments](#payments), [channels](#channels), [bitcoind](#bitcoind), [methods](#lnd-methods), [flags](#flags), [versions](#lnd-versions)
 - Testing a cluster: [etcd](#etcd), [the election library](#election-library), [scenarios](#scenarios), [Kubernetes](#kubernetes)
-- Evidence: [recorded incidents](#recorded-incidents), [recorded stories](#recorded-stories), [blind comparisons](#blind-comparisons)
+- [Comparisons with the real programs](#comparisons-with-the-real-programs)
 
 ## lnd
 
@@ -58,8 +57,7 @@ ${renderDifferences(lndDifferences)}
 
 ### Startup costs
 
-A proxy counted the calls between etcd and lnd 0.21.99 without channels. A simulated node that starts as slowly as lnd makes the same number of calls, on etcd or Postgres
-and in every version. It leaves out lnd's background calls.
+A simulated node that starts as slowly as lnd makes as many database calls as lnd 0.21.99 does without channels, apart from its background calls. That holds on etcd and Postgres, and in every version.
 
 | | calls in a row | key derivation |
 |---|---|---|
@@ -69,7 +67,7 @@ and in every version. It leaves out lnd's background calls.
 
 A takeover writes, so it fails under NOSPACE. A node that starts quickly, as in a lab or with \`--sim.kdf-time=0s\`, skips most of the reads if its database answers within 5 ms.
 
-Version 2 scenarios make every call. To save CPU time, \`sim\`, \`check\`, \`timing\` and the view ["Your cluster"](reference/worst-cases.md#your-cluster) replace most reads with a delay of the same length.
+Version 2 scenarios make every call. \`sim\`, \`check\`, \`timing\` and the view ["Your cluster"](reference/worst-cases.md#your-cluster) replace most reads with a delay of the same length.
 In \`sim\` and \`check\`, a starting node therefore notices a fault only when that delay ends. \`rpcError\` and \`rpcDelay\` can miss the skipped reads, and the delay leaves out the time that etcd's members need to reach a quorum.
 
 ### How streams end
@@ -80,8 +78,7 @@ In \`sim\` and \`check\`, a starting node therefore notices a fault only when th
 | an error | \`SendPaymentV2\` and \`TrackPaymentV2\` unless they have sent the outcome, \`TrackPayments\`, \`SubscribeHtlcEvents\`, \`HtlcModifier\`, and the chain notifier's |
 | the connection closes | the others, and every stream after a kill |
 
-This follows a recording of 23 streams over gRPC, REST and WebSocket. Real lnd sometimes exits before it has sent a stream's last frame
-(30 of 205 in the recording). Ours always sends it, so test your app with \`kill\` too.
+Real lnd sometimes exits before it has sent a stream's last frame. Ours always sends it, so test your app with \`kill\` too.
 
 ### Payments
 
@@ -90,6 +87,10 @@ ${renderDifferences(paymentDifferences)}
 ### Channels
 
 ${renderDifferences(channelDifferences)}
+
+### Other recorded differences
+
+${renderRecordedDifferences()}
 
 ### lnd methods
 
@@ -122,24 +123,17 @@ ${renderDifferences(scenarioDifferences)}
 
 ## Kubernetes
 
-\`check\` simulates Kubernetes, and never contacts a cluster. The model agrees with recorded runs of 39 manifests on Kubernetes 1.34.3, with containerd 1.7.24 and runc 1.1.15 or crun 1.21.
-It was corrected with those runs, so that is no error rate. Of ten more manifests, which a language model wrote blind, 7 agreed in their first run. The other three shared an overloaded machine, and agreed when run alone. containerd 2, CRI-O, Docker and other versions of Kubernetes were not recorded.
+\`check\` simulates Kubernetes, and never contacts a cluster. The model follows recordings of Kubernetes 1.34.3 with containerd 1.7.24. Other versions, CRI-O and Docker were not recorded.
 
 ${renderDifferences(kubernetesModel)}
-
-## Recorded incidents
-
-${renderLndIncidents()}
-
-${renderChannelIncidents()}
-
-## Recorded stories
-
-${renderLndStories()}
 
 ## lnd versions
 
 ${renderLndVersions()}
+
+## Comparisons with the real programs
+
+${renderComparisons()}
 `;
 }
 

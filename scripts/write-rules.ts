@@ -5,6 +5,7 @@
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { policy, type RuleFamily, type RuleId, ruleIds, ruleTable } from "@leaderlab/check/rules";
+import { slugify } from "./manual/markdown.ts";
 import { generatedBy, toMarkdown } from "./reference/markdown.ts";
 
 const page = new URL("../docs/reference/rules.md", import.meta.url);
@@ -60,13 +61,21 @@ const weightNames = {
 
 const severityNames = { error: "Error", warning: "Warning", note: "Note" };
 
+/** Renders a rule. A remedy that several rules share is printed only for the first. */
 function section(id: RuleId): string {
-  const { title, severity, reason, advice } = ruleTable[id];
+  const { severity, reason, advice } = ruleTable[id];
+  const first = ruleIds.find((other) => advice && ruleTable[other].advice === advice) ?? id;
+  const heading = `### ${formatHeading(id)}\n\n${severityNames[severity]}.`;
+  if (first !== id) return `${heading} See [${first}](#${slugify(formatHeading(first))}).\n`;
   // The terminal prints the advice as plain text, so its lncli commands have no backticks.
   const text = (advice || reason)
     .replace(` ${reaperAdvice}`, "")
     .replace(/(?:timeout \d+ )?lncli (?:state|getinfo) .*?(?=\)|\.(?: |$))/g, "`$&`");
-  return `### ${id}: ${title}\n\n${severityNames[severity]}. ${toMarkdown(text)}\n`;
+  return `${heading} ${toMarkdown(text)}\n`;
+}
+
+function formatHeading(id: RuleId): string {
+  return `${id}: ${ruleTable[id].title}`;
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) writeFileSync(page, renderRules());

@@ -5,7 +5,7 @@ export const etcdDifferences: Differences = {
   "etcd 3.7":
     "The server imitates 3.6, so it lacks `RangeStream`, which `etcdctl get --stream` calls. Like etcd 3.6, it refuses that call with UNIMPLEMENTED.",
   Storage:
-    "Data is in memory. `--snapshot-on-exit` saves it on a graceful stop, and a kill loses every change since the start. Only with that flag is `--data-dir` locked against a second server. A real etcd's data (3.5 or 3.6) is loaded and never modified, but refused if its WAL is ahead of its database, as after a kill.",
+    "Data is in memory. Even with [`--snapshot-on-exit`](reference/etcd-server.md#backups), a kill loses every change since the start. Only with that flag is `--data-dir` locked against a second server. A real etcd's data (3.5 or 3.6) is loaded and never modified, but refused if its WAL is ahead of its database, as after a kill.",
   Quota:
     "V8's heap caps it: at 2.8 GiB with a 4 GiB heap, and about 56 MiB with `--max-old-space-size=96`. Writes beyond it fail with `database space exceeded`. `dbSize` and `dbSizeInUse` are computed, and are within a few per cent of etcd's.",
   Snapshots:

@@ -13,7 +13,7 @@ export const lndDifferences: Differences = {
   "Chain backend":
     "A lab's nodes share its chain. A standalone node behaves as with `nochainbackend`, even if it is configured for btcd or bitcoind. With neutrino, it stays in RPC_ACTIVE.",
   "A lost chain backend":
-    "[A stopped bitcoind](reference/lab.md#a-lost-chain-backend) follows one recording of 33 calls to lnd 0.21.2 with Bitcoin Knots 29.4, in every version. Related calls, such as `SendMany`, and the errors of all but `GetInfo` follow lnd's source. Other calls answer as usual, and a node still sees the transactions that its peers publish. A waiting call goes on as soon as bitcoind is back. Real lnd waits for its next retry, and can then get bitcoind's error -28 while that starts.",
+    "While [bitcoind is stopped](reference/lab.md#a-lost-chain-backend), every version behaves like lnd 0.21.2, and a node still sees the transactions that its peers publish. A waiting call goes on as soon as bitcoind is back. Real lnd waits for its next retry, and can then get bitcoind's error -28 while that starts.",
   "An old chain tip":
     "A node stays synced however old the last block is, so that an idle lab keeps working. lnd counts a tip older than two hours as not synced, also on regtest: until the next block, `synced_to_chain` is false, it neither opens nor accepts channels, and a starting node stays in RPC_ACTIVE.",
   "A failover at a point":
@@ -41,7 +41,7 @@ export const lndDifferences: Differences = {
   "The migration to native SQL":
     "It keeps every index of an invoice or a payment. Real lnd [numbers them again](guides/native-sql.md#migrate-to-native-sql), and restarts `settle_index` at 1, so rehearse the migration on real lnd.",
   "Native SQL's invoices and payments":
-    "Every simulated release has [the behaviour of 0.21.2](reference/simulated-lnd.md#native-sql), except that releases before 0.21 keep payments in the key-value store. AMP payments are replayed in the order of their settlement, where lnd's query defines no order. Judging by lnd's source, a transaction that Postgres rolls back also leaves a gap in `add_index` or `payment_index`, and concurrent payments can be stored out of order. Neither happens here. lnd also sends new AMP payments to a stream whose `settle_index` is too high, which a simulated node does not.",
+    "Every simulated release has [the behaviour of 0.21.2](reference/simulated-lnd.md#native-sql) for the data that it keeps there. AMP payments are replayed in the order of their settlement, where lnd's query defines no order. Judging by lnd's source, a transaction that Postgres rolls back also leaves a gap in `add_index` or `payment_index`, and concurrent payments can be stored out of order. Neither happens here. lnd also sends new AMP payments to a stream whose `settle_index` is too high, which a simulated node does not.",
   "An outage of Postgres":
     "It closes no channel, and a node misses no block. On real lnd, [both happen](guides/operations.md#what-fails-over).",
   "Postgres DSNs":
@@ -83,7 +83,7 @@ export const paymentDifferences: Differences = {
   "After a restart":
     "Mission control is rebuilt from the stored payments, so it forgets deleted ones. Payment indexes continue; lnd skips to the next thousand.",
   "Mission control":
-    "QueryMissionControl lists its pairs in a fixed order. By its source, lnd's order varies from call to call.",
+    "QueryMissionControl lists its pairs in a fixed order. By its source, lnd's order varies.",
   Limits: "A payment has at most 1,100 attempts, and an invoice at most 2,000 HTLCs.",
 };
 
@@ -108,9 +108,9 @@ export const channelDifferences: Differences = {
 /** Where the lab's chain and its JSON-RPC differ from Bitcoin Core 30 on regtest. */
 export const bitcoindDifferences: Differences = {
   Evidence:
-    "Our bitcoind follows Bitcoin Core's source, and is [held to recordings](#stories-of-bitcoind) of Bitcoin Knots 29.4. It has not been compared with a running Bitcoin Core.",
+    "Our bitcoind follows Bitcoin Core's source and recordings of Bitcoin Knots. It has not been compared with a running Bitcoin Core.",
   Chain:
-    "The chain ends at 100,000 blocks, and one call mines at most 10,000. Nodes count as synced at height 0. In a stored lab, blocks that an earlier release mined have no witness commitment.",
+    "The chain ends at 100,000 blocks, and one call mines at most 10,000. Nodes count as synced at height 0. In an old stored lab, some blocks have no witness commitment.",
   Network:
     "There are no peers and no ZMQ, and `addnode` has no effect. The cookie file works beside the password; bitcoind writes none if it has `-rpcpassword`. A real lnd cannot use the chain as a backend, and Core Lightning is untested.",
   Fees: "The estimate for every target is the lab's fee rate, 1 sat/vbyte by default; bitcoind has none on regtest. The minimum relay fee is 1 sat/vbyte, not 0.1. A block takes up to 2,000 transactions, oldest first.",
@@ -121,5 +121,5 @@ export const bitcoindDifferences: Differences = {
   "Raw transactions":
     "`sendrawtransaction` and lnd's PublishTransaction run scripts, but refuse OP_CODESEPARATOR, reserved opcodes, taproot annexes and more than 250 signatures in an input. `sendrawtransaction` also refuses version 3. Only sweeps and rbf-coop-close transactions can be replaced, even though a payment of the wallet signals that it can. Signature operations do not count towards the size.",
   Results:
-    "Descriptors, key paths and the dates of keys are left out. `keypoolsize` is always 4,000, and `unbroadcast` and `initialblockdownload` are always false. `size_on_disk` is 0, and the mempool's `usage` is its serialized size. `validateaddress` locates one mistyped character, not two. `help` prints only usage lines.",
+    "Descriptors, key paths and the dates of keys are left out. `keypoolsize` is always 4,000, and `unbroadcast` and `initialblockdownload` are always false. `size_on_disk` is 0, and the mempool's `usage` is its serialized size. `validateaddress` locates one mistyped character, not two. `help` prints only usage lines, and the error for dust does not mention that a transaction without a fee may have some. [Some methods](reference/bitcoind.md#methods) are not simulated.",
 };

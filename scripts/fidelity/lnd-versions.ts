@@ -12,14 +12,13 @@ export function renderLndVersions(): string {
   const election = Object.values(electionChanges).filter(({ isSimulated }) => isSimulated);
   return `Choose a version from 0.17 to 0.21 with \`up --lnd-version\`, \`startLab({ lndVersion })\`, \`--sim.version\` or a scenario's \`lndVersion\`.
 You can name a patch release, such as 0.18.2. A version without a patch number means 0.17.5, 0.18.5, 0.19.3, 0.20.1 or 0.21.0.
-The facts come from lnd's release notes, and up to 0.21.2 also from its source. How a release treats a newer database was also seen on 0.20.3, 0.21.1 and 0.21.2. \`lncli\` and the database's format are those of master in every version.
+\`lncli\` and the database's format are those of master in every version.
 
 A method that a version lacks fails with UNIMPLEMENTED, and its REST route with 404, or 501 if the path exists with another verb.
 An unknown request field is ignored, except in a JSON body (400), and newer response fields are left out. An unknown flag stops the start.
 
-[\`leaderlab upgrade\`](guides/upgrade.md) lists the changes between two versions that affect your program's calls, or how you run lnd.
-\`leaderlab lnd --sim.version=0.18.2 --help\` lists a version's flags and defaults. The full data is in leaderlab's repository, in
-\`packages/lnd-node/src/versions\` and \`packages/proto/protos/lnd-api-history.tsv\`.
+[\`leaderlab upgrade\`](guides/upgrade.md) lists the changes between two versions, and marks those that are not simulated, such as changes to the sweeper and to gossip.
+\`leaderlab lnd --sim.version=0.18.2 --help\` lists a version's flags and defaults.
 
 ### Changes to leader election
 
@@ -27,30 +26,21 @@ ${renderChanges(election)}
 
 ### The database across releases
 
-A node opens the shared database only once it is elected, so a standby with an older release looks healthy until then.
+[Upgrade lnd in a cluster](guides/upgrade-a-cluster.md) says what these changes mean for a real cluster.
 
 ${renderDatabaseFormats()}
 
 ${renderChanges(Object.values(databaseChanges).filter(({ summary }) => summary !== ""))}
 
-No data is migrated or renumbered in the simulation. A node that opens a database which a newer release has used does this:
+No data is migrated or renumbered in the simulation. Like [real lnd](guides/upgrade-a-cluster.md#if-an-older-node-is-elected), a node exits with code 1 if its database records a higher version than its own.
+If the database records no version, an older node serves with all the data, whereas a real one can lack what the newer release migrated. The node reports that in its log, in a \`notSimulated\` event, and in a scenario's result.
 
-| the database | real lnd | the simulated node |
-|---|---|---|
-| records a higher version than the node's | exits with code 1 and \`channel db cannot revert to prior version\`, at every election | does the same, with the exceptions below |
-| records no version | serves, but can lack what the newer release migrated. With native SQL, 0.20.3 lacked the payments of 0.21.1, and paid a keysend twice. | serves with all the data, and reports what is not simulated |
-
-The report is a warning in the node's log, a \`notSimulated\` event on the timeline, and a line in a scenario's result.
 Because \`0.21\` means 0.21.0, which leaves a new database without a version, name 0.21.2 or later to see the exit. The default, master, records the version too.
 
 In two cases, an older release opens the database although the real one would exit, and reports that in the same way:
 
 - No node that has led since the lab or cluster started still runs the newer release. So you can give a peer, a single node or a whole lab any version, and a stored lab always starts.
-- leaderlab 0.9.0 or earlier created the database.
-
-### Changes that are not simulated
-
-Some changes are not simulated, such as those to the sweeper, gossip and the migrations of the database. \`upgrade\` marks them, so that you can check them yourself.`;
+- leaderlab 0.9.0 or earlier created the database.`;
 }
 
 const whenRecorded = { onCreation: "in a new database", never: "no", always: "at every start" };

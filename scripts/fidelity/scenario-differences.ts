@@ -14,7 +14,7 @@ export const scenarioDifferences: Differences = {
   "With `--real`":
     "The nodes have no chain, so there are no peers, channels or payments. Also refused are `fence`, `watchdog`, `handover`, `clockDrift`, `rpcDelay`, `rpcError`, `loss`, `reorder`, `duplicate`, faults on the link of a scripted etcd client, patterns for `deposedWrite`, `knobsTurned` and `stoodStill`, more than 20 nodes, an `lndVersion` other than the binary's, and flags that could name a file, address or network outside the run. Only three [invariants](reference/scenario-results.md#invariants) are checked: the elected node has the oldest key, the node with the oldest key gets elected, and the proxy reaches only a serving node. The `etcd-…` scenarios describe etcd 3.6; 3.4 has no pre-vote by default, and returns some other codes.",
   "With `--compare`":
-    "The simulated runs vary key derivation from 1.0 to 4.2 s, a process's start from 0.1 to 2 s, the delay after an `await` up to 0.3 s, and one-way latency from 0.1 to 1 ms. A slower machine shows as a difference in every takeover.",
+    "The simulated runs allow up to 4.2 s for key derivation, and 2 s for a process's start. A slower machine shows as a difference in every takeover.",
   "Worst cases":
     '`timing`, `check` and "Your cluster" assume that Postgres is nearby and stays reachable. `check` assumes the takeover of a new node without channels, and simulates rollouts with the data in etcd. The search for the worst moment moves only a scenario\'s first fault.',
   "Your cluster":

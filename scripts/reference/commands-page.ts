@@ -3,6 +3,7 @@ import type { Flags } from "../../apps/cli/src/command-line/flag.ts";
 import { groupFlags } from "../../apps/cli/src/command-line/format-help.ts";
 import { listCommands, topics } from "../../apps/cli/src/command-table.ts";
 import { labCommands } from "../../apps/cli/src/lab/lab-commands.ts";
+import { versionChoices } from "../../packages/lnd-node/src/config/lnd-release.ts";
 import { codeBlock, generatedBy, groupBy, table, toMarkdown } from "./markdown.ts";
 
 type Line = CommandLine<Flags, unknown>;
@@ -26,6 +27,9 @@ const explainedIn: Readonly<Record<string, string>> = {
   sim: "scenario-results.md#simulate-random-faults",
 };
 
+/** Every flag that takes a version of lnd ends with this sentence. The page prints it once. */
+const patchReleases = "You can name a patch release, such as 0.18.2.";
+
 const conventions = `## Conventions
 
 Drop-in programs are exempt.
@@ -36,7 +40,8 @@ Drop-in programs are exempt.
 - Errors go to standard error. With \`--json\`, standard output also gets \`{"kind":"error","error":"…","exitCode":2}\`, unless it already has the report.
 - Ctrl-C or SIGTERM ends a command within 2 s, even if nothing reads its output. \`race\` can wait 5 s for a copy that ignores SIGTERM, and \`drill\` [restores its node first](drill-checks.md#safeguards-and-limits).
 - Control characters in values from etcd, files and requests are printed as escapes, except in a piped or redirected patch.
-- A DURATION has a unit: \`250ms\`, \`30s\`, \`1m30s\`, \`24h\`. An AMOUNT is in satoshis, or in bitcoin as in \`0.5btc\`.`;
+- A DURATION has a unit: \`250ms\`, \`30s\`, \`1m30s\`, \`24h\`. An AMOUNT is in satoshis, or in bitcoin as in \`0.5btc\`.
+- lnd's VERSION is ${versionChoices}. ${patchReleases}`;
 
 /** Renders docs/reference/commands.md from the tables that also parse command lines and print `--help`. */
 export async function renderCommands(): Promise<string> {
@@ -103,7 +108,8 @@ function listFlagRows(line: Line): readonly FlagRow[] {
     .filter(([name]) => name !== "json")
     .map(([name, { short, placeholder, help }]) => {
       const words = [short && `-${short},`, `--${name}`, placeholder].filter(Boolean);
-      return { command: line.name, name, usage: `\`${words.join(" ")}\``, help: toMarkdown(help) };
+      const text = toMarkdown(help.replace(`: ${versionChoices}. ${patchReleases}`, "."));
+      return { command: line.name, name, usage: `\`${words.join(" ")}\``, help: text };
     });
 }
 
@@ -147,14 +153,16 @@ function describe(line: Line, sharedFlags: readonly FlagRow[]): string {
     .map(({ usage, help }) => [usage, help]);
   const sharedNames = shared.map(({ name }) => `\`--${name}\``).join(", ");
   const page = explainedIn[line.name];
+  const takesOnlyFlags = line.forms.every((form) => form === "[flags]");
+  const usage = line.forms.map((form) => `leaderlab ${line.name} ${form}`);
   return [
     `## ${line.name}`,
-    codeBlock(line.forms.map((form) => `leaderlab ${line.name} ${form}`)),
+    ...(takesOnlyFlags ? [] : [codeBlock(usage)]),
     ...(page ? [`${toMarkdown(summarize(line))} [Read more](${page}).`] : paragraphs(line.about)),
     ...(own.length > 0 ? [table(["flag", "meaning"], own)] : []),
     ...(shared.length > 0 ? [`[Shared flags](#shared-flags): ${sharedNames}.`] : []),
     // The manual has one table of exit codes, to which the conventions link.
-    ...paragraphs(line.notes ?? "").filter((text) => !text.startsWith("Exit code")),
+    ...paragraphs((line.notes ?? "").replace(/ ?Exit code.*/, "")),
   ].join("\n\n");
 }
 

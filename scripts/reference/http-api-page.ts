@@ -38,7 +38,6 @@ ${generatedBy("write-reference.ts")}
 This page lists the routes. The running lab describes their parameters and responses at \`/openapi.json\`.
 
 \`\`\`
-curl http://127.0.0.1:5170/api/snapshot
 curl -X POST http://127.0.0.1:5170/api/nodes/lnd-1/kill
 curl -d '{"kind":"partition","link":"lnd-2:etcd","forMs":10000}' http://127.0.0.1:5170/api/faults
 curl -N http://127.0.0.1:5170/api/events

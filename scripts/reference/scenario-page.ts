@@ -26,7 +26,7 @@ Fields in bold are required. Durations are strings such as \`500ms\`, \`5s\` or 
 
 ${fieldTable({ ...file, properties: settings })}
 
-For a cluster in the middle of an upgrade, write \`lndVersion: { lnd-1: 0.21.2, "*": 0.20.3 }\`. An older node [may refuse the database](../fidelity.md#the-database-across-releases) that a newer one has used.
+For a cluster in the middle of an upgrade, write \`lndVersion: { lnd-1: 0.21.2, "*": 0.20.3 }\`. The older node [may refuse the database](../fidelity.md#the-database-across-releases).
 
 Two lists are required as well: **\`steps\`** (below) and **\`expect\`** ([expectations](scenario-results.md#expectations)).
 
@@ -40,7 +40,7 @@ After \`stop\` or \`kill\`, a node stays down until a \`start\`, even with \`sup
 
 ### etcd clients
 
-An \`etcd\` step sends its request as the client that \`by\` names, to the member that \`at\` names. It does not wait for the response, so use \`await\`.
+An \`etcd\` step sends its request as the client that \`by\` names, to the member that \`at\` names. It does not wait for the response.
 
 - \`deadline\` is the timeout of each attempt: 30 s by default, or 24 h for a \`lock\`. \`attempts\` is the maximum number of attempts, 1 by default.
 - A \`put\` with \`expects\` writes only if the key still has that value. Otherwise, \`found\` in the \`etcdAnswered\` event has the actual value.
@@ -60,7 +60,7 @@ Most built-in scenarios named \`etcd-…\` show what such clients see when a mem
 |---|---|---|
 | \`lnd-1\` | A leader resigns. | its certificate and macaroons, but not the database |
 | \`etcd\` | It refuses new calls at once, and exits after 7 s if a client has a stream open. Every member gets the signal. | all keys, leases and users |
-| \`etcd-2\` | The same, and a leader first transfers its leadership. With \`--runtime sockets\`, a member does not wait for open streams. | its disk, after which it cannot start while the other members remember it |
+| \`etcd-2\` | The same, and a leader first transfers its leadership. | its disk, after which it [cannot rejoin](etcd-server.md#a-member-that-lost-its-disk) |
 | \`postgres\` | A fast shutdown (SIGINT) ends every session. | all tables |
 
 A step that does not apply, such as \`resume\` without a pause, fails on a node, and is [inconclusive](scenario-results.md#inconclusive-runs) on etcd or Postgres.
@@ -79,8 +79,6 @@ steps:
   - admin: { action: addUser, user: lnd, password: first }
   - admin: { action: enableAuth }
   - start: lnd-1
-  - await: { kind: state, node: lnd-1, state: SERVER_ACTIVE }
-  - admin: { action: changePassword, user: lnd, password: second }
 \`\`\`
 
 ## Faults
@@ -97,7 +95,7 @@ ${table(["kind", "effect", "fields"], faultRows())}
 
 ## Events
 
-A pattern in \`await\` or in an [expectation](scenario-results.md#expectations) is a \`kind\` with any of its fields.
+A pattern in \`await\` or in an [expectation](scenario-results.md#expectations) is a \`kind\` with any of its fields, such as \`{ kind: exited, node: lnd-1, code: 0 }\`.
 
 ${table(["kind", "fields"], eventRows())}
 
@@ -105,7 +103,7 @@ ${table(["kind", "fields"], eventRows())}
 - In \`killed\`, \`killedBy\` is \`watchdog\` if the node's watchdog did it, and \`reason\` then says why. Otherwise \`handover\` is \`true\` if the watchdog will try to revoke the lease.
 - \`campaigning\` means that a node has a lease and has begun its campaign, and \`queued\` that its election key has appeared in etcd.
 - \`deposedWrite\` means that a node wrote to the database after it lost its election key.
-- \`notSimulated\` means that a node opened a database that a newer release has used, and that the real lnd would behave as \`message\` says.
+- \`notSimulated\` means that a node opened [a newer release's database](../fidelity.md#the-database-across-releases), and \`message\` says what real lnd would do.
 - \`changeSeen\` is an update from the \`watch\` of an \`etcd\` step. \`proxyTurned\` means that the proxy switched nodes, and \`knobsTurned\` that a node's \`--sim.*\` settings changed.
 - When a step removes an election key, the event is \`leaseExpired\`, and \`removedBy\` is \`revokeLease\`, \`deleteKey\` or \`wipe\`. After a handover it is \`watchdog\`. Passwords never appear in events.
 - A \`failover\` counts from when the leader was killed, began to stop or lost its lease. After a pause or a partition, clients can be down for longer than that.

@@ -7,7 +7,7 @@ interface Milestone {
 }
 
 /** A time agrees if it is within this many seconds, or within this share, of the real one. */
-export const tolerance = { seconds: 7, share: 0.15 } as const;
+const tolerance = { seconds: 7, share: 0.15 } as const;
 
 /** Lists how a prediction differs from one real run. They agree if the list is empty. */
 export function findDifferences(real: Run, predicted: Run): string[] {

@@ -1,0 +1,56 @@
+import {
+  differingFacts,
+  readAgreedFacts,
+} from "../../test/conformance/channel-incidents/recordings.ts";
+import { knownDifferences as differingIncidents } from "../../test/conformance/incidents/known-differences.ts";
+import { readRecordings } from "../../test/conformance/incidents/recordings.ts";
+import { knownDifferences } from "../../test/conformance/stories/known-differences.ts";
+import { readRecording } from "../../test/conformance/stories/recording.ts";
+import { stories } from "../../test/conformance/stories/stories.ts";
+import { bulletList, table } from "../reference/markdown.ts";
+
+const storyNames = Object.keys(knownDifferences);
+const bitcoindStories = storyNames.filter((name) => stories[name]?.programs === "bitcoind");
+const lndStories = storyNames.filter((name) => !bitcoindStories.includes(name));
+
+/** Renders the reasons why steps of lnd's recorded stories differ. */
+export function renderRecordedDifferences(): string {
+  return bulletList(listDifferences(lndStories).map(({ reason }) => reason));
+}
+
+/** Renders how far leaderlab agrees with the recordings. The conformance tests check the computed figures. */
+export function renderComparisons(): string {
+  const incidents = formatShare(readRecordings().size, Object.keys(differingIncidents).length);
+  const outcomes = formatShare(
+    [...readAgreedFacts().values()].flatMap(Object.keys).length,
+    Object.values(differingFacts).flatMap(({ labels }) => labels).length,
+  );
+  const rows = [
+    ["incidents on a cluster of lnd", incidents, "not measured"],
+    ["outcomes of incidents with a channel, simulated with `--lag`", outcomes, "not measured"],
+    ["responses of lnd", countEqualSteps(lndStories), "90 to 96 %"],
+    ["responses of Bitcoin Knots 29.4", countEqualSteps(bitcoindStories), "65 %"],
+    ["manifests on Kubernetes", "39 of 39", "7 of 10"],
+  ];
+  return `Our etcd is tested against the real one, and the rest against recordings. We corrected the simulation with those recordings, so the second column is no error rate.
+The blind tests come closer: their cases were new, and we counted before any correction. In the repository, \`test/conformance\` has the methods.
+
+${table(["recorded", "the simulation agrees in", "in a blind test"], rows)}
+
+The incidents that differ end in a tie or a random exit code. The outcomes that differ follow from "Peers after a failover" and "Split brain" [above](#the-ten-differences-that-matter-most).`;
+}
+
+function listDifferences(names: readonly string[]) {
+  return names.flatMap((name) => knownDifferences[name] ?? []);
+}
+
+function countEqualSteps(names: readonly string[]): string {
+  return formatShare(
+    names.flatMap((name) => readRecording(name)).length,
+    listDifferences(names).flatMap(({ steps }) => steps).length,
+  );
+}
+
+function formatShare(total: number, differing: number): string {
+  return `${(total - differing).toLocaleString("en")} of ${total.toLocaleString("en")}`;
+}
