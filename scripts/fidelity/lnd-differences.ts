@@ -23,9 +23,9 @@ export const lndDifferences: Differences = {
   "Chain notifier":
     "RegisterConfirmationsNtfn and RegisterSpendNtfn stay open after their event. lnd ends them with status OK 144 blocks later.",
   SubscribeTransactions:
-    "The event for a confirmation always has `num_confirmations` 1. If blocks arrive in a burst, lnd can report 2 or more, so test for at least 1. Whether lnd's event already has the transaction's label is a race. A block reward is always announced twice, first as unconfirmed. lnd with bitcoind did so in 2 of 3 runs.",
+    "The event for a confirmation always has `num_confirmations` 1. If blocks arrive in a burst, lnd can report 2 or more, so test for at least 1. Whether lnd's event already has the transaction's label is a race. A block reward is always announced twice, first as unconfirmed. lnd with bitcoind does so only sometimes.",
   GetTransactions:
-    "A node's own force close stays listed as unconfirmed, with amount 0. By its source, lnd drops that entry when it restarts after the confirmation.",
+    "A node's own force close stays listed as unconfirmed. By its source, lnd drops it when it restarts after the confirmation.",
   GetNetworkInfo:
     "Every channel counts. lnd skips some at random, so its counts and sums can be too low.",
   QueryProbability:

@@ -37,7 +37,7 @@ export function renderLndMethods(): string {
     codeList(names),
     reason,
   ]);
-  return `${served.length} methods are served: all but those below, in ${listFormat.format(services)}.
+  return `${served.length} methods are served, in ${listFormat.format(services)}.
 ${listFormat.format(inactive.map(shortService))} fail as they do in lnd when they are disabled.
 
 A refused method passes the usual state and macaroon checks, and then fails with UNIMPLEMENTED (501 over REST). A served one can still refuse a rare

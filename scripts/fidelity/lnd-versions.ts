@@ -26,11 +26,9 @@ ${renderChanges(election)}
 
 ### The database across releases
 
-[Upgrade lnd in a cluster](guides/upgrade-a-cluster.md) says what these changes mean for a real cluster.
+[Upgrade lnd in a cluster](guides/upgrade-a-cluster.md) says what these changes mean for a real cluster, and a migration to native SQL [renumbers invoices and payments](guides/native-sql.md#what-changes-for-your-apps).
 
 ${renderDatabaseFormats()}
-
-${renderChanges(Object.values(databaseChanges).filter(({ summary }) => summary !== ""))}
 
 No data is migrated or renumbered in the simulation. Like [real lnd](guides/upgrade-a-cluster.md#if-an-older-node-is-elected), a node exits with code 1 if its database records a higher version than its own.
 If the database records no version, an older node serves with all the data, whereas a real one can lack what the newer release migrated. The node reports that in its log, in a \`notSimulated\` event, and in a scenario's result.

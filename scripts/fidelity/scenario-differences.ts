@@ -12,13 +12,13 @@ export const scenarioDifferences: Differences = {
   Postgres:
     "Without `--real`, it starts and stops instantly, so clients never see `the database system is starting up`, and its links take no faults.",
   "With `--real`":
-    "The nodes have no chain, so there are no peers, channels or payments. Also refused are `fence`, `watchdog`, `handover`, `clockDrift`, `rpcDelay`, `rpcError`, `loss`, `reorder`, `duplicate`, faults on the link of a scripted etcd client, patterns for `deposedWrite`, `knobsTurned` and `stoodStill`, more than 20 nodes, an `lndVersion` other than the binary's, and flags that could name a file, address or network outside the run. Only three [invariants](reference/scenario-results.md#invariants) are checked: the elected node has the oldest key, the node with the oldest key gets elected, and the proxy reaches only a serving node. The `etcd-…` scenarios describe etcd 3.6; 3.4 has no pre-vote by default, and returns some other codes.",
+    "The nodes have no chain, so there are no peers, channels or payments. Also refused are `fence`, `watchdog`, `handover`, `clockDrift`, `rpcDelay`, `rpcError`, `loss`, `reorder`, `duplicate`, faults on the link of a scripted etcd client, patterns for `deposedWrite`, `knobsTurned` and `stoodStill`, more than 20 nodes, an `lndVersion` other than the binary's, and flags that could name a file, address or network outside the run. Only the [invariants](reference/scenario-results.md#invariants) about the election's order and the proxy are checked. The `etcd-…` scenarios describe etcd 3.6; 3.4 has no pre-vote by default, and returns some other codes.",
   "With `--compare`":
     "The simulated runs allow up to 4.2 s for key derivation, and 2 s for a process's start. A slower machine shows as a difference in every takeover.",
   "Worst cases":
     '`timing`, `check` and "Your cluster" assume that Postgres is nearby and stays reachable. `check` assumes the takeover of a new node without channels, and simulates rollouts with the data in etcd. The search for the worst moment moves only a scenario\'s first fault.',
   "Your cluster":
-    "In its runs, a node that exits is restarted, and an invoice goes to the next ready node every 2 s. A probe that `check` cannot run is assumed to be right. It accepts at most 500 ms for a round trip to etcd, 900 s for a fault, 3,600 s for a takeover, and 600 s for the TTL and for the leader check's interval, timeout and backoff.",
+    "In its runs, a node that exits is restarted, and an invoice goes to the next ready node every 2 s. A probe that `check` cannot run is assumed to be right.",
 };
 
 /** How `leaderlab check` models Kubernetes. */

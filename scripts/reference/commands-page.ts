@@ -27,6 +27,23 @@ const explainedIn: Readonly<Record<string, string>> = {
   sim: "scenario-results.md#simulate-random-faults",
 };
 
+/** Maps a flag to the section that has its details. Its row keeps only the first sentence and the default. */
+const flagsExplainedIn: Readonly<Record<string, string>> = {
+  "up --dir": "lab.md",
+  "up --direct-payments": "payments.md#without-a-channel",
+  "up --fence": "fence.md#in-a-lab",
+  "up --watchdog": "watchdog.md#in-a-lab",
+  "up --handover": "watchdog.md#in-a-lab",
+  "up --locked": "lab.md#a-locked-wallet",
+  "up --listen": "lab.md#addresses",
+  "scenario --phases": "worst-cases.md#the-search",
+  "scenario --compare": "../guides/real-lnd.md#compare-with-the-prediction",
+  "timing --takeover": "../guides/timing.md#measure-your-takeover",
+  "check --strict": "check-reports.md#exit-codes",
+  "race --backend": "race-programs.md#placeholders",
+  "race --real-lnd": "race-programs.md#race-a-real-lnd",
+};
+
 /** Every flag that takes a version of lnd ends with this sentence. The page prints it once. */
 const patchReleases = "You can name a patch release, such as 0.18.2.";
 
@@ -58,7 +75,8 @@ export async function renderCommands(): Promise<string> {
   const index = Object.entries(topics).flatMap(([topic, heading]) => {
     const links = commands
       .filter((entry) => entry.topic === topic && entry.line !== undefined)
-      .map(({ name }) => `[${name}](#${name in labCommands ? "lab-commands" : name})`);
+      .filter(({ name }) => !(name in labCommands))
+      .map(({ name }) => `[${name}](#${name})`);
     return links.length > 0 ? [`- ${heading}: ${links.join(", ")}`] : [];
   });
   const shared = findSharedFlags(otherLines);
@@ -69,6 +87,7 @@ ${generatedBy("write-reference.ts")}
 \`leaderlab help COMMAND\` has more details and examples. In a project or a clone, run \`npx --no leaderlab …\`.
 
 ${index.join("\n")}
+- Pay, mine, stop nodes and inject faults in a running lab: [lab commands](#lab-commands)
 - Stand in for etcd, lnd, lncli or bitcoin-cli: [drop-in programs](#drop-in-programs)
 
 ${conventions}
@@ -127,7 +146,11 @@ function toSharedRow(rows: readonly FlagRow[]): readonly string[] {
 
 /** Returns the first sentence of a command's help. */
 function summarize(line: Line): string {
-  return line.about.split(/(?<=\.)\s/)[0] ?? "";
+  return splitSentences(line.about)[0] ?? "";
+}
+
+function splitSentences(text: string): readonly string[] {
+  return text.split(/(?<=\.)\s/);
 }
 
 /** Describes a lab command by its first sentence, the values of its argument, and its own flags. */
@@ -150,7 +173,7 @@ function describe(line: Line, sharedFlags: readonly FlagRow[]): string {
   const shared = sharedFlags.filter(({ command }) => command === line.name);
   const own = listFlagRows(line)
     .filter((row) => !shared.some(({ name }) => name === row.name))
-    .map(({ usage, help }) => [usage, help]);
+    .map((row) => [row.usage, describeFlag(row)]);
   const sharedNames = shared.map(({ name }) => `\`--${name}\``).join(", ");
   const page = explainedIn[line.name];
   const takesOnlyFlags = line.forms.every((form) => form === "[flags]");
@@ -164,6 +187,14 @@ function describe(line: Line, sharedFlags: readonly FlagRow[]): string {
     // The manual has one table of exit codes, to which the conventions link.
     ...paragraphs((line.notes ?? "").replace(/ ?Exit code.*/, "")),
   ].join("\n\n");
+}
+
+function describeFlag({ command, name, help }: FlagRow): string {
+  const section = flagsExplainedIn[`${command} --${name}`];
+  if (section === undefined) return help;
+  const [first, ...rest] = splitSentences(help);
+  const defaults = rest.filter((sentence) => sentence.startsWith("Default: "));
+  return [first, ...defaults, `[Details](${section}).`].join(" ");
 }
 
 /**

@@ -59,8 +59,7 @@ A body is a JSON object, whatever its \`Content-Type\`. Only \`PUT /api/etcd/dum
 | a field that the route does not take | 400, except as below |
 | a field in the query string instead of the body | 400 |
 
-These accept an unknown field beside their own, but print a warning and send a \`Warning\` header: ${codeList(tolerantPaths)}.
-They still refuse one that looks misspelled, such as \`push\` for \`pushed\`.
+These routes accept an unknown field with a \`Warning\` header, unless it looks misspelled: ${codeList(tolerantPaths)}.
 
 If a route takes no body, you may send its query parameters as a JSON body instead. The route ignores a body that is
 invalid or contradicts the query string, and sends a \`Warning\` header.
