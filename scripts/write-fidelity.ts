@@ -67,8 +67,8 @@ A simulated node that starts as slowly as lnd makes as many database calls as ln
 
 A takeover writes, so it fails under NOSPACE. A node that starts quickly, as in a lab or with \`--sim.kdf-time=0s\`, skips most of the reads if its database answers within 5 ms.
 
-Version 2 scenarios make every call. \`sim\`, \`check\`, \`timing\` and the view ["Your cluster"](reference/worst-cases.md#your-cluster) replace most reads with a delay of the same length.
-In \`sim\` and \`check\`, a starting node therefore notices a fault only when that delay ends. \`rpcError\` and \`rpcDelay\` can miss the skipped reads, and the delay leaves out the time that etcd's members need to reach a quorum.
+Version 2 scenarios make every call. \`sim\`, \`check\`, \`timing\` and the view ["Your cluster"](reference/worst-cases.md#your-cluster) replace most reads with a delay, which leaves out the time that etcd needs to reach a quorum.
+\`rpcError\` and \`rpcDelay\` can miss those reads, and in \`sim\` and \`check\` a starting node notices a fault only after the delay.
 
 ### How streams end
 

@@ -4,20 +4,6 @@ import { inactiveServices } from "../../packages/lnd-lightning/src/services/inac
 import { listEndpoints } from "../../packages/lnd-lightning/src/services/list-endpoints.ts";
 import { codeList, groupBy, table } from "../reference/markdown.ts";
 
-/** The reason for each refused method. The first entry that matches a method applies. */
-const refusals: readonly { readonly calls: RegExp; readonly reason: string }[] = [
-  { calls: /OnionMessage/, reason: "onions are not simulated" },
-  { calls: /RemoveTransaction/, reason: "every transaction confirms, whatever its fee" },
-  { calls: /LocalChanAlias/, reason: "a channel's alias is fixed" },
-  { calls: /WalletKit\.Import/, reason: "all keys are derived from the wallet's seed" },
-  {
-    calls: /MissionControl/,
-    reason: "mission control has lnd's defaults, and learns only from the node's own payments",
-  },
-  { calls: /^Autopilot\./, reason: "channels are never opened automatically" },
-  { calls: /Delete/, reason: "a lab's history is short, and is deleted with the lab" },
-];
-
 /** Matches the reasons of the fields that lnd ignores too, which are no difference. */
 const ignoredByLnd = /^(output only|(fails )?as in lnd[,;]|lnd (ignores|does not read))/;
 
@@ -33,18 +19,14 @@ export function renderLndMethods(): string {
   const served = endpoints.filter(({ handler }) => handler !== undefined);
   const refused = endpoints.filter(({ handler }) => handler === undefined).map(fullName);
   const services = unique(endpoints.map(({ service }) => shortService(service)));
-  const refusedRows = groupBy(refused, getRefusalReason).map(([reason, names]) => [
-    codeList(names),
-    reason,
-  ]);
   return `${served.length} methods are served, in ${listFormat.format(services)}.
 ${listFormat.format(inactive.map(shortService))} fail as they do in lnd when they are disabled.
 
-A refused method passes the usual state and macaroon checks, and then fails with UNIMPLEMENTED (501 over REST). A served one can still refuse a rare
+These methods pass the usual state and macaroon checks, and then fail with UNIMPLEMENTED (501 over REST): ${codeList(refused)}.
+
+A served method can still refuse a rare
 combination of fields, or a call that needs a chain if the node has none; the error then ends in "is not simulated". WalletKit.SubmitPackage,
 WalletKit.XCreateAccount and the lease fields of 0.21's patch releases are unknown in every version.
-
-${table(["refused methods", "why"], refusedRows)}
 
 A request that sets one of these fields fails with UNIMPLEMENTED:
 
@@ -53,12 +35,6 @@ ${table(["methods", "refused fields"], listRefusedFields(served))}
 These fields are accepted, but ignored:
 
 ${table(["methods", "ignored fields", "why"], listIgnoredFields(served))}`;
-}
-
-function getRefusalReason(name: string): string {
-  const reason = refusals.find(({ calls }) => calls.test(name))?.reason;
-  if (reason === undefined) throw new Error(`${name} is refused. Add its reason to \`refusals\`.`);
-  return reason;
 }
 
 function listRefusedFields(endpoints: readonly Endpoint[]): readonly (readonly string[])[] {

@@ -3,13 +3,10 @@ import {
   databaseChanges,
   getDatabaseFormat,
 } from "../../packages/lnd-node/src/versions/database-changes.ts";
-import { electionChanges } from "../../packages/lnd-node/src/versions/election-changes.ts";
-import type { VersionChange } from "../../packages/lnd-node/src/versions/version-change.ts";
-import { bulletList, groupBy, table } from "../reference/markdown.ts";
+import { table } from "../reference/markdown.ts";
 
-/** Renders the changes between lnd releases that concern the election. */
+/** Renders how to choose a release of lnd, and how releases treat each other's databases. */
 export function renderLndVersions(): string {
-  const election = Object.values(electionChanges).filter(({ isSimulated }) => isSimulated);
   return `Choose a version from 0.17 to 0.21 with \`up --lnd-version\`, \`startLab({ lndVersion })\`, \`--sim.version\` or a scenario's \`lndVersion\`.
 You can name a patch release, such as 0.18.2. A version without a patch number means 0.17.5, 0.18.5, 0.19.3, 0.20.1 or 0.21.0.
 \`lncli\` and the database's format are those of master in every version.
@@ -20,9 +17,7 @@ An unknown request field is ignored, except in a JSON body (400), and newer resp
 [\`leaderlab upgrade\`](guides/upgrade.md) lists the changes between two versions, and marks those that are not simulated, such as changes to the sweeper and to gossip.
 \`leaderlab lnd --sim.version=0.18.2 --help\` lists a version's flags and defaults.
 
-### Changes to leader election
-
-${renderChanges(election)}
+The election changed most in 0.18.3. Older releases have a default TTL of 60 s and no leader check, so a deposed leader never steps down.
 
 ### The database across releases
 
@@ -33,7 +28,7 @@ ${renderDatabaseFormats()}
 No data is migrated or renumbered in the simulation. Like [real lnd](guides/upgrade-a-cluster.md#if-an-older-node-is-elected), a node exits with code 1 if its database records a higher version than its own.
 If the database records no version, an older node serves with all the data, whereas a real one can lack what the newer release migrated. The node reports that in its log, in a \`notSimulated\` event, and in a scenario's result.
 
-Because \`0.21\` means 0.21.0, which leaves a new database without a version, name 0.21.2 or later to see the exit. The default, master, records the version too.
+To see the exit, name 0.21.2 or later as the newer release, or keep the default, master.
 
 In two cases, an older release opens the database although the real one would exit, and reports that in the same way:
 
@@ -53,16 +48,4 @@ function renderDatabaseFormats(): string {
     return [first, `${channelDbVersion}`, whenRecorded[addsVersion], sqlData.join(", ") || "–"];
   });
   return table(["from", "database version", "adds a missing version", "data in native SQL"], rows);
-}
-
-function renderChanges(changes: readonly VersionChange[]): string {
-  const releases = groupBy(changes, ({ since }) => since.join(", ")).toSorted(([a], [b]) =>
-    a.localeCompare(b, "en", { numeric: true }),
-  );
-  return bulletList(
-    releases.map(
-      ([since, group]) =>
-        `**${since}**\n${group.map(({ summary }) => `  - ${summary}`).join("\n")}`,
-    ),
-  );
 }

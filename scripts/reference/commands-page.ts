@@ -4,7 +4,7 @@ import { groupFlags } from "../../apps/cli/src/command-line/format-help.ts";
 import { listCommands, topics } from "../../apps/cli/src/command-table.ts";
 import { labCommands } from "../../apps/cli/src/lab/lab-commands.ts";
 import { versionChoices } from "../../packages/lnd-node/src/config/lnd-release.ts";
-import { codeBlock, generatedBy, groupBy, table, toMarkdown } from "./markdown.ts";
+import { codeBlock, generatedBy, groupBy, splitSentences, table, toMarkdown } from "./markdown.ts";
 
 type Line = CommandLine<Flags, unknown>;
 
@@ -147,10 +147,6 @@ function toSharedRow(rows: readonly FlagRow[]): readonly string[] {
 /** Returns the first sentence of a command's help. */
 function summarize(line: Line): string {
   return splitSentences(line.about)[0] ?? "";
-}
-
-function splitSentences(text: string): readonly string[] {
-  return text.split(/(?<=\.)\s/);
 }
 
 /** Describes a lab command by its first sentence, the values of its argument, and its own flags. */

@@ -1,6 +1,6 @@
 import { describeApi } from "../../packages/lab/src/api/openapi/describe-api.ts";
 import { routes as routeTable } from "../../packages/lab/src/api/routes/api.ts";
-import { codeList, generatedBy, table, toMarkdown } from "./markdown.ts";
+import { codeList, generatedBy, splitSentences, table, toMarkdown } from "./markdown.ts";
 import { formatField, type Schema } from "./schema-table.ts";
 
 type Schemas = Readonly<Record<string, Schema>>;
@@ -35,7 +35,7 @@ export function renderHttpApi(): string {
 ${generatedBy("write-reference.ts")}
 
 \`leaderlab up\` serves this API at \`http://127.0.0.1:5170\`. \`leaderlab etcd --control PORT\` serves only the routes for etcd, its members, programs, faults and time.
-This page lists the routes. The running lab describes their parameters and responses at \`/openapi.json\`.
+This page lists the routes. The running lab describes them in full, with their parameters and responses, at \`/openapi.json\`.
 
 \`\`\`
 curl -X POST http://127.0.0.1:5170/api/nodes/lnd-1/kill
@@ -66,7 +66,7 @@ invalid or contradicts the query string, and sends a \`Warning\` header.
 
 ## Routes
 
-Fields in bold are required.
+Fields in bold are required. The name \`lnd\` means [the leader](lab.md).
 
 ${table(["route", "purpose"], routes)}
 `;
@@ -81,7 +81,7 @@ function describeRoute({ summary, parameters = [], requestBody }: Operation, sch
     listFields(schema, schemas),
   );
   return [
-    toMarkdown(summary),
+    toMarkdown(splitSentences(summary)[0] ?? ""),
     ...actions.map(({ description }) => `Action: ${toMarkdown(description)}`),
     ...list(
       "Query",

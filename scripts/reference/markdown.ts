@@ -49,3 +49,8 @@ export function groupBy<Item>(
   const keys = [...new Set(items.map(getKey))];
   return keys.map((key) => [key, items.filter((item) => getKey(item) === key)]);
 }
+
+/** Splits plain text after each full stop. */
+export function splitSentences(text: string): readonly string[] {
+  return text.split(/(?<=\.)\s/);
+}

@@ -79,7 +79,7 @@ function renderRow(name: string, results: readonly Result[], field: "exitCode" |
 
 /**
  * Checks every deployment and defect of a folder with a defects.json, prints each result, and returns the table that
- * docs/accuracy.md quotes. Whether a finding names a defect's cause is left to the reader.
+ * packages/check/README.md quotes. Whether a finding names a defect's cause is left to the reader.
  */
 export function measureCheck(deployments = keptSet): string {
   const { skip } = needs(parts.haproxy, parts.caddy, parts.helm, parts.kustomize);

@@ -22,8 +22,8 @@ const table = {
 export type VersionChangeId = keyof typeof table;
 
 /**
- * What changed in lnd since 0.17, from its release notes and the source at its tags. The node,
- * `leaderlab upgrade` and docs/fidelity.md all read this table.
+ * What changed in lnd since 0.17, from its release notes and the source at its tags. The node
+ * and `leaderlab upgrade` read this table.
  */
 export const versionChanges: Readonly<Record<VersionChangeId, VersionChange>> = table;
 
