@@ -35,11 +35,7 @@ ${generatedBy("write-rules.ts")}
 These are the rules of [\`leaderlab check\`](../guides/check.md), each with its remedy. A rule's id is never reused.
 Many remedies use \`timeout\`. ${reaperAdvice}
 
-\`\`\`
-leaderlab explain PROBE001                  # why the rule matters, with a wrong and a right example
-leaderlab fix deploy/lnd.yaml               # prints a patch for the findings that can be fixed automatically
-leaderlab check --ignore TIME003 deploy     # silences a rule
-\`\`\`
+\`leaderlab explain PROBE001\` says why a rule matters, with examples. You can also [silence a finding](../guides/check.md#silence-a-finding).
 
 ## Severity
 

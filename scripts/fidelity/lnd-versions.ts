@@ -7,8 +7,8 @@ import { table } from "../reference/markdown.ts";
 
 /** Renders how to choose a release of lnd, and how releases treat each other's databases. */
 export function renderLndVersions(): string {
-  return `Choose a version from 0.17 to 0.21 with \`up --lnd-version\`, \`startLab({ lndVersion })\`, \`--sim.version\` or a scenario's \`lndVersion\`.
-You can name a patch release, such as 0.18.2. A version without a patch number means 0.17.5, 0.18.5, 0.19.3, 0.20.1 or 0.21.0.
+  return `Choose any release from 0.17 to 0.21 with \`up --lnd-version\`, \`startLab({ lndVersion })\`, \`--sim.version\` or a scenario's \`lndVersion\`.
+A version without a patch number means 0.17.5, 0.18.5, 0.19.3, 0.20.1 or 0.21.0.
 \`lncli\` and the database's format are those of master in every version.
 
 A method that a version lacks fails with UNIMPLEMENTED, and its REST route with 404, or 501 if the path exists with another verb.

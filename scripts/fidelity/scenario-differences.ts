@@ -34,5 +34,5 @@ export const kubernetesModel: Differences = {
   "Not simulated":
     "Scheduling, image pulls, volumes and init containers take no time. Nothing scales a workload, and a lost machine is simulated as a kill of its pod, whatever its tolerations. `check` names each scheduling constraint, hook and traffic policy that it leaves out.",
   "Rolling updates":
-    "If only the leader is ready, a parallel StatefulSet replaces one pod and waits until it leads. Kubernetes 1.35.0 to 1.35.3 replace none while `maxUnavailable` is smaller than the set, and 1.37 replaces every standby at once. `--kubernetes` chooses the version. The result is that of the worst leader.",
+    "If only the leader is ready, a parallel StatefulSet replaces one pod and waits until it leads. Kubernetes 1.35.0 to 1.35.3 replace none while `maxUnavailable` is smaller than the set, and 1.37 replaces every standby at once. The result is that of the worst leader.",
 };

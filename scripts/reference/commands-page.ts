@@ -24,6 +24,7 @@ const explainedIn: Readonly<Record<string, string>> = {
   generate: "../guides/proxies.md",
   drill: "../guides/drill.md",
   race: "race-programs.md",
+  upgrade: "../guides/upgrade.md",
   sim: "scenario-results.md#simulate-random-faults",
 };
 
@@ -40,6 +41,9 @@ const flagsExplainedIn: Readonly<Record<string, string>> = {
   "scenario --compare": "../guides/real-lnd.md#compare-with-the-prediction",
   "timing --takeover": "../guides/timing.md#measure-your-takeover",
   "check --strict": "check-reports.md#exit-codes",
+  "check --contract": "probe-checks.md#contracts",
+  "race --ttl": "race-verdicts.md#faults",
+  "race --allow-freeze-overlap": "race-verdicts.md#fencing",
   "race --backend": "race-programs.md#placeholders",
   "race --real-lnd": "race-programs.md#race-a-real-lnd",
 };
@@ -140,8 +144,8 @@ function findSharedFlags(lines: readonly Line[]): readonly (readonly FlagRow[])[
 }
 
 function toSharedRow(rows: readonly FlagRow[]): readonly string[] {
-  const { usage = "", help = "" } = rows[0] ?? {};
-  return [usage, rows.map(({ command }) => command).join(", "), help];
+  const commands = rows.map(({ command }) => command).join(", ");
+  return rows.slice(0, 1).flatMap((row) => [row.usage, commands, describeFlag(row)]);
 }
 
 /** Returns the first sentence of a command's help. */

@@ -50,19 +50,10 @@ An error is \`{"error": "…"}\`, usually with status 400 (invalid request, or e
 
 ## Request bodies
 
-A body is a JSON object, whatever its \`Content-Type\`. Only \`PUT /api/etcd/dump\` takes JSON lines.
-
-| the request has | result |
-|---|---|
-| no body, \`{}\`, \`null\`, \`[]\` or \`""\` | It has no fields. |
-| any other body that is not a JSON object, such as \`blocks=6\` | 400 |
-| a field that the route does not take | 400, except as below |
-| a field in the query string instead of the body | 400 |
+A body is empty or a JSON object, whatever its \`Content-Type\`. Only \`PUT /api/etcd/dump\` takes JSON lines.
+A request gets status 400 if its body is something else, such as \`blocks=6\`, or has a field that the route does not take. So does one that puts a field in the query string instead of the body.
 
 These routes accept an unknown field with a \`Warning\` header, unless it looks misspelled: ${codeList(tolerantPaths)}.
-
-If a route takes no body, you may send its query parameters as a JSON body instead. The route ignores a body that is
-invalid or contradicts the query string, and sends a \`Warning\` header.
 
 ## Routes
 

@@ -8,7 +8,7 @@ import { shortText } from "./visible-text.ts";
 /** What no check of files can exercise. */
 const realParts = ["images", "secrets", "servers", "network"];
 
-/** What the cluster guides require and no rule covers. docs/reference/check-inputs.md lists the same. */
+/** What the cluster guides require and no rule covers. */
 const clusterRequirements = [
   "Postgres's synchronous replicas and lock limit",
   "that the fence's SQL has been run in lnd's database",
