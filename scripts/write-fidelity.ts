@@ -90,6 +90,8 @@ ${renderDifferences(channelDifferences)}
 
 ### Other recorded differences
 
+We found these by replaying calls that we had recorded on real lnd.
+
 ${renderRecordedDifferences()}
 
 ### lnd methods

@@ -62,7 +62,8 @@ function section(id: RuleId): string {
   const { severity, reason, advice } = ruleTable[id];
   const first = ruleIds.find((other) => advice && ruleTable[other].advice === advice) ?? id;
   const heading = `### ${formatHeading(id)}\n\n${severityNames[severity]}.`;
-  if (first !== id) return `${heading} See [${first}](#${slugify(formatHeading(first))}).\n`;
+  if (first !== id)
+    return `${heading} The remedy is that of [${first}](#${slugify(formatHeading(first))}).\n`;
   // The terminal prints the advice as plain text, so its lncli commands have no backticks.
   const text = (advice || reason)
     .replace(` ${reaperAdvice}`, "")

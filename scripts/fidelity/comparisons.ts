@@ -32,8 +32,8 @@ export function renderComparisons(): string {
     ["responses of Bitcoin Knots 29.4", countEqualSteps(bitcoindStories), "65 %"],
     ["manifests on Kubernetes", "39 of 39", "7 of 10"],
   ];
-  return `Our etcd is tested against the real one, and the rest against recordings. We corrected the simulation with those recordings, so the second column is no error rate.
-The blind tests come closer: their cases were new, and we counted before any correction. In the repository, \`test/conformance\` has the methods.
+  return `Our etcd is tested against the real one, and the rest against recordings. We corrected the simulation with those recordings, so the second column overstates how often it agrees.
+The blind tests are a better estimate: their cases were new, and we counted before any correction. In the repository, \`test/conformance\` has the methods.
 
 ${table(["recorded", "the simulation agrees in", "in a blind test"], rows)}
 

@@ -13,7 +13,7 @@ export const lndDifferences: Differences = {
   "Chain backend":
     "A lab's nodes share its chain. A standalone node behaves as with `nochainbackend`, even if it is configured for btcd or bitcoind. With neutrino, it stays in RPC_ACTIVE.",
   "A lost chain backend":
-    "While [bitcoind is stopped](reference/lab.md#a-lost-chain-backend), every version behaves like lnd 0.21.2, and a node still sees the transactions that its peers publish. A waiting call goes on as soon as bitcoind is back. Real lnd waits for its next retry, and can then get bitcoind's error -28 while that starts.",
+    "While [bitcoind is stopped](reference/lab.md#a-lost-chain-backend), every version follows one recording of lnd 0.21.2, and lnd's source for related calls. Other calls answer as usual, and a node still sees the transactions that its peers publish. A waiting call goes on as soon as bitcoind is back. Real lnd waits for its next retry, and can then get bitcoind's error -28 while that starts.",
   "An old chain tip":
     "A node stays synced however old the last block is, so that an idle lab keeps working. lnd counts a tip older than two hours as not synced, also on regtest: until the next block, `synced_to_chain` is false, it neither opens nor accepts channels, and a starting node stays in RPC_ACTIVE.",
   "A failover at a point":
@@ -41,7 +41,7 @@ export const lndDifferences: Differences = {
   "The migration to native SQL":
     "It keeps every index of an invoice or a payment. Real lnd [numbers them again](guides/native-sql.md#migrate-to-native-sql), and restarts `settle_index` at 1, so rehearse the migration on real lnd.",
   "Native SQL's invoices and payments":
-    "Every simulated release has [the behaviour of 0.21.2](reference/simulated-lnd.md#native-sql) for the data that it keeps there. AMP payments are replayed in the order of their settlement, where lnd's query defines no order. Judging by lnd's source, a transaction that Postgres rolls back also leaves a gap in `add_index` or `payment_index`, and concurrent payments can be stored out of order. Neither happens here. lnd also sends new AMP payments to a stream whose `settle_index` is too high, which a simulated node does not.",
+    "Every simulated release has [the behaviour of 0.21.2](reference/simulated-lnd.md#native-sql) for whatever data it keeps in native SQL. AMP payments are replayed in the order of their settlement, where lnd's query defines no order. Judging by lnd's source, a transaction that Postgres rolls back also leaves a gap in `add_index` or `payment_index`, and concurrent payments can be stored out of order. Neither happens here. lnd also sends new AMP payments to a stream whose `settle_index` is too high, which a simulated node does not.",
   "An outage of Postgres":
     "It closes no channel, and a node misses no block. On real lnd, [both happen](guides/operations.md#what-fails-over).",
   "Postgres DSNs":

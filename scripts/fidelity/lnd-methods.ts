@@ -22,7 +22,7 @@ export function renderLndMethods(): string {
   return `${served.length} methods are served, in ${listFormat.format(services)}.
 ${listFormat.format(inactive.map(shortService))} fail as they do in lnd when they are disabled.
 
-These methods pass the usual state and macaroon checks, and then fail with UNIMPLEMENTED (501 over REST): ${codeList(refused)}.
+The following methods are refused. They pass the usual state and macaroon checks, and then fail with UNIMPLEMENTED (501 over REST): ${codeList(refused)}.
 
 A served method can still refuse a rare
 combination of fields, or a call that needs a chain if the node has none; the error then ends in "is not simulated". WalletKit.SubmitPackage,

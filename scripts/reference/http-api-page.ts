@@ -50,10 +50,10 @@ An error is \`{"error": "…"}\`, usually with status 400 (invalid request, or e
 
 ## Request bodies
 
-A body is empty or a JSON object, whatever its \`Content-Type\`. Only \`PUT /api/etcd/dump\` takes JSON lines.
-A request gets status 400 if its body is something else, such as \`blocks=6\`, or has a field that the route does not take. So does one that puts a field in the query string instead of the body.
+A body is empty or a JSON object, whatever its \`Content-Type\`. Only \`PUT /api/etcd/dump\` takes JSON lines, up to 256 MiB.
+A route that takes a body answers 400 to any other kind, such as \`blocks=6\`. It also answers 400 to an unknown field, and to a field that is in the query string instead of the body.
 
-These routes accept an unknown field with a \`Warning\` header, unless it looks misspelled: ${codeList(tolerantPaths)}.
+As an exception, these routes accept an unknown field unless it looks misspelled, and send a \`Warning\` header: ${codeList(tolerantPaths)}.
 
 ## Routes
 
