@@ -7,7 +7,7 @@ import { table } from "../reference/markdown.ts";
 
 /** Renders how to choose a release of lnd, and how releases treat each other's databases. */
 export function renderLndVersions(): string {
-  return `Choose any release from 0.17 to 0.21 with \`up --lnd-version\`, \`startLab({ lndVersion })\`, \`--sim.version\` or a scenario's \`lndVersion\`.
+  return `Choose master, which is the default, or any release from 0.17 to 0.21 with \`up --lnd-version\`, \`startLab({ lndVersion })\`, \`--sim.version\` or a scenario's \`lndVersion\`.
 A version without a patch number means 0.17.5, 0.18.5, 0.19.3, 0.20.1 or 0.21.0.
 \`lncli\` and the database's format are those of master in every version.
 
@@ -17,18 +17,17 @@ An unknown request field is ignored, except in a JSON body (400), and newer resp
 [\`leaderlab upgrade\`](guides/upgrade.md) lists the changes between two versions, and marks those that are not simulated, such as changes to the sweeper and to gossip.
 \`leaderlab lnd --sim.version=0.18.2 --help\` lists a version's flags and defaults.
 
-The election changed most in 0.18.3. Older releases have a default TTL of 60 s and no leader check, so a deposed leader never steps down.
+The election changed most in 0.18.3. Older releases have a default TTL of 60 s and no leader check, so a deposed leader never steps down. They also wait for etcd without a limit when they resign, and accept only one address in \`db.etcd.host\`.
 
 ### The database across releases
 
-[Upgrade lnd in a cluster](guides/upgrade-a-cluster.md) says what these changes mean for a real cluster, and a migration to native SQL [renumbers invoices and payments](guides/native-sql.md#what-changes-for-your-apps).
+Releases store their data differently, as this table shows. For a real cluster, see [Upgrade lnd in a cluster](guides/upgrade-a-cluster.md).
 
 ${renderDatabaseFormats()}
 
-No data is migrated or renumbered in the simulation. Like [real lnd](guides/upgrade-a-cluster.md#if-an-older-node-is-elected), a node exits with code 1 if its database records a higher version than its own.
-If the database records no version, an older node serves with all the data, whereas a real one can lack what the newer release migrated. The node reports that in its log, in a \`notSimulated\` event, and in a scenario's result.
+No data is migrated or renumbered in the simulation. Like [real lnd](guides/upgrade-a-cluster.md#if-an-older-node-is-elected), a node exits with code 1 if its database records a higher version than its own. To see that, let master, or 0.21.2 or later, lead first.
 
-To see the exit, name 0.21.2 or later as the newer release, or keep the default, master.
+If the database records no version, an older node serves with all the data, whereas a real one can lack what the newer release migrated. The node reports that in its log, in a \`notSimulated\` event, and in a scenario's result.
 
 In two cases, an older release opens the database although the real one would exit, and reports that in the same way:
 
