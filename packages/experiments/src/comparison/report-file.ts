@@ -154,6 +154,7 @@ export function parseReport(text: string, name: string): ComparisonReport {
   const damaged = (reason: string) =>
     new TimelineFileError(`${name} is a damaged report: ${reason}. ${advice}`);
   if (text.length > maxReportBytes) throw damaged("it is larger than any report");
+  if (text.trim() === "") throw damaged("the file is empty");
   let file: { readonly format?: unknown; readonly version?: unknown } | null;
   try {
     file = JSON.parse(text.replace(/^\ufeff/, ""));

@@ -53,3 +53,10 @@ test("a timeline is read no further than it is asked for", () => {
   const { events } = readTimeline(lines(), "run.jsonl");
   assert.equal(events[Symbol.iterator]().next().value?.seq, 1);
 });
+
+test("a file without any text is reported as empty, and a blank first line as a missing header", () => {
+  for (const text of ["", "\n", " \t\r\n\n ", "\ufeff", "\ufeff\r\n"])
+    assert.throws(() => parseTimeline(text, "run.jsonl"), /: run\.jsonl:1:1: the file is empty\. /);
+  assert.throws(() => readTimeline([], "run.jsonl"), /the file is empty/);
+  assert.throws(() => parseTimeline(`\n${written()}`, "run.jsonl"), /:1:1: expected a header/);
+});

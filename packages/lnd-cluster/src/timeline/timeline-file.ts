@@ -85,11 +85,7 @@ export interface TimelineReading {
  */
 export function readTimeline(lines: Iterable<string>, name: string): TimelineReading {
   const lineIterator = lines[Symbol.iterator]();
-  const firstLine = lineIterator.next();
-  const header = parseHeader(
-    parseLine(firstLine.done === true ? "" : firstLine.value, 1, name),
-    name,
-  );
+  const header = parseHeader(readFirstLine(lineIterator, name), name);
   function* events() {
     let previous: TimelineEvent | undefined;
     for (let lineNumber = 2; ; lineNumber++) {
@@ -101,6 +97,19 @@ export function readTimeline(lines: Iterable<string>, name: string): TimelineRea
     }
   }
   return { header, events: events() };
+}
+
+/** Parses the first line. A blank one has no fields, and so is reported as a missing header. */
+function readFirstLine(lines: Iterator<string>, name: string): Record<string, unknown> {
+  for (let isFirst = true; ; isFirst = false) {
+    const { done, value: line } = lines.next();
+    if (done === true) {
+      throw new TimelineFileError(
+        `${name}:1:1: the file is empty. Record a timeline with the --timeline flag of sim, up or scenario run.`,
+      );
+    }
+    if (line.trim() !== "") return isFirst ? parseLine(line, 1, name) : {};
+  }
 }
 
 function parseLine(line: string, lineNumber: number, name: string): Record<string, unknown> {
