@@ -3,7 +3,9 @@ import { duration, flag, port, toggle } from "../command-line/flag.ts";
 import { InputError, UsageError } from "../command-line/usage-error.ts";
 
 const flags = {
-  page: toggle("Instead, show any timeline up to 64 MiB, including a lab's, in the web UI."),
+  page: toggle(
+    "Instead, show any timeline up to 64 MiB, including a lab's or a scenario's, in the web UI.",
+  ),
   at: flag({
     placeholder: "DURATION",
     help: "Print the cluster's state at this time in the recording.",

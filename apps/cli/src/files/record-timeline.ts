@@ -1,6 +1,11 @@
 import type { Clock } from "@leaderlab/clock";
 import { FileReplacement, GrowingFile, isStream, StreamWriter } from "@leaderlab/files";
-import { type Timeline, timelineEventLine, timelineHeaderLine } from "@leaderlab/lnd-cluster";
+import {
+  type Cluster,
+  type Timeline,
+  timelineEventLine,
+  timelineHeaderLine,
+} from "@leaderlab/lnd-cluster";
 
 /**
  * Checks that a timeline can be written to `path`, without changing the file. Returns an error
@@ -13,6 +18,12 @@ export function checkTimelineFile(path: string): string | undefined {
   } catch (error) {
     return `--timeline: ${(error as Error).message}`;
   }
+}
+
+/** Returns the settings of a cluster that its events do not reveal, for a timeline's header. */
+export function getTimelineOptions(cluster: Pick<Cluster, "snapshot">) {
+  const { sessionTtlSeconds, safeguards } = cluster.snapshot();
+  return { sessionTtlSeconds, ...safeguards };
 }
 
 /** Options for `recordTimeline`. */

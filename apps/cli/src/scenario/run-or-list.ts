@@ -50,7 +50,11 @@ function formatList(isJson: boolean, columns: number | undefined): string {
 }
 
 async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus> {
-  const { scenario, runtime, isJson } = options;
+  const { scenario, runtime, isJson, timelinePath } = options;
+  const saveTimeline =
+    timelinePath === undefined
+      ? undefined
+      : (await import("./save-timeline.ts")).prepareTimelineFile(timelinePath, isJson, terminal);
   const folder = runtime === "memory" ? undefined : createTempFolder(terminal);
   // Imported lazily so that `scenario list` does not load the cluster.
   const { runScenario } = await import("@leaderlab/experiments");
@@ -68,7 +72,8 @@ async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus>
     print.outcome(outcome, cluster.timeline.events);
     if (!isJson && scenario.version !== 2)
       terminal.err(wrapColumns(versionNote, getStderrColumns(terminal)));
-    return { code: verdictCodes[outcome.verdict] };
+    const isSaved = (await saveTimeline?.(cluster)) ?? true;
+    return { code: isSaved || outcome.verdict === "fail" ? verdictCodes[outcome.verdict] : 2 };
   } catch (error) {
     if (cluster !== undefined || !(error instanceof FlagsError)) throw error;
     throw new InputError(`${scenario.scenario}: ${error.message}`);

@@ -48,6 +48,8 @@ export type ScenarioOptions =
       readonly etcdLatencyMs: number | undefined;
       /** The file to save the worst phase in. */
       readonly worstRunPath: string | undefined;
+      /** The file to save the timeline of a single run in. */
+      readonly timelinePath: string | undefined;
       readonly isJson: boolean;
       readonly isVerbose: boolean;
     };
@@ -82,6 +84,11 @@ const flags = {
   }),
   "etcd-latency": etcdLatencyFlag("Needs --phases. "),
   "save-worst": saveWorstFlag("Needs --phases. "),
+  timeline: flag({
+    placeholder: "FILE",
+    help: "Write the timeline as JSON lines, for `replay --page`. Not with --phases or --real.",
+    read: anyString,
+  }),
   list: toggle("List the built-in scenarios, as `scenario list` does."),
   verbose: toggle("Print every event and expectation, not only the summary."),
   json: toggle(
@@ -97,7 +104,7 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
     'Runs a built-in or YAML scenario: nodes, timed faults and the expected result. "list" shows the built-in scenarios, and "schema" prints the format\'s JSON schema.',
   flags,
   groups: {
-    Everyday: ["list", "verbose", "seed", "lnd-version", "runtime", "etcd"],
+    Everyday: ["list", "verbose", "timeline", "seed", "lnd-version", "runtime", "etcd"],
     "Finding the worst case": ["phases", "etcd-latency", "save-worst"],
     "Running on real programs": ["real", "lnd", "postgres", "logs", "compare", "report"],
   },
@@ -115,6 +122,7 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
     const { verb, name } = readVerb(values.list ? ["list", ...positionals] : positionals);
     if (verb !== "run") return { verb, isJson: values.json };
     const real = readRealOptions(values);
+    checkTimelineFlag(values, name);
     if (real !== undefined && (values.runtime ?? values.phases) !== undefined)
       throw new UsageError("--real cannot be combined with --runtime or --phases");
     const etcd = (real === undefined ? values.etcd : [])
@@ -155,11 +163,31 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
       phases: values.phases,
       etcdLatencyMs: values["etcd-latency"],
       worstRunPath: values["save-worst"],
+      timelinePath: values.timeline,
       isJson: values.json,
       isVerbose: values.verbose,
     };
   },
 };
+
+/** Throws unless `--timeline` has exactly one simulated run to record, in a file other than the scenario. */
+function checkTimelineFlag(
+  values: { timeline: string | undefined; phases: number | undefined; real: boolean },
+  name: string,
+): void {
+  if (values.timeline === undefined) return;
+  if (values.phases !== undefined) {
+    throw new UsageError(
+      "--timeline records one run, so it cannot be combined with --phases; save the worst run with --save-worst, and run that file with --timeline",
+    );
+  }
+  if (values.real) {
+    throw new UsageError(
+      "--timeline cannot be combined with --real; use --compare instead, which writes a report that replay opens",
+    );
+  }
+  checkOutput("--timeline", values.timeline, [name]);
+}
 
 /** Splits the arguments into a verb and a scenario. A scenario alone means `run`. */
 function readVerb(positionals: readonly string[]) {

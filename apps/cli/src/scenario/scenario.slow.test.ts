@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
+import { parseTimeline } from "@leaderlab/lnd-cluster";
 import { runCommand } from "../run-command.ts";
 import { createFakeTerminal } from "../testing/fake-terminal.ts";
 
@@ -290,4 +291,36 @@ test("a run with split brain says so next to its verdict, although it passes", a
     /^Split brain: two nodes served at once for [\d.]+ s\. .*breaks no invariant/m,
   );
   assert.doesNotMatch((await run("run", file(mine))).out, /Split brain/);
+});
+
+test("--timeline writes the run's events and settings, which replay opens", async () => {
+  const path = join(folder, "run.jsonl");
+  const failing = `${mine}  - never: { kind: killed }\nwatchdog: false\n`;
+  const { ending, out, err } = await run("run", file(failing), "--json", "--timeline", path);
+  assert.deepEqual([ending, err], [{ code: 1 }, ""]);
+  const { header, events } = parseTimeline(readFileSync(path, "utf8"), path);
+  assert.deepEqual(header.options, { sessionTtlSeconds: 3, fence: false, watchdog: false });
+  assert.deepEqual(
+    events.map((event) => JSON.stringify(event)),
+    out.trim().split("\n").slice(0, -1),
+  );
+  const terminal = createFakeTerminal();
+  assert.deepEqual(await runCommand(["replay", "--at=1h", path], terminal), { code: 0 });
+  assert.match(terminal.stdout, /lnd-2 +SERVER_ACTIVE, key 1 of 1/);
+  assert.match((await run("killed-leader", "--timeline", path)).err, /replay --page .*run\.jsonl/);
+});
+
+test("--timeline is refused before the run if there is no single run or no file to write", async () => {
+  const path = join(folder, "refused.jsonl");
+  const refusals = [
+    [[path, "--phases=2"], /--timeline records one run.*--save-worst/],
+    [[path, "--real"], /--timeline cannot be combined with --real.*--compare/],
+    [[file(mine)], /--timeline would replace .*mine\.yaml/],
+    [[join(folder, "missing", "run.jsonl")], /--timeline: .*its folder does not exist/],
+  ] as const;
+  for (const [args, message] of refusals) {
+    const { ending, out, err } = await run("run", file(mine), "--timeline", ...args);
+    assert.deepEqual([ending, out], [{ code: 2 }, ""]);
+    assert.match(err, message);
+  }
 });

@@ -72,7 +72,7 @@ test("what cannot be simulated or replayed is refused with exit code 2", async (
     [["replay"], /expected exactly one file/],
     [["replay", join(folder, "absent")], /cannot read/],
     [["replay", noHeader], /none\.jsonl:1:1: expected a header/],
-    [["replay", live], /live\.jsonl:1:1: this timeline was not simulated/],
+    [["replay", live], /live\.jsonl:1:1: this timeline was not recorded by sim/],
   ] as const) {
     const { ending, err } = await run(...argv);
     assert.deepEqual(ending, { code: 2 }, argv.join(" "));

@@ -12,7 +12,7 @@ import {
   UsageError,
 } from "../command-line/usage-error.ts";
 import { addFolderToError } from "../files/folder-error.ts";
-import { checkTimelineFile, recordTimeline } from "../files/record-timeline.ts";
+import { checkTimelineFile, getTimelineOptions, recordTimeline } from "../files/record-timeline.ts";
 import { findProjectLab, readNamedApi } from "../lab/locate-lab.ts";
 import { version } from "../process/version.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
@@ -48,11 +48,10 @@ export async function runLab(
     lab = await launchLabWith(given, context);
     const { cluster } = lab;
     if (timelinePath !== undefined) {
-      const { sessionTtlSeconds, safeguards } = cluster.snapshot();
       recordTimeline(cluster.timeline, {
         path: timelinePath,
         clock,
-        options: { sessionTtlSeconds, ...safeguards },
+        options: getTimelineOptions(cluster),
         onProblem: warn,
       });
     }

@@ -1,7 +1,7 @@
 import { type ComparisonReport, isReport, parseReport } from "@leaderlab/experiments/comparison";
 import { parseTimeline, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import { type RaceReport, readRaceReport } from "../scene/race-report.ts";
-import type { Safeguards } from "../view/safeguards.ts";
+import { getSafeguards, type Safeguards } from "../view/safeguards.ts";
 
 /** A summary of a parsed timeline file. */
 export interface TimelineSummary {
@@ -31,14 +31,20 @@ export class TimelineBatches {
       return { count: 0, endMs: 0, ttlMs: undefined, comparison: parseReport(text, name) };
     const { events, header } = parseTimeline(text, name);
     this.#events = events;
-    const { sessionTtlSeconds, ttlSeconds, fence, watchdog } = header.options ?? {};
+    const { sessionTtlSeconds, ttlSeconds, fence, watchdog, handover } = header.options ?? {};
     const race = readRaceReport(header.race, events);
     const ttl = sessionTtlSeconds ?? ttlSeconds;
     return {
       count: events.length,
       endMs: events.at(-1)?.atMs ?? 0,
       ttlMs: typeof ttl === "number" ? ttl * 1000 : undefined,
-      ...(typeof fence === "boolean" && { safeguards: { fence, watchdog: watchdog === true } }),
+      ...(typeof fence === "boolean" && {
+        safeguards: getSafeguards({
+          fence,
+          watchdog: watchdog === true,
+          handover: handover === true,
+        }),
+      }),
       ...(race && { race }),
     };
   }

@@ -98,8 +98,8 @@ for (const [name, value] of optionsOutOfRange) {
 }
 
 const invalidHeaders = [
-  ["no schedule", { seed: 1 }, /was not simulated/],
-  ["no seed", { schedule: [] }, /was not simulated/],
+  ["no schedule", { seed: 1 }, /was not recorded by sim/],
+  ["no seed", { schedule: [] }, /was not recorded by sim/],
   ["an empty fault", { seed: 1, options: smallest, schedule: [{}] }, /run.jsonl:1:1: schedule.0: /],
   ["a fractional seed", { seed: 1.5 }, /"seed" is not a whole number/],
   ["a number as its schedule", { schedule: 1 }, /"schedule" is not a list/],

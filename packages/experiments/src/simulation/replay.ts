@@ -57,7 +57,7 @@ export function recordedRun(
   const { seed, schedule } = header;
   if (seed === undefined || schedule === undefined) {
     throw new TimelineFileError(
-      `${name}:1:1: this timeline was not simulated, so it has no seed or schedule to replay. View it with --page or --at.`,
+      `${name}:1:1: this timeline was not recorded by sim, so it has no seed or schedule to rerun. View it with --page or --at.`,
     );
   }
   if (seed < 0) throw new TimelineFileError(`${name}:1:1: "seed" must not be negative`);

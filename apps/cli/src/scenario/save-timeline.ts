@@ -1,0 +1,29 @@
+import { writeOutput } from "@leaderlab/files";
+import { type Cluster, writeTimeline } from "@leaderlab/lnd-cluster";
+import { formatCommand } from "@leaderlab/options";
+import { InputError } from "../command-line/usage-error.ts";
+import { checkTimelineFile, getTimelineOptions } from "../files/record-timeline.ts";
+import { escapeStrings } from "../terminal/escaping-terminal.ts";
+import type { Terminal } from "../terminal/terminal.ts";
+
+/**
+ * Throws an InputError if a timeline cannot be written to `path`. Otherwise, returns the function
+ * that saves it after the run, which reports on standard error and resolves with whether it worked.
+ */
+export function prepareTimelineFile(path: string, isJson: boolean, terminal: Terminal) {
+  const problem = checkTimelineFile(path);
+  if (problem !== undefined) throw new InputError(escapeStrings(problem));
+  return async (cluster: Cluster): Promise<boolean> => {
+    const text = writeTimeline(cluster.timeline.events, { options: getTimelineOptions(cluster) });
+    try {
+      await writeOutput(path, text, terminal.clock);
+    } catch (error) {
+      const reason = escapeStrings((error as Error).message);
+      terminal.err(`leaderlab scenario: the timeline could not be written: ${reason}\n`);
+      return false;
+    }
+    const command = formatCommand(["replay", "--page", path]);
+    if (!isJson) terminal.err(`Saved the timeline. To see it in the web UI:\n  ${command}\n`);
+    return true;
+  };
+}
