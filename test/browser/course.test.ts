@@ -209,12 +209,13 @@ async function checkEnding(page: Page): Promise<void> {
     ...deployment.options,
     deployment.probe,
     deployment.command,
-    "never run in production",
+    "the watchdog and the fence have not run in production",
+    "Should you run a cluster? Probably not.",
     "Postgres crashes or restarts",
     "You predicted 4 of 6",
   ])
     assert.ok(text.includes(expected), expected);
-  assert.doesNotMatch(text, /share|127\.0\.0\.1/i);
+  assert.doesNotMatch(text, /share|you built|127\.0\.0\.1/i);
   assert.ok(await isOnScreen(page.getByRole("region", { name: "What it doesn't survive" })));
   await inEveryLook(page, async (name) => {
     assert.ok(await isOnScreen(page.getByRole("img", { name: "A proxy probes" })), name);

@@ -1,5 +1,5 @@
 /** The likely cause of each observation that ends a drill, and the step that repairs it. */
-import { grantedTtlMs, parseElectionOptions } from "@leaderlab/lnd-timing";
+import { grantedTtlMs, parseElectionOptions, safeguardCaveat } from "@leaderlab/lnd-timing";
 import type { Monitor, Sample } from "./monitor.ts";
 
 export const causes = {
@@ -115,8 +115,7 @@ export const causes = {
   unfenceable: {
     likelyCause:
       "Its data is in etcd, which cannot be fenced. A watchdog does not close this gap, because it is frozen with its host and acts only after lnd has woken too.",
-    repair:
-      "Restart the leader and check its channels, because the woken node may have overwritten one. Kill a frozen node instead of waking it, or move the data to Postgres and add the fence to the watchdog, as docs/guides/one-node-to-cluster.md describes.",
+    repair: `Restart the leader and check its channels, because the woken node may have overwritten one. Kill a frozen node instead of waking it, or move the data to Postgres and add the fence to the watchdog, as docs/guides/one-node-to-cluster.md describes. Note that ${safeguardCaveat}.`,
   },
   inactiveChannel: {
     likelyCause:

@@ -75,6 +75,7 @@ export {
   profiles,
   recommendedProbe,
   recommendedReleases,
+  safeguardCaveat,
   timingAdvice,
 } from "./recommendations.ts";
 export {

@@ -57,9 +57,12 @@ export const listProfileOptions = ({ ttlSeconds, checkSeconds }: Profile) =>
 
 const formatProfile = (profile: Profile) => listProfileOptions(profile).join(" and ");
 
-/** The sentence that recommends each profile. */
+/** The clause that accompanies every recommendation of the watchdog or the fence. */
+export const safeguardCaveat = "the watchdog and the fence have not run in production";
+
+/** The sentences that recommend each profile. */
 export const profileAdvice = {
-  withHandover: `Run lnd on Postgres with the watchdog, its handover and the fence, and set ${formatProfile(profiles.withHandover)}.`,
+  withHandover: `Run lnd on Postgres with the watchdog, its handover and the fence, and set ${formatProfile(profiles.withHandover)}. Note that ${safeguardCaveat}.`,
   withoutHandover: `Without the handover, set ${formatProfile(profiles.withoutHandover)}.`,
 } as const;
 

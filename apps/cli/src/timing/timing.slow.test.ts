@@ -34,7 +34,7 @@ test("the report begins with the watchdog, and then the tested settings and thei
   const [advice = "", worstCase = ""] = out.split("\n\n");
   assert.match(
     advice,
-    /^Run lnd on Postgres with the watchdog.*ttl=45 .*\nWithout the handover, set this:\n/,
+    /^Run lnd on Postgres with the watchdog.*ttl=45 .*have not run in production.*\nWithout the handover, set this:\n/,
   );
   assert.match(advice, /ttl=180\n.*interval=45s\n.*\n.*crash can last 183\.5 s instead of 23\.5 s/);
   assert.doesNotMatch(advice, /Note: (the outage|short outages|simulated)/);

@@ -9,10 +9,6 @@ const long = ["cluster.leader-session-ttl=180", "healthcheck.leader.interval=45s
 const postgres = "db.backend=postgres";
 const [attempts, timeout] = ["healthcheck.leader.attempts", "healthcheck.leader.timeout"];
 
-test("before a form is reviewed, both profiles are recommended", () => {
-  assert.deepEqual(recommendOptions(undefined), { withHandover: short, withoutHandover: long });
-});
-
 for (const [title, lines, withHandover, withoutHandover] of [
   ["lnd's defaults get both profiles", [], short, long],
   ["the profile with the handover needs no change", [postgres, ...short], [], long],

@@ -14,15 +14,14 @@ export type RecommendedOptions = Readonly<Record<keyof typeof profiles, readonly
 
 /**
  * Recommends what `timing --handover` and `timing` do, because an lnd.conf does not show which of
- * them applies. Without settings, it returns both profiles.
+ * them applies.
  */
-export function recommendOptions(settings: TimingSettings | undefined): RecommendedOptions {
+export function recommendOptions(settings: TimingSettings): RecommendedOptions {
   const { withHandover, withoutHandover } = profiles;
-  const guarded =
-    settings && ({ ...settings, database: "postgres", watchdog: true, handover: true } as const);
+  const guarded = { ...settings, database: "postgres", watchdog: true, handover: true } as const;
   const options = listOptions(withHandover, guarded);
   // The handover has been tested only on Postgres.
-  const needsPostgres = settings?.database !== "postgres";
+  const needsPostgres = settings.database !== "postgres";
   return {
     withHandover:
       options.length === 0 && needsPostgres ? listProfileOptions(withHandover) : options,
@@ -30,9 +29,8 @@ export function recommendOptions(settings: TimingSettings | undefined): Recommen
   };
 }
 
-function listOptions(profile: Profile, settings: TimingSettings | undefined): readonly string[] {
+function listOptions(profile: Profile, settings: TimingSettings): readonly string[] {
   const options = listProfileOptions(profile);
-  if (settings === undefined) return options;
   const changes = suggestProfile(settings).changes.map((flag) => flag.replace(/^--/, ""));
   return changes.length === 0 ? [] : [...new Set([...options, ...changes])];
 }

@@ -1,3 +1,4 @@
+import { safeguardCaveat } from "@leaderlab/lnd-timing";
 import {
   basicsLesson,
   corePath,
@@ -105,9 +106,15 @@ function DeployHeading() {
         What to deploy
       </h1>
       <p>
-        The cluster that you built survives the loss of a machine, but adds risks that one node
-        doesn't have. We have tested its parts on real lnd, though not the Kubernetes images, and{" "}
-        <strong>it has never run in production</strong>, so rehearse on a test network first.
+        This cluster has the fixes of all six lessons. We have tested its parts on real lnd, though
+        not the Kubernetes images, but <strong>{safeguardCaveat}</strong>, so rehearse on a test
+        network first.
+      </p>
+      <p>
+        <strong>Should you run a cluster? Probably not.</strong> It resumes payments about a minute
+        after you lose a machine, but adds more to run and new ways to lose a channel. Unless
+        waiting for a repair would cost you more than that, keep one node that restarts
+        automatically, with mirrored disks and backups.
       </p>
     </>
   );

@@ -1,14 +1,15 @@
-import type { TimingSettings } from "@leaderlab/lnd-timing";
+import { safeguardCaveat, type TimingSettings } from "@leaderlab/lnd-timing";
 import { recommendOptions } from "../../src/your-cluster/recommend.ts";
 
-/** What to run and what to set. `settings` is undefined until a form has been reviewed. */
-export function Recommendation({ settings }: { settings: TimingSettings | undefined }) {
+/** What to run and what to set, for the settings that the user has entered. */
+export function Recommendation({ settings }: { settings: TimingSettings }) {
   const { withHandover, withoutHandover } = recommendOptions(settings);
   return (
     <section class="answer recommendation" aria-live="polite">
       <h2>Recommendation</h2>
       <p class="sentence">
-        <strong>Run lnd on Postgres with the watchdog, its handover and the fence.</strong>
+        <strong>Run lnd on Postgres with the watchdog, its handover and the fence.</strong> Note
+        that {safeguardCaveat}.
       </p>
       <dl class="profiles">
         <ProfileOptions title="With the handover" options={withHandover} />

@@ -24,6 +24,15 @@ import { useReview } from "./use-review.ts";
 
 const name = "Your cluster";
 
+/** What each card says until the user's cluster has been simulated. */
+const previews = {
+  recommendation:
+    "Paste your lnd.conf and your probe, or keep the example, and choose “Simulate your cluster”. You then get the settings to change.",
+  probe: "Your probe will run against a node in each state. It should pass only on the leader.",
+  failover: "You will see how long payments are down when the leader stops or crashes.",
+  splitBrain: "You will see whether a partition or a freeze causes split brain, and for how long.",
+};
+
 /** "Your cluster": recommends settings, and answers three questions about the user's lnd.conf and probe. */
 export function YourClusterScreen({ hash }: { hash: string }) {
   const [form, bind] = useFields(readClusterLink(hash));
@@ -47,7 +56,7 @@ export function YourClusterScreen({ hash }: { hash: string }) {
   const tools = (
     <FeedbackButton run={() => copyLink(writeClusterLink(form))}>Copy link</FeedbackButton>
   );
-  const pending = isWorking ? "Simulating…" : "Simulate your cluster to find out.";
+  const pending = (preview: string) => (isWorking ? "Simulating…" : preview);
   return (
     <Screen name={name} layout="your-cluster" title={name} tools={tools}>
       <aside class="panel" aria-label="Settings">
@@ -59,20 +68,26 @@ export function YourClusterScreen({ hash }: { hash: string }) {
             {note}
           </p>
         ))}
-        <Recommendation settings={cluster?.settings} />
+        {cluster ? (
+          <Recommendation settings={cluster.settings} />
+        ) : (
+          <Question text="What should you change?" answer={pending(previews.recommendation)} />
+        )}
         <Question
           text="Does your probe find the leader?"
-          answer={cluster ? answerProbe(cluster.probe) : pending}
+          answer={cluster ? answerProbe(cluster.probe) : pending(previews.probe)}
         >
           {cluster?.probe && <ProbeStates probe={cluster.probe} />}
         </Question>
         <Question
           text="How long is a failover?"
-          answer={cluster ? answerFailover(cluster.settings, cluster.tables) : pending}
+          answer={
+            cluster ? answerFailover(cluster.settings, cluster.tables) : pending(previews.failover)
+          }
         />
         <Question
           text="Can two nodes lead at once, and what prevents that?"
-          answer={cluster ? answerSplitBrain(cluster.settings) : pending}
+          answer={cluster ? answerSplitBrain(cluster.settings) : pending(previews.splitBrain)}
         />
         {cluster && <LeaseSlider settings={cluster.settings} />}
         {cluster && worst && <WorstRun {...worst} />}

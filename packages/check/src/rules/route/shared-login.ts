@@ -1,3 +1,4 @@
+import { safeguardCaveat } from "@leaderlab/lnd-timing";
 import { findSharedLogin, identifyLogin } from "../../facts/route/database-login.ts";
 import { isSuperuser } from "../../facts/route/handover-fence.ts";
 import {
@@ -28,8 +29,7 @@ export const sharedLogin: CheckRule = {
   title: "a Postgres login that cannot be fenced",
   reason:
     "lnd does not check that it still leads when it writes, so an old leader can corrupt a channel. Postgres can refuse such a write, but only if each node has a login of its own. If the checked files install the fence, a shared login, a superuser and a login that `add_node` never gets are mistakes. Only `leaderlab drill` shows that the fence works.",
-  advice:
-    "Give each node its own login, and install the fence and the watchdog as docs/guides/one-node-to-cluster.md describes. Until then, kill a frozen or partitioned leader before it can reach Postgres again.",
+  advice: `Give each node its own login, and install the fence and the watchdog as docs/guides/one-node-to-cluster.md describes. Until then, kill a frozen or partitioned leader before it can reach Postgres again. Note that ${safeguardCaveat}.`,
   example: {
     wrong: "db.postgres.dsn=postgres://lnd@postgres:5432/lnd",
     right: "db.postgres.dsn=postgres://lnd_1@postgres:5432/lnd",

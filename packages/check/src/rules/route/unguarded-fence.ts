@@ -1,3 +1,4 @@
+import { safeguardCaveat } from "@leaderlab/lnd-timing";
 import { listUnguarded, showsItsStart } from "../../facts/route/handover-fence.ts";
 import type { CheckRule } from "../rule.ts";
 
@@ -12,8 +13,7 @@ export const unguardedFence: CheckRule = {
   title: "the fence without the watchdog",
   reason:
     "The fence makes an old leader's database calls fail. That leader can then send its peers an error, on which an LDK peer force closed the channel in runs on real lnd. The watchdog normally kills the old leader first.",
-  advice:
-    "Start every node through watchdog.sh, as docs/guides/one-node-to-cluster.md describes. If you took it out to prove the fence, put it back.",
+  advice: `Start every node through watchdog.sh, as docs/guides/one-node-to-cluster.md describes. If you took it out to prove the fence, put it back. Note that ${safeguardCaveat}.`,
   example: {
     wrong: "ExecStart=/usr/local/bin/lnd",
     right: "ExecStart=/usr/local/bin/watchdog.sh /usr/local/bin/lnd",
