@@ -14,8 +14,8 @@ const freePorts = ["--port=0", "--rest-port=0", "--rpc-port=0"];
 
 let page: Page;
 const button = (name: string | RegExp) => page.getByRole("button", { name, exact: true });
-const payButton = () => button(/^Pay an invoice/);
-const sendButton = () => button(/^Send a test payment/);
+const payButton = () => button(/^Receive a payment/);
+const sendButton = () => button(/^Send a payment/);
 const seeResult = (text: string | RegExp) =>
   page.locator("[data-part=payment-result]").getByText(text).waitFor();
 const row = (text: RegExp) => page.getByRole("row").filter({ hasText: text });
@@ -68,8 +68,16 @@ describe("the Develop view's one-click payments", options, () => {
 
   test("an open invoice is paid instead of a new one", async () => {
     await post("invoices", { payee: "lnd", satoshis: 2100, memo: "Order 1" });
-    await button(/^Pay an invoice.*2,100 sat for “Order 1”/).click();
+    await button(/^Receive a payment.*2,100 sat for “Order 1”/).click();
     await seeResult(/^Paid 2,100 sat for “Order 1”/);
+  });
+
+  test("an invoice that cannot be paid does not block the next payment", async () => {
+    await post("invoices", { payee: "lnd", satoshis: 2200, memo: "Order 2" });
+    await post("invoices", { payee: "lnd", satoshis: 900_000_000, memo: "Too large" });
+    await button(/^Receive a payment.*“Too large”/).click();
+    await button(/^Receive a payment.*“Order 2”/).click();
+    await seeResult(/^Paid 2,200 sat for “Order 2”/);
   });
 
   test("an invoice for a fraction of a satoshi is paid in full", async () => {
@@ -77,7 +85,7 @@ describe("the Develop view's one-click payments", options, () => {
     const at = { restPort: Number(restAddress.split(":").at(-1)), rpcPort: 0 };
     const macaroon = readFileSync(macaroonPath, "hex");
     await rest(at, "/v1/invoices", { method: "POST", macaroon, body: { value_msat: 1500 } });
-    await button(/^Pay an invoice 1\.5 sat/).click();
+    await button(/^Receive a payment 1\.5 sat/).click();
     await seeResult(/^Paid 1\.5 sat/);
   });
 

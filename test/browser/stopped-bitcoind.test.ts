@@ -21,14 +21,14 @@ test(
     await button(/^Node lnd-1: no bitcoind/).waitFor();
     assert.doesNotMatch(await page.innerText("main"), /Ready/);
 
-    await button(/^Send a test payment/).click();
+    await button(/^Send a payment/).click();
     await page.getByText("lnd-1 cannot pay while bitcoind is stopped.").waitFor();
-    await button(/^Pay an invoice/).click();
+    await button(/^Receive a payment/).click();
     await page.getByText(/^Paid .*alice → lnd-1/).waitFor();
 
     await button(/^Start bitcoind/).click();
     await button(/^Node lnd-1: ready/).waitFor();
-    await button(/^Send a test payment/).click();
+    await button(/^Send a payment/).click();
     await page.getByText(/^Paid .*lnd-1 → alice/).waitFor();
 
     await page.getByRole("link", { name: "Live" }).click();

@@ -103,3 +103,14 @@ test("a node that does not serve is named, with what to do about it", () => {
   const { problem = "" } = planOutgoingPayment(createLab({ lnd: active, bob: null }));
   assert.match(problem, /^bob is stopped/);
 });
+
+test("an invoice whose payment has failed gives way to the next, except a test invoice", () => {
+  const invoices = [
+    invoice("test", { memo: "Test invoice" }),
+    invoice("order", { unixMs: 1 }),
+    invoice("too large", { unixMs: 2, satoshis: 1e9 }),
+  ];
+  const lab = createLab({ lnd: active, bob: active }, { invoices });
+  assert.equal(planIncomingPayment(lab, ["too large"]).invoice, "order");
+  assert.equal(planIncomingPayment(lab, ["too large", "order", "test"]).invoice, "test");
+});

@@ -8,6 +8,8 @@ import { lacksBitcoind, type NetworkView, type NodeView } from "./network-view.t
 
 /** The amount of a new invoice, and what is paid for an invoice that has no amount. */
 const testSatoshis = 10_000;
+/** The memo of a new invoice for a peer to pay. */
+const testMemo = "Test invoice";
 
 /** A payment that one click makes. */
 export interface PaymentPlan {
@@ -33,9 +35,20 @@ export interface PaymentContext {
   readonly appNode: string;
 }
 
-/** Plans for a peer to pay the newest open invoice of the app's node, or else a new one. */
-export function planIncomingPayment({ view, network, appNode }: PaymentContext): PaymentPlan {
-  const open = findOpenInvoice(network.invoices, appNode);
+/**
+ * Plans for a peer to pay the newest open invoice of the app's node, or else a new one. It passes
+ * over the invoices in `failed`, so that one that cannot be paid does not block the others. A test
+ * invoice is tried again, because a new one would fail in the same way.
+ */
+export function planIncomingPayment(
+  { view, network, appNode }: PaymentContext,
+  failed: readonly string[] = [],
+): PaymentPlan {
+  const candidates = network.invoices.filter(
+    ({ invoice, memo, satoshis }) =>
+      !failed.includes(invoice) || (memo === testMemo && satoshis === testSatoshis),
+  );
+  const open = findOpenInvoice(candidates, appNode);
   const lacksPayer = network.nodes.length < 2 && !network.allowsDirectPayments;
   const noPayer = "This lab has no peer to pay it. Click “Add a node”, and try again.";
   return {
@@ -43,7 +56,7 @@ export function planIncomingPayment({ view, network, appNode }: PaymentContext):
     to: appNode,
     satoshis: open?.satoshis ?? testSatoshis,
     needsAmount: open?.satoshis === null,
-    memo: open?.memo ?? "Test invoice",
+    memo: open?.memo ?? testMemo,
     invoice: open?.invoice,
     problem:
       explainNotReady(view.nodes[0]) ??

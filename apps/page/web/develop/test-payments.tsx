@@ -40,8 +40,8 @@ export function TestPayments() {
   return (
     <>
       <div class="test-payments">
-        {renderButton("incoming", "Pay an invoice", terms)}
-        {renderButton("outgoing", "Send a test payment", `${amount(outgoing)} to ${payee}`)}
+        {renderButton("incoming", "Receive a payment", terms)}
+        {renderButton("outgoing", "Send a payment", `${amount(outgoing)} to ${payee}`)}
       </div>
       <div class="payment-result" data-part="payment-result">
         <ActionResult action={result}>
@@ -66,7 +66,8 @@ function useTestPayments() {
   const action = useLabAction();
   const [attempt, setAttempt] = useState<PaymentPlan>();
   const [refused, setRefused] = useState<Direction>();
-  const plans = { incoming: planIncomingPayment(lab), outgoing: planOutgoingPayment(lab) };
+  const [failed, setFailed] = useState<readonly string[]>([]);
+  const plans = { incoming: planIncomingPayment(lab, failed), outgoing: planOutgoingPayment(lab) };
   // A refusal is read from the current plan, so that it disappears with its cause.
   const problem = refused && plans[refused].problem;
   useLayoutEffect(() => {
@@ -82,7 +83,12 @@ function useTestPayments() {
         : { invoice: plan.invoice, payee: to };
     setAttempt({ ...plan, invoice, to: to ?? payee ?? undefined });
     const order = { invoice, from, satoshis: needsAmount ? satoshis : undefined };
-    return describePayment(await payInvoice(order, lab.connections));
+    try {
+      return describePayment(await payInvoice(order, lab.connections));
+    } catch (error) {
+      setFailed((earlier) => [...earlier, invoice]);
+      throw error;
+    }
   };
   const start = (direction: Direction) => {
     if (action.isBusy) return;

@@ -27,7 +27,7 @@ const fullLength = 100;
 const emptyTexts: Readonly<Record<keyof ActivityTabs, string>> = {
   latest: "Your app’s invoices, payments and deposits will appear here.",
   invoices: "No invoices yet. When your app adds one, you can pay it here.",
-  payments: "No payments yet. Send a test payment, or create an invoice for your app to pay.",
+  payments: "No payments yet. Send a payment, or create an invoice for your app to pay.",
 };
 
 /** The lists of the app's invoices, payments and calls, with the forms that act on them. */
