@@ -187,11 +187,21 @@ async function playQuestion(
   });
 }
 
+/** Checks that a phone shows the diagram's first node without scrolling. */
+async function assertDiagramOnPhone(page: Page): Promise<void> {
+  await onEveryScreen(page, laptop, async ({ isPhone }) => {
+    const node = page.locator(".small-mechanism [data-node]").first();
+    if (isPhone) assert.ok(await isAboveButtons(node), page.url());
+  });
+}
+
 /** Takes the solution of the lesson whose verdict is shown. It adds the path's next part. */
 async function solve(page: Page, partCount: number): Promise<void> {
   await page.locator("[data-part=next-step]", { hasText: "Now fix it" }).click();
+  await assertDiagramOnPhone(page);
   await button(page, "Show a solution").click();
   await announced(page, "Solved.");
+  await assertDiagramOnPhone(page);
   assert.equal(await page.locator(".parts-so-far .cluster-part").count(), partCount);
   const text = await page.locator(".step-text").innerText();
   for (const { part } of coreQuestions.slice(partCount).filter(({ part }) => !part.includes(" ")))

@@ -32,6 +32,7 @@ describeInLooks("Your cluster", (look) => {
     const probe = encodeURIComponent("lncli state | grep -q ACTIVE");
     await page.goto(`${site.url}#cluster&probe=${probe}&conf=alias=mine%0Acluster.ttl=15`);
     await page.getByText("lnd rejects line 2").waitFor();
+    assert.doesNotMatch(await page.locator("main").innerText(), /watchdog|fence/);
     await page.keyboard.insertText(
       "cluster.enable-leader-election=1\ncluster.leader-session-ttl=30",
     );
@@ -74,7 +75,7 @@ describeInLooks("Your cluster", (look) => {
     test("it begins with the recommendation", async () => {
       assert.match(
         await page.locator("main > :first-child").innerText(),
-        /^Recommendation.*the fence.*are already the tested ones.*ttl=180/s,
+        /^Recommendation.*the fence.*have not run in production.*are already the tested ones.*ttl=180/s,
       );
     });
 

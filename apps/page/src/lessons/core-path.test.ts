@@ -81,6 +81,7 @@ test("the path takes at most 15 minutes, with its fixes and its ending", () => {
         change.label,
         ...("choices" in change ? change.choices.map((choice) => readChoice(choice).says) : []),
       ]),
+      task.result,
       task.cost,
     ]),
   ];
@@ -92,4 +93,13 @@ test("the path takes at most 15 minutes, with its fixes and its ending", () => {
     momentCount * secondsPerMoment +
     questions.length * (secondsPerGuess + secondsPerFix);
   assert.ok(seconds <= 15 * 60, `${seconds} s`);
+});
+
+test("no choice of a task gives itself away by naming the part that its lesson adds", () => {
+  for (const { part, task } of questions) {
+    const labels = Object.values(task.change).flatMap((change) =>
+      "choices" in change ? change.choices.map((choice) => readChoice(choice).says) : [],
+    );
+    assert.doesNotMatch(labels.join("\n"), new RegExp(part, "i"));
+  }
 });

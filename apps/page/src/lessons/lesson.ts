@@ -119,6 +119,11 @@ const taskSchema = z.strictObject({
   solution: z
     .record(z.string(), z.union([z.string(), z.int()]))
     .describe("choices that meet every goal, checked by tests"),
+  result: z
+    .string()
+    .min(1)
+    .exactOptional()
+    .describe("the headline of a solved task, which may name the fix"),
   cost: z.string().min(1).exactOptional().describe("the trade-off of the solution"),
   hidesBars: z
     .boolean()

@@ -106,9 +106,8 @@ function DeployHeading() {
         What to deploy
       </h1>
       <p>
-        This cluster has the fixes of all six lessons. We have tested its parts on real lnd, though
-        not the Kubernetes images, but <strong>{safeguardCaveat}</strong>, so rehearse on a test
-        network first.
+        We have tested this cluster's parts on real lnd, except the Kubernetes images, but{" "}
+        <strong>{safeguardCaveat}</strong>. Rehearse on a test network first.
       </p>
       <p>
         <strong>Should you run a cluster? Probably not.</strong> It resumes payments about a minute

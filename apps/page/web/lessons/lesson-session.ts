@@ -44,6 +44,11 @@ export class LessonSession extends QuestionSession {
     return this.lesson.moments.flatMap(({ shows = {} }) => Object.keys(shows));
   }
 
+  /** It describes the end of a solved run, so it gives way while the reader looks at an earlier time. */
+  override get result(): string | undefined {
+    return this.phase === "solved" && !this.player.isPast ? this.lesson.task.result : undefined;
+  }
+
   /** Whether the displayed run meets every goal. */
   get isSolved(): boolean {
     return this.displayedRun?.pass.every(({ problem }) => problem === undefined) ?? false;

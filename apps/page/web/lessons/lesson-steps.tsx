@@ -8,7 +8,7 @@ import type { LessonSession } from "./lesson-session.ts";
 import { Prose, Unbroken } from "./prose.tsx";
 import { QuestionStep } from "./question-steps.tsx";
 import { SmallLanes } from "./small-lanes.tsx";
-import { Step, type StepButton } from "./step.tsx";
+import { Step, type StepButton, StepDiagram } from "./step.tsx";
 import { useStepLayout } from "./step-context.ts";
 import { ChosenSettings, Goals, OwnSettings, TaskSettings } from "./task-form.tsx";
 
@@ -81,6 +81,7 @@ function RepairStep({ session, lanes }: LessonStepProps) {
       )}
       <Goals results={displayedRun?.pass ?? []} />
       <TaskSettings session={session} />
+      <StepDiagram />
       {hasRoom && (
         <>
           {hasTried && <RerunComparison session={session} />}
@@ -124,17 +125,29 @@ function RerunStep({ session, lanes }: LessonStepProps) {
 /** The final step. Advice and commands appear only here, because they give away the fix. */
 function SolvedStep({ session, lanes }: LessonStepProps) {
   const { lesson, displayedRun } = session;
-  const { cost } = lesson.task;
+  const { cost, result } = lesson.task;
+  const isPhone = useStepLayout() === "phone";
   const isOnPath = corePath.includes(lesson.lesson);
+  const changes = (
+    <>
+      <ChosenSettings session={session} />
+      <RerunComparison session={session} />
+    </>
+  );
   return (
     <Step
-      heading={<strong class="right">Solved.</strong>}
+      heading={
+        <>
+          <strong class="right">Solved.</strong> {isPhone && result && <Unbroken text={result} />}
+        </>
+      }
       next={nextLessonButton(session)}
       others={[{ caption: "Try other settings", onClick: () => session.goTo("repair") }]}
     >
-      <ChosenSettings session={session} />
-      <RerunComparison session={session} />
+      {!isPhone && changes}
       <Goals results={displayedRun?.pass ?? []} />
+      <StepDiagram />
+      {isPhone && changes}
       {cost && (
         <p class="problem cost">
           <strong>Trade-off: </strong>

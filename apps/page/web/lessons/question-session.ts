@@ -50,6 +50,11 @@ export class QuestionSession extends Store {
     return this.displayedRun?.stopMs ?? 0;
   }
 
+  /** The sentence that takes the place of the run's own headline, if any. */
+  get result(): string | undefined {
+    return undefined;
+  }
+
   get isCorrect(): boolean {
     return isCorrectGuess(this.prompt, this.guess, this.run?.answer);
   }

@@ -81,9 +81,12 @@ interface SessionStageProps {
 }
 
 function SessionStage({ session, playback, ttlMs, children }: SessionStageProps) {
-  const { player, phase, parts } = session;
+  const { player, phase, parts, result } = session;
   const { selected, select } = useSelection(player);
-  const headline = headlineAtCursor(player);
+  const headline =
+    result === undefined
+      ? headlineAtCursor(player)
+      : { title: result, detail: "", isProblem: false };
   const isGuessing = phase === "guess";
   const choose = (node: string) => {
     select(node);

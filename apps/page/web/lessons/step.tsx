@@ -42,8 +42,8 @@ export function Step(props: StepProps) {
   useShortcuts({ N: shortcutButton?.onClick });
   const isOnStage = narration !== undefined && layout !== "phone";
   const isButtonOnStage = isOnStage && layout === "panel";
-  // The choices of a task matter more than the diagram of the run that is to be fixed.
-  const isDiagramLast = phase === "repair" || phase === "solved";
+  // The steps of a task place the diagram themselves, with `StepDiagram`.
+  const placesDiagram = phase === "repair" || phase === "solved";
   const heading = <StepHeading {...props} as={isOnStage || layout === "phone" ? "h1" : "h2"} />;
   const mainButton = (
     <button type="submit" form="step" class="main" data-part="next-step" disabled={!next.onClick}>
@@ -69,9 +69,8 @@ export function Step(props: StepProps) {
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: The keyboard must be able to scroll it. */}
       <div class="step-text" tabIndex={0}>
         {!isOnStage && heading}
-        {!isDiagramLast && diagram}
+        {!placesDiagram && diagram}
         {children}
-        {isDiagramLast && diagram}
       </div>
       <div class="step-buttons">
         {!isButtonOnStage && mainButton}
@@ -84,6 +83,11 @@ export function Step(props: StepProps) {
       </div>
     </Form>
   );
+}
+
+/** The diagram, on a phone. The other layouts have it on their stage. */
+export function StepDiagram() {
+  return useContext(StepContext).diagram;
 }
 
 function StepHeading({ as: Tag, heading, narration, lead }: StepProps & { as: "h1" | "h2" }) {

@@ -24,11 +24,13 @@ export function PaymentMarks(
   const visible = visibleItems(inRange, ({ fromMs }) => Math.max(fromMs, scale.fromMs), scale);
   return visible.map((payment, index) => {
     const { fromMs, toMs = presentMs } = payment;
-    const outcome = paymentStatus(payment, presentMs);
+    const status = paymentStatus(payment, presentMs);
     const isRepeat =
-      outcome === "failed" && isAlreadyPaid(payment, payments.slice(0, payments.indexOf(payment)));
-    const status = isRepeat ? "already paid" : outcome;
-    const caption = `${describePayment(payment)}${status === "settled" ? "" : `, ${status}`}`;
+      status === "failed" && isAlreadyPaid(payment, payments.slice(0, payments.indexOf(payment)));
+    // A refused repeat moves no money, so its caption has no amount.
+    const caption = isRepeat
+      ? "retry refused: already paid"
+      : `${describePayment(payment)}${status === "settled" ? "" : `, ${status}`}`;
     const [start, end] = [x(fromMs), x(toMs)];
     const width = caption.length * characterWidth + 18;
     const captionX = end - start > width ? start : end;
@@ -40,7 +42,7 @@ export function PaymentMarks(
         <rect x={start} y={y} width={end - start < 2 ? 0 : end - start} height={20} rx={3} />
         {status === "settled" && <circle cx={end} cy={y + 10} r={5.5} />}
         {isRepeat && <circle cx={end} cy={y + 10} r={2.5} />}
-        {status === "failed" && (
+        {status === "failed" && !isRepeat && (
           <path d={`M${end - 5} ${y + 5}l10 10m0 -10l-10 10`} class="mark bad-mark" />
         )}
         {hasRoom && <Label x={captionX + 11} y={y + 15} class="small" text={caption} />}

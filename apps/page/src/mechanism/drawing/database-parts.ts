@@ -21,7 +21,7 @@ export interface DatabaseBox extends ServiceBox {
 const accessCaptions = {
   writing: "can write",
   blocked: "cut off",
-  frozen: "frozen",
+  frozen: "writes on hold",
   fenced: "fenced out",
   landed: "late write landed",
   refused: "refused by the fence",

@@ -69,7 +69,7 @@ export interface LndDrawing {
     | undefined;
   readonly memberLinks: readonly MemberLink[];
   readonly database: DatabaseBox | undefined;
-  /** What a lesson draws behind the database: a channel, and the peer that the nodes pay. */
+  /** The peer that the nodes pay in a lesson, preceded by its channel if the lesson draws that. */
   readonly peers: readonly ServiceBox[];
 }
 

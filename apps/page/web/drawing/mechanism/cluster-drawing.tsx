@@ -17,6 +17,11 @@ export function ClusterDrawing({
   const { clients, rows, etcd, database, peers, others, otherMembers } = drawing;
   const named = Object.keys(useContext(MomentContext).shows);
   const hidesKeepAlives = named.length > 0 && !named.some((part) => part.endsWith(".keepAlive"));
+  // A channel joins its peer to the nodes, so both are drawn on the side without the database.
+  const hasChannel = peers.some(({ shows }) => shows === "channel");
+  const peerBoxes = peers.map((peer) => (
+    <TitledBox key={peer.shows} part={peer} class="service-box" aria-hidden="true" />
+  ));
   const memberLinks = drawing.memberLinks.filter(({ isPartitioned }) => onLink || isPartitioned);
   return (
     <DrawingRegion sentences={describeDrawing(drawing)}>
@@ -33,6 +38,7 @@ export function ClusterDrawing({
         style={{ "--rows": rows.length }}
       >
         {clients && <TitledBox part={clients} class="service-box clients" aria-hidden="true" />}
+        {hasChannel && <div class="channel-side">{peerBoxes}</div>}
         <div class="mechanism-row headings" aria-hidden="true">
           {rows.some(({ probe }) => probe) && <span class="probes-title">readiness probe</span>}
           <span class="nodes-title">{drawing.nodesTitle}</span>
@@ -70,9 +76,7 @@ export function ClusterDrawing({
         {database && (
           <div class="stores">
             <Database part={database} canOpen={drawing.isWhole} />
-            {peers.map((peer) => (
-              <TitledBox key={peer.shows} part={peer} class="service-box" aria-hidden="true" />
-            ))}
+            {!hasChannel && peerBoxes}
           </div>
         )}
       </div>
