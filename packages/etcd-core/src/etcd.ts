@@ -116,9 +116,10 @@ export interface Etcd {
   leaseGrant(id: LeaseId, ttlSeconds: number): LeaseGrantResponse;
   /**
    * Revokes a lease and deletes its keys in one revision, in ascending order. Throws
-   * `leaseNotFound`.
+   * `leaseNotFound`. A server passes `origin` for a client's request, so that a wrapper can tell it
+   * from the revocation of an expired lease. It has no other effect.
    */
-  leaseRevoke(id: LeaseId): void;
+  leaseRevoke(id: LeaseId, origin?: "client"): void;
   /** Renews a lease and returns its TTL in seconds; 0 for a lease that does not exist. */
   leaseKeepAlive(id: LeaseId): number;
   /** Returns a lease's remaining TTL, which is -1 if it does not exist. */

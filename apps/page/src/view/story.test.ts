@@ -228,7 +228,7 @@ test("an operator's steps are actions, and a key that they remove did not expire
   assert.equal(lineOf(revoked), "> An operator revokes the lease of lnd-1");
   assert.equal(
     lineOf({ kind: "leaseExpired", node: "lnd-1", lease: "lnd-1", removedBy: "revokeLease" }),
-    "! lnd-1 lost its election key",
+    "! lnd-1's lease was revoked; etcd deleted its key",
   );
   assert.equal(lineOf({ kind: "etcdPaused" }), "> etcd is frozen");
   assert.equal(lineOf({ kind: "postgresStopped" }), "> Postgres is down");

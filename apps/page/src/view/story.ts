@@ -252,6 +252,8 @@ const healingCaptions: Partial<Record<FaultSpec["kind"], string>> = {
 
 function describeKeyLoss(node: string, removedBy: string | undefined): Description {
   if (removedBy === "watchdog") return [`${node}'s watchdog revoked its lease`];
+  if (removedBy === "revokeLease")
+    return [`${node}'s lease was revoked; etcd deleted its key`, "problem"];
   return removedBy === undefined
     ? [`${node}'s lease expired; etcd deleted its key`, "problem"]
     : [`${node} lost its election key`, "problem"];

@@ -2,6 +2,7 @@ import type { ClusterRuntime, ManagedEtcd } from "../runtimes/cluster-runtime.ts
 import type { EtcdEndpoint } from "../runtimes/node-flags.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { KeyRemoval } from "../timeline/timeline-event.ts";
+import type { ClientRevocations } from "./client-revocations.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { type ElectionKey, ElectionQueue } from "./election-queue.ts";
 
@@ -11,6 +12,7 @@ export interface ElectionObserverDeps {
   /** The built-in etcd. Undefined when the cluster uses an external one. */
   readonly etcd: ManagedEtcd | undefined;
   readonly nodes: readonly ClusterNode[];
+  readonly revocations: ClientRevocations;
   /** The election's key prefix, including the namespace. */
   readonly electionPrefix: string;
 }
@@ -78,8 +80,9 @@ export class ElectionObserver {
     this.#keyRemovals.set(lease, cause);
   }
 
-  /** A deletion counts as a lease expiry unless the holder resigned. */
-  #recordKeyChange(change: "added" | "updated" | "removed", { lease, id }: ElectionKey): void {
+  /** A deletion counts as a lease expiry unless the holder resigned, or another cause is known. */
+  #recordKeyChange(change: "added" | "updated" | "removed", key: ElectionKey): void {
+    const { lease, id } = key;
     const { timeline, nodes } = this.#deps;
     const node = this.#leaseHolders.get(lease) ?? id;
     if (change === "added") timeline.append({ kind: "queued", node, lease });
@@ -89,9 +92,19 @@ export class ElectionObserver {
       this.#keyRemovals.get(lease) ?? (handover?.hasRevoked(lease) ? "watchdog" : undefined);
     if (removedBy !== undefined) timeline.append({ kind: "leaseExpired", node, lease, removedBy });
     else if (!this.#hasResigned(node, lease))
-      timeline.append({ kind: "leaseExpired", node, lease });
+      timeline.append({ kind: "leaseExpired", node, lease, ...this.#findClientRemoval(key) });
     this.#keyRemovals.delete(lease);
     this.#leaseHolders.delete(lease);
+  }
+
+  /** Says how a client such as etcdctl removed a key, if one did. Only the built-in etcd can tell. */
+  #findClientRemoval({ leaseId }: ElectionKey): { removedBy: KeyRemoval } | undefined {
+    const { etcd, revocations } = this.#deps;
+    if (revocations.has(leaseId)) return { removedBy: "revokeLease" };
+    // With several members, the leader may still list a lease whose expiry has been committed.
+    const isSingleServer = etcd?.store !== undefined && etcd.members === undefined;
+    const hasLease = isSingleServer && etcd.leaseRemainingMs(leaseId) !== undefined;
+    return hasLease ? { removedBy: "deleteKey" } : undefined;
   }
 
   /**

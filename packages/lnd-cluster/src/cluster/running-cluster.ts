@@ -19,6 +19,7 @@ import { measureFailovers } from "../timeline/failovers.ts";
 import type { InvariantChecks } from "../timeline/invariant-table.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { AdminAction } from "./admin-action.ts";
+import type { ClientRevocations } from "./client-revocations.ts";
 import type { Cluster } from "./cluster-api.ts";
 import { createClusterCounterparty } from "./cluster-counterparty.ts";
 import type { ClusterNode } from "./cluster-node.ts";
@@ -62,6 +63,7 @@ export interface RunningClusterDeps {
   readonly safeguards: NonNullable<ClusterSnapshot["safeguards"]>;
   /** Whether to watch the election keys with an etcd client. */
   readonly watchesElection: boolean;
+  readonly revocations: ClientRevocations;
   /** How often each invariant has been exercised. */
   readonly checks: InvariantChecks;
 }

@@ -30,6 +30,7 @@ import { type DatabaseChoice, type EtcdEndpoint, hasElection } from "../runtimes
 import type { ProxySettings } from "../runtimes/runtime-proxy.ts";
 import type { InvariantChecks } from "../timeline/invariant-table.ts";
 import { createTimeline, type Timeline } from "../timeline/timeline.ts";
+import { ClientRevocations } from "./client-revocations.ts";
 import type { Cluster } from "./cluster-api.ts";
 import { ClusterNode } from "./cluster-node.ts";
 import { ClusterPeers, type PeerSettings } from "./cluster-peers.ts";
@@ -165,7 +166,9 @@ export async function startClusterOn(
   const checkOptions = { timeline, prefix, nodes: () => nodes, checks };
   const checker = checkInvariants(checkOptions);
   settings.checkFromOutside?.(checkOptions);
-  const wrapCore = (core: Etcd) => checker(exposeCore(core, options, settings));
+  const revocations = new ClientRevocations();
+  const wrapCore = (core: Etcd) =>
+    revocations.wrapCore(checker(exposeCore(core, options, settings)));
   const retention = createHistoryRetention(() => nodes, sessionTtlSeconds);
   const etcdOptions = { runtime, timeline, retention, wrapCore, members: options.etcdMembers ?? 1 };
   const etcd = externalEndpoints === undefined ? await startManagedEtcd(etcdOptions) : undefined;
@@ -205,6 +208,7 @@ export async function startClusterOn(
       sessionTtlSeconds,
       safeguards: listSafeguards(options),
       watchesElection,
+      revocations,
       checks,
     });
     if (options.proxy !== undefined) await cluster.openProxy(options.proxy);

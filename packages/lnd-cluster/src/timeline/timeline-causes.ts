@@ -112,10 +112,13 @@ const rules: { readonly [kind: string]: Rule } = {
   etcdStarted: (_event, { etcdStopped }) => etcdStopped,
   faultUndone: ({ fault = "" }, { faults }) => faults.get(fault),
   leaseExpired: (event, history) => {
-    const { problem } = getLeaseOwner(event, history);
+    const { problem, campaigning } = getLeaseOwner(event, history);
     if (event.removedBy === undefined)
       return latest(problem, history.etcdStopped, history.memberProblem);
-    return event.removedBy === "watchdog" ? problem : history.keyRemoval;
+    if (event.removedBy === "watchdog") return problem;
+    // An outside client leaves no event, so the latest step may have removed another key.
+    const step = ifAfter(history.keyRemoval, campaigning);
+    return (step?.owner ?? event.node) === event.node ? step : undefined;
   },
   callEnded: ({ call = 0 }, { nodeCalls }) => nodeCalls.get(call),
   memberStopped: (_event, { injected }) => injected,

@@ -8,7 +8,7 @@ import type { Store } from "../../storage/store.ts";
 // not keep the calls alive.
 const applyGrant = (id: bigint, ttlSeconds: number) => (core: Etcd) =>
   core.leaseGrant(id, ttlSeconds);
-const applyRevoke = (id: bigint) => (core: Etcd) => core.leaseRevoke(id);
+const applyRevoke = (id: bigint) => (core: Etcd) => core.leaseRevoke(id, "client");
 
 /** Creates etcd's Lease service. */
 export function createLeaseService(store: Store): Implementation {

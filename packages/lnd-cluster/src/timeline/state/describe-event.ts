@@ -164,6 +164,7 @@ function describeNode(event: NodeEvent): EventWords | undefined {
       return line(`not simulated: ${event.message}`, "bad");
     case "leaseExpired":
       if (event.removedBy === "watchdog") return line("lease revoked by its watchdog");
+      if (event.removedBy === "revokeLease") return line("lease revoked", "bad");
       return line(event.removedBy === undefined ? "lease expired" : "lost its election key", "bad");
     case "callSent":
       return line(`a client calls ${event.method}`, "dim");
