@@ -39,6 +39,12 @@ interface RouteProps {
   readonly onOpen: (target: Partial<Visit>) => void;
 }
 
+/** What the views that need a lab say on a static host. */
+const noLabAdvice = new Map([
+  ["#develop", `The Develop view needs a running lab. Start one with: ${program} up --dir .lab`],
+  ["#live", `The Live view needs a running lab. Start one with: ${program} up`],
+]);
+
 /** Chooses the screen for a visit. */
 export function Route({ visit, course, simulatedRun, onOpen }: RouteProps) {
   const { number: key, file, teaser, error } = visit;
@@ -78,14 +84,9 @@ export function Route({ visit, course, simulatedRun, onOpen }: RouteProps) {
   const isCourseHome = hash === "" || hash === "#lessons" || kind === "score";
   if (isCourseHome)
     return <CourseScreen key={key} course={course} friendsScore={parseScore(name)} />;
-  if (hash === "#develop") {
-    const advice = `The Develop view needs a running lab. Start one with: ${program} up --dir .lab`;
-    return apiAddress === undefined ? (
-      <ErrorScreen message={advice} />
-    ) : (
-      <DevelopScreen key={key} />
-    );
-  }
+  const advice = apiAddress === undefined ? noLabAdvice.get(hash) : undefined;
+  if (advice !== undefined) return <ErrorScreen message={advice} />;
+  if (hash === "#develop") return <DevelopScreen key={key} />;
   if (hash === "#live") return <LiveScreen key={key} />;
   const question = readQuestionLink(hash);
   if (question !== undefined) return <LinkedQuestionScreen key={key} question={question} />;

@@ -63,7 +63,7 @@ export class LiveRun extends Store implements RunSource {
   /** Loads the timeline so far, and follows new events until the signal aborts. */
   async start(signal: AbortSignal): Promise<void> {
     await this.#loadTimeline(signal);
-    if (apiAddress === undefined || signal.aborted) return;
+    if (signal.aborted) return;
     document.addEventListener("visibilitychange", () => this.#follow(signal), { signal });
     signal.addEventListener("abort", () => this.#eventSource?.close());
     this.#follow(signal);
@@ -102,10 +102,7 @@ export class LiveRun extends Store implements RunSource {
   }
 
   #goOffline(): void {
-    this.problem =
-      apiAddress === undefined
-        ? `This page isn't served by a running lab. Start one with \`${program} up\`.`
-        : offlineMessage;
+    this.problem = offlineMessage;
     this.player.isOffline = true;
     this.notify();
   }
