@@ -1,12 +1,13 @@
 /**
- * `npm run pictures` takes the screenshots in docs/pictures. It needs Chromium, and dist/site from
- * `npm run build`.
+ * `npm run pictures` takes the screenshots in docs/pictures, and compresses them because the npm
+ * package includes them. It needs Chromium, and dist/site from `npm run build`.
  */
 import assert from "node:assert/strict";
-import { mkdirSync } from "node:fs";
+import { mkdirSync, readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { openPage } from "../test/harness/browser.ts";
 import { serveFolder } from "../test/harness/static-server.ts";
+import { compressPng } from "./pictures/compress-png.ts";
 import { photographDevelop, photographPlayground } from "./pictures/live-labs.ts";
 
 const folder = fileURLToPath(new URL("../docs/pictures/", import.meta.url));
@@ -29,6 +30,7 @@ await page.locator("[data-part=worst-run]").waitFor({ timeout: 300_000 });
 await page.screenshot({ path: `${folder}your-cluster.png` });
 await photographPlayground(`${folder}playground.png`);
 await photographDevelop(`${folder}develop.png`);
+for (const name of readdirSync(folder)) if (name.endsWith(".png")) compressPng(folder + name);
 
 /** Takes only the diagram, in its narrow layout, so that its text stays readable on a phone. */
 async function photographDiagram(url: string, path: string): Promise<void> {
