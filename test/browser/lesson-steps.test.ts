@@ -131,7 +131,7 @@ describeInLooks("learning on the page", (look) => {
         .fill(
           "cluster.leader-session-ttl=30\r\n[healthcheck]\r\nhealthcheck.leader.interval=10s\r\n",
         );
-      await button(page, "a watchdog").click();
+      await button(page, "killed by a script").click();
       await button(page, "Run again").click();
       await announced(page, "Solved.");
       assert.equal(await readProgress(page), "{}", "the question on the core path is still open");

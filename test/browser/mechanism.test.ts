@@ -122,7 +122,7 @@ describe("the drawing of a cluster", needs(parts.chromium), () => {
       "lnd-2 is not emphasized",
       "lnd-2.leaderCheck is hidden or scrolled away",
       "lnd-2.backoff is not drawn",
-      ...["lnd-1.watchdog", "lnd-1.value", "channel", "alice"].map(
+      ...["channel", "alice", "lnd-1.watchdog", "lnd-1.value"].map(
         (part) => `${part} is emphasized, but not named`,
       ),
     ]);
