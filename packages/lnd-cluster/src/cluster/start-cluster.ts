@@ -162,13 +162,8 @@ export async function startClusterOn(
   const { backend, fence } = chooseStorage(options);
   const prefix = `${options.namespace ?? ""}${options.electionPrefix ?? defaultElectionPrefix}`;
   const nodes: ClusterNode[] = [];
-  const checks: InvariantChecks = {};
-  const checkOptions = { timeline, prefix, nodes: () => nodes, checks };
-  const checker = checkInvariants(checkOptions);
-  settings.checkFromOutside?.(checkOptions);
-  const revocations = new ClientRevocations();
-  const wrapCore = (core: Etcd) =>
-    revocations.wrapCore(checker(exposeCore(core, options, settings)));
+  const observed = { timeline, prefix, nodes: () => nodes };
+  const { checks, revocations, wrapCore } = observeEtcd(observed, options, settings);
   const retention = createHistoryRetention(() => nodes, sessionTtlSeconds);
   const etcdOptions = { runtime, timeline, retention, wrapCore, members: options.etcdMembers ?? 1 };
   const etcd = externalEndpoints === undefined ? await startManagedEtcd(etcdOptions) : undefined;
@@ -222,6 +217,22 @@ export async function startClusterOn(
     await Promise.allSettled(stops);
     throw error;
   }
+}
+
+/** Starts checking the invariants, and returns the function that connects etcd's state machine to its observers. */
+function observeEtcd(
+  cluster: { timeline: Timeline; prefix: string; nodes: () => readonly ClusterNode[] },
+  options: CommonClusterOptions,
+  settings: RuntimeSettings,
+) {
+  const checks: InvariantChecks = {};
+  const checkOptions = { ...cluster, checks };
+  const checker = checkInvariants(checkOptions);
+  settings.checkFromOutside?.(checkOptions);
+  const revocations = new ClientRevocations();
+  const wrapCore = (core: Etcd) =>
+    revocations.wrapCore(checker(exposeCore(core, options, settings)));
+  return { checks, revocations, wrapCore };
 }
 
 /** Hands a new state machine to the hooks that inspect or wrap it. */
