@@ -81,7 +81,7 @@ export const paymentDifferences: Differences = {
   "After a force close":
     "The other side still accepts payments for the channel until the close is final or it disconnects. lnd disconnects a minute after the first unanswered HTLC, and may leave later ones in flight.",
   "After a restart":
-    "Mission control is rebuilt from the stored payments, so it forgets deleted ones. Payment indexes continue; lnd skips to the next thousand.",
+    "Mission control is rebuilt from the stored payments, so it forgets deleted ones.",
   "Mission control":
     "QueryMissionControl lists its pairs in a fixed order. By its source, lnd's order varies.",
   Limits: "A payment has at most 1,100 attempts, and an invoice at most 2,000 HTLCs.",

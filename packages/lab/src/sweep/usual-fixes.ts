@@ -14,7 +14,7 @@ export const usualFixes = {
   reconnect: "Connect again after any error, and never give up.",
   resubscribe: "Subscribe again after any end of a stream. A graceful stop ends it with status OK.",
   catchUp:
-    "Look up your open invoices after each reconnect. Don't rely on a replay from your last settle_index: with native SQL it is out of order, and at index 0 there is none.",
+    "Look up your open invoices after each reconnect. Don't rely on a replay from your last settle_index: native SQL replays in the wrong order, and index 0 replays nothing.",
   trackPayment:
     "Call TrackPaymentV2 until the payment is final, and book its fee. If your payment call was interrupted, don't refund on NOT_FOUND. Retry with the same invoice instead, unless it is an AMP invoice, which lnd would pay again.",
   spendOnce:
