@@ -6,7 +6,7 @@ import { basicsSteps } from "../course/basics.ts";
 import { coreQuestions } from "../course/curriculum.ts";
 import { deploymentLimits } from "../course/deployment.ts";
 import { changeScenario, type LessonScenario, readLesson } from "./lesson.ts";
-import { readChoice } from "./lesson-choices.ts";
+import { describeResult, readChoice } from "./lesson-choices.ts";
 
 const folder = new URL("../../lessons/", import.meta.url);
 const questions = coreQuestions.map((question) => {
@@ -102,4 +102,10 @@ test("no choice of a task gives itself away by naming the part that its lesson a
     );
     assert.doesNotMatch(labels.join("\n"), new RegExp(part, "i"));
   }
+});
+
+test("a task's headline credits its fix only if the reader chose that fix", () => {
+  const { task } = questions.find(({ lesson }) => lesson === "two-leaders") ?? assert.fail();
+  assert.match(describeResult(task, { ttl: "180s", ...task.solution }) ?? "", /the watchdog/);
+  assert.equal(describeResult(task, { ttl: "180s", watchdog: "keeps running" }), undefined);
 });

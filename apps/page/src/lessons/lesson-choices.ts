@@ -38,6 +38,18 @@ export function currentChoice({ scenario, task }: ChangeableLesson, path: string
   return change.choices.map(readChoice).find(isCurrent)?.says ?? "";
 }
 
+/**
+ * Returns the headline of a solved task. It names the lesson's fix, so there is none if the reader
+ * has met the goals in another way, such as with their own lnd.conf.
+ */
+export function describeResult(
+  task: { readonly solution: Readonly<Record<string, string | number>>; readonly result?: string },
+  chosen: Readonly<Record<string, string | number>>,
+): string | undefined {
+  const usesFix = Object.entries(task.solution).every(([path, choice]) => chosen[path] === choice);
+  return usesFix ? task.result : undefined;
+}
+
 function valueAt(content: unknown, path: readonly string[]): unknown {
   return path.reduce(
     (inner, key) => (inner as Record<string, unknown> | undefined)?.[key],

@@ -51,7 +51,7 @@ export function PartsSoFar({ lesson }: { lesson: string }) {
   const count = coreQuestions.findIndex((question) => question.lesson === lesson) + 1;
   return (
     <p class="parts-so-far">
-      <span class="quiet">Your cluster now has:</span>
+      <span class="quiet">The cluster so far:</span>
       {coreQuestions.slice(0, count).map((question) => (
         <Part key={question.lesson} lesson={question.lesson} />
       ))}

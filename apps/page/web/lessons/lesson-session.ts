@@ -1,6 +1,6 @@
 import type { CustomSettings } from "../../src/lessons/custom-settings.ts";
 import type { Lesson } from "../../src/lessons/lesson.ts";
-import { currentChoice } from "../../src/lessons/lesson-choices.ts";
+import { currentChoice, describeResult } from "../../src/lessons/lesson-choices.ts";
 import { getPrompt } from "../../src/lessons/prompt.ts";
 import type { Course, LessonRun } from "./course.ts";
 import { QuestionSession } from "./question-session.ts";
@@ -46,7 +46,8 @@ export class LessonSession extends QuestionSession {
 
   /** It describes the end of a solved run, so it gives way while the reader looks at an earlier time. */
   override get result(): string | undefined {
-    return this.phase === "solved" && !this.player.isPast ? this.lesson.task.result : undefined;
+    if (this.phase !== "solved" || this.player.isPast) return undefined;
+    return describeResult(this.lesson.task, this.chosen);
   }
 
   /** Whether the displayed run meets every goal. */

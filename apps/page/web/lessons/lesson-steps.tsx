@@ -1,5 +1,6 @@
 import { type ComponentChildren, Fragment } from "preact";
 import { corePath, lessonHash, nextOnPath } from "../../src/course/curriculum.ts";
+import { describeResult } from "../../src/lessons/lesson-choices.ts";
 import { Button } from "../ui/button.tsx";
 import { HarmBars } from "../ui/harm-bars.tsx";
 import { ProbeTable, Takeaway, verdictSections, Why } from "./explanation.tsx";
@@ -125,7 +126,8 @@ function RerunStep({ session, lanes }: LessonStepProps) {
 /** The final step. Advice and commands appear only here, because they give away the fix. */
 function SolvedStep({ session, lanes }: LessonStepProps) {
   const { lesson, displayedRun } = session;
-  const { cost, result } = lesson.task;
+  const { cost } = lesson.task;
+  const result = describeResult(lesson.task, session.chosen);
   const isPhone = useStepLayout() === "phone";
   const isOnPath = corePath.includes(lesson.lesson);
   const changes = (
