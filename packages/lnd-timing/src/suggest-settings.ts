@@ -1,7 +1,7 @@
 import { listCosts } from "./change-costs.ts";
 import { computeTimings, grantedTtlMs, keepAliveMs, seconds, timingOf } from "./compute-timings.ts";
 import { electionOptions, noticeMs, noticesInTime } from "./election-settings.ts";
-import { applyProfile, safeguardCaveat } from "./recommendations.ts";
+import { applyProfile } from "./recommendations.ts";
 import {
   fixedTimes,
   type LeaderCheck,
@@ -187,7 +187,7 @@ function explainUnmetTarget(
       `Allow an outage of ${seconds(outageMs)}, or two leaders for ${seconds(overlapMs)}`,
     `a leader that is cut off keeps serving while lnd's shutdown waits up to ${seconds(partitionedShutdownMs(current))} for etcd. Only a ` +
       "long TTL keeps its successor from serving meanwhile, but it also lengthens the outage after a crash. To get both, " +
-      `run lnd under the watchdog, but note that ${safeguardCaveat}`,
+      "run lnd under the watchdog",
   ];
 }
 

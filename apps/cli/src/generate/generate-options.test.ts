@@ -126,6 +126,13 @@ test("a manifest is for the chosen network, and says when to stop allowing a new
   assert.match(text, /# Remove this flag.*\n.*\n +- --wallet-unlock-allow-create/);
 });
 
+test("a manifest that has or recommends the safeguards says once that they are unproven", () => {
+  for (const flags of [[], ["--fence"]]) {
+    const { text } = generate("kubernetes", ...flags);
+    assert.equal(text.match(/have not run in production/g)?.length, 1);
+  }
+});
+
 test("a fenced manifest has the shipped scripts, and as many logins as pods", () => {
   const { text } = generate("kubernetes", "--fence", "--node=a", "--node=b");
   for (const name of ["fence.sql", "watchdog.sh"]) {

@@ -158,7 +158,7 @@ function renderAdvice(
   if (missing !== undefined) return [...formatMissing(missing)];
   const { settings } = node;
   const hint =
-    "If you already use them, pass --handover; if not, see docs/guides/one-node-to-cluster.md.";
+    "If you already use the handover, pass --handover; if not, see docs/guides/one-node-to-cluster.md.";
   const hasTarget = Object.keys(target ?? {}).length > 0;
   const heading = chooseHeading(settings, suggestion, hasTarget);
   return [

@@ -197,3 +197,9 @@ test("a target is inconclusive on a file without settings, unless flags supply t
   writeFileSync(path, "[cluster]\ncluster.enable-leader-election=true\n");
   assert.deepEqual((await timing("--max-outage=10m")).ending, { code: 0 });
 });
+
+test("contradictory targets lead to the watchdog, whose caveat appears only once", async () => {
+  const { out } = await run("--max-overlap=10s", "--max-outage=40s", "--simulate=0");
+  assert.match(out, /To get both, run lnd under the watchdog/);
+  assert.equal(out.match(/have not run in production/g)?.length, 1);
+});

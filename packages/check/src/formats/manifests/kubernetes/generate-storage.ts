@@ -3,6 +3,7 @@ import {
   type Profile,
   profiles,
   recommendedReleases,
+  safeguardCaveat,
 } from "@leaderlab/lnd-timing";
 import type { FenceFiles } from "../../generate/generate-options.ts";
 import { containerSecurity, podSecurity } from "./generate-security.ts";
@@ -33,6 +34,7 @@ const toFlagLines = (profile: Profile) =>
 export const etcdStorage: StorageYaml = {
   header: `# This cluster keeps its data in etcd, so it is unfenced: an old leader that comes back can corrupt a channel. For a
 # new cluster, use \`leaderlab generate kubernetes --fence\` instead.
+# Note that ${safeguardCaveat}.
 `,
   flags: `        # etcd needs --max-txn-ops=16384, --max-request-bytes=104857600 and --auto-compaction-retention=1h. By default
         # it keeps every old value, and once it holds 2 GiB, it refuses lnd's writes and any new node's lease.
@@ -80,6 +82,7 @@ const fencedHeader = `# The data is in Postgres 15 or newer, which needs TLS, an
 # After a lost commit, lnd can publish an old channel state, and the peer can then take all of that channel's funds.
 # Set Postgres's address in the ConfigMap lnd-settings, and list every etcd member in ETCDCTL_ENDPOINTS.
 # Never force the deletion of a pod that may still run: its replacement has the same login, so the fence admits both.
+# Note that ${safeguardCaveat}.
 `;
 
 /** Keeps the data in Postgres behind the fence, and runs lnd under the watchdog. */
