@@ -56,3 +56,12 @@ test("half a byte order mark is not UTF-16", () => {
     assert.equal(decodeText(Buffer.from(bytes)).replace("\ufffd", ""), "a");
   }
 });
+
+test("a blank file in UTF-16 has no lines, so that it is reported as empty", () => {
+  for (const text of ["\ufeff", "\ufeff\r\n"]) {
+    assert.deepEqual([...readLines(file(Buffer.from(text, "utf16le")), mib)], []);
+    assert.deepEqual([...readLines(file(Buffer.from(text, "utf16le").swap16()), mib)], []);
+  }
+  const late = Buffer.from(`\ufeff${" ".repeat(2 * mib)}text`, "utf16le");
+  assert.throws(() => [...readLines(file(late), mib)], /is in UTF-16/);
+});

@@ -55,8 +55,11 @@ export function* readLines(path: string, maxLineBytes: number): Generator<string
     for (;;) {
       const { value: chunk, done } = withInputErrors(path, () => chunks.next());
       if (done) break;
-      if (isFirstChunk && isUtf16(chunk))
+      if (isFirstChunk && isUtf16(chunk)) {
+        // Saving a blank file in another encoding would not help.
+        if (decodeText(chunk).trim() === "" && chunks.next().done) return;
         throw new InputError(`${path} is in UTF-16: save it as UTF-8`);
+      }
       isFirstChunk = false;
       let lineStart = 0;
       for (let end = chunk.indexOf(lineFeed); end >= 0; end = chunk.indexOf(lineFeed, lineStart)) {
