@@ -19,7 +19,7 @@ export function prepareTimelineFile(path: string, isJson: boolean, terminal: Ter
       await writeOutput(path, text, terminal.clock);
     } catch (error) {
       const reason = escapeStrings((error as Error).message);
-      terminal.err(`leaderlab scenario: the timeline could not be written: ${reason}\n`);
+      terminal.err(`leaderlab scenario: --timeline: ${reason}\n`);
       return false;
     }
     const command = formatCommand(["replay", "--page", path]);

@@ -176,6 +176,7 @@ function checkTimelineFlag(
   name: string,
 ): void {
   if (values.timeline === undefined) return;
+  if (values.timeline === "") throw new UsageError("--timeline needs a file name");
   if (values.phases !== undefined) {
     throw new UsageError(
       "--timeline records one run, so it cannot be combined with --phases; save the worst run with --save-worst, and run that file with --timeline",

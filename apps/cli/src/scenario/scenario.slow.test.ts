@@ -315,6 +315,7 @@ test("--timeline is refused before the run if there is no single run or no file 
   const refusals = [
     [[path, "--phases=2"], /--timeline records one run.*--save-worst/],
     [[path, "--real"], /--timeline cannot be combined with --real.*--compare/],
+    [[""], /--timeline needs a file name/],
     [[file(mine)], /--timeline would replace .*mine\.yaml/],
     [[join(folder, "missing", "run.jsonl")], /--timeline: .*its folder does not exist/],
   ] as const;
