@@ -105,7 +105,7 @@ ${table(["kind", "fields"], eventRows())}
 - \`deposedWrite\` means that a node wrote to the database after it lost its election key.
 - \`notSimulated\` means that a node opened [a newer release's database](../fidelity.md#the-database-across-releases), and \`message\` says what real lnd would do.
 - \`changeSeen\` is an update from the \`watch\` of an \`etcd\` step. \`proxyTurned\` means that the proxy switched nodes, and \`knobsTurned\` that a node's \`--sim.*\` settings changed.
-- When a step or a client of the built-in etcd removes an election key, the event is \`leaseExpired\`, and \`removedBy\` is \`revokeLease\`, \`deleteKey\` or \`wipe\`. After a handover it is \`watchdog\`. Passwords never appear in events.
+- When a step or a client of the built-in etcd removes an election key, the event is \`leaseExpired\`, and \`removedBy\` is \`revokeLease\`, \`deleteKey\` or \`wipe\`. After a handover it is \`watchdog\`. With several etcd members, a key that an outside client deletes has no \`removedBy\`. Passwords never appear in events.
 - A \`failover\` counts from when the leader was killed, began to stop or lost its lease. After a pause or a partition, clients can be down for longer than that.
 - \`isDryRun\` marks the web UI's own [dry runs](lab.md#downtime), and \`invoicesPaused\` means that they have paused.
 `;

@@ -31,7 +31,7 @@ class ReportingEtcd extends EtcdDecorator {
   }
 
   override leaseRevoke(id: LeaseId, origin?: "client") {
-    this.core.leaseRevoke(id);
+    this.core.leaseRevoke(id, origin);
     if (origin === "client") this.#onRevoked(id);
   }
 }

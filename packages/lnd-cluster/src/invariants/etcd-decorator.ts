@@ -97,8 +97,8 @@ export class EtcdDecorator implements Etcd {
     return this.core.leaseGrant(id, ttlSeconds);
   }
 
-  leaseRevoke(id: LeaseId) {
-    this.core.leaseRevoke(id);
+  leaseRevoke(id: LeaseId, origin?: "client") {
+    this.core.leaseRevoke(id, origin);
   }
 
   leaseKeepAlive(id: LeaseId) {

@@ -55,8 +55,8 @@ export class ObservedEtcd extends EtcdDecorator {
     return this.#observer.withCause("client", () => this.core.txn(request));
   }
 
-  override leaseRevoke(id: LeaseId) {
-    this.#observer.withCause("revocation", () => this.core.leaseRevoke(id));
+  override leaseRevoke(id: LeaseId, origin?: "client") {
+    this.#observer.withCause("revocation", () => this.core.leaseRevoke(id, origin));
     this.#observer.onLeaseRevoked(id);
   }
 
