@@ -48,7 +48,8 @@ test("--verbose shows the tables of a folder too", async () => {
 
 test("timing fits on one screen: what to set, and then its assumptions and limits", async () => {
   const text = await run("timing");
-  assert.ok(text.split("\n").length <= 23, text);
+  // A terminal has 24 rows, and the next prompt takes the one after the last line break.
+  assert.ok(text.split("\n").length <= 24, text);
   assert.match(
     text,
     /^Run lnd.*ttl=180.*Worst case.*up to 3 s.*history.*minutes longer.*etcd outage of 34 s/s,
