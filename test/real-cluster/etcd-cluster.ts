@@ -23,9 +23,8 @@ export class EtcdCluster implements AsyncDisposable {
     return cluster;
   }
 
-  /** Starts `added` in place of `removed`. etcd must already have been told of both changes. */
+  /** Starts `added` in place of `removed`, which has been stopped. etcd must already have been told of both changes. */
   async replace(removed: EtcdMember, added: EtcdMember): Promise<void> {
-    await removed[Symbol.asyncDispose]();
     this.#members[this.#members.indexOf(removed)] = added;
     await added.join(this.#members, ["--initial-cluster-state=existing"]);
   }

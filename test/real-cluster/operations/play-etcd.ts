@@ -8,12 +8,14 @@ import { startStopwatch, waitFor } from "../wait-for.ts";
 import { readBlock, runBlock, tryBlock } from "./guide.ts";
 import { HostCluster } from "./host-cluster.ts";
 
-/** Returns the options with which the guide's etcdctl reaches every member. */
-const reach = ({ members }: EtcdCluster) => ({
+type Members = Pick<EtcdCluster, "members">;
+
+/** Returns the options with which the guide's etcdctl reaches these members. */
+const reach = ({ members }: Members) => ({
   env: { ETCDCTL_ENDPOINTS: members.map(({ url }) => url).join() },
 });
 
-function awaitHealth(etcd: EtcdCluster): Promise<boolean> {
+function awaitHealth(etcd: Members): Promise<boolean> {
   const command = readBlock("operations", "endpoint health");
   return waitFor("every member", () => tryBlock(command, reach(etcd)));
 }
@@ -31,7 +33,10 @@ export async function playReplacedMember(environment: Environment) {
     MEMBER_ID: listed.exec(await etcd.say("member", "list"))?.[1] ?? assert.fail(),
     "http://10.0.0.9:2380": added.peerUrl,
   });
-  await runBlock(commands, reach(etcd));
+  const others = { members: etcd.members.filter((member) => member !== removed) };
+  await removed[Symbol.asyncDispose]();
+  await awaitHealth(others);
+  await runBlock(commands, reach(others));
   await etcd.replace(removed, added);
   await awaitHealth(etcd);
   assert.equal(await cluster.payBothWays(), leader);
