@@ -2,22 +2,19 @@ import assert from "node:assert/strict";
 import { freePort } from "../../harness/free-port.ts";
 import { parts } from "../../harness/required-part.ts";
 import type { Environment } from "../environment.ts";
-import type { EtcdCluster } from "../etcd-cluster.ts";
 import { EtcdMember } from "../etcd-member.ts";
 import { startStopwatch, waitFor } from "../wait-for.ts";
 import { readBlock, runBlock, tryBlock } from "./guide.ts";
 import { HostCluster } from "./host-cluster.ts";
 
-type Members = Pick<EtcdCluster, "members">;
-
 /** Returns the options with which the guide's etcdctl reaches these members. */
-const reach = ({ members }: Members) => ({
+const reach = (members: readonly EtcdMember[]) => ({
   env: { ETCDCTL_ENDPOINTS: members.map(({ url }) => url).join() },
 });
 
-function awaitHealth(etcd: Members): Promise<boolean> {
+function awaitHealth(members: readonly EtcdMember[]): Promise<boolean> {
   const command = readBlock("operations", "endpoint health");
-  return waitFor("every member", () => tryBlock(command, reach(etcd)));
+  return waitFor("every member", () => tryBlock(command, reach(members)));
 }
 
 /** Replaces the member that the leader uses. */
@@ -33,12 +30,12 @@ export async function playReplacedMember(environment: Environment) {
     MEMBER_ID: listed.exec(await etcd.say("member", "list"))?.[1] ?? assert.fail(),
     "http://10.0.0.9:2380": added.peerUrl,
   });
-  const others = { members: etcd.members.filter((member) => member !== removed) };
+  const others = etcd.members.filter((member) => member !== removed);
   await removed[Symbol.asyncDispose]();
   await awaitHealth(others);
   await runBlock(commands, reach(others));
   await etcd.replace(removed, added);
-  await awaitHealth(etcd);
+  await awaitHealth(etcd.members);
   assert.equal(await cluster.payBothWays(), leader);
   assert.equal(leader.processes.length, 1);
 
@@ -55,7 +52,7 @@ export async function playUpgradedEtcd(environment: Environment) {
   for (const member of etcd.members) {
     const readSeconds = startStopwatch();
     await member.upgrade(parts.etcd37.program);
-    await awaitHealth(etcd);
+    await awaitHealth(etcd.members);
     seconds.push(readSeconds());
     await cluster.payBothWays();
   }
