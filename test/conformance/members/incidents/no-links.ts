@@ -32,12 +32,16 @@ export const noLinks: Incident = {
     scene.isolate(leader);
     scene.isolate(one);
     const cutAt = scene.clock.now();
-    await Promise.all([leader, one, other].map((member) => scene.untilLeaderless(member)));
-    const leaderlessAt = scene.clock.now();
+    // Members notice up to a second apart, and each times its streams from its own moment.
+    const [oneNoticedAfterMs] = await Promise.all([
+      scene.untilLeaderless(one),
+      scene.untilLeaderless(other),
+      scene.untilLeaderless(leader),
+    ]);
     scene.took(
       "each member knows that there is no leader after 1 to 2 s",
       cutAt,
-      leaderlessAt,
+      scene.clock.now(),
       [900, 3000],
     );
 
@@ -93,7 +97,7 @@ export const noLinks: Incident = {
     for (const [name, stream] of Object.entries({ watch: demanding, "keep-alive": keepingAlive })) {
       scene.fact(
         `an open ${name} that needs a leader ends 2 to 3 s after the member lost its own`,
-        stream.ending(leaderlessAt),
+        stream.ending(cutAt + oneNoticedAfterMs),
         refused("UNAVAILABLE", noLeader, [1000, 3500]),
       );
     }
