@@ -34,6 +34,21 @@ function watchForStall(t: TestContext, limitMs: number): () => Promise<boolean> 
   };
 }
 
+/** Returns the command lines of a process's descendants, joined. */
+function readCommandLines(pid: number): string {
+  const lines = listDescendants(pid).flatMap((descendant) => {
+    try {
+      return readFileSync(`/proc/${descendant}/cmdline`, "utf8");
+    } catch {
+      return []; // It has just exited.
+    }
+  });
+  return lines.join();
+}
+
+/** Tells whether the guard of the watchdog with this process ID has started its watch. */
+const isWatching = (pid: number) => readCommandLines(pid).includes("etcdctl\0watch");
+
 /** At a TTL of 60 s, the watchdog kills 4 s before the lease expires. */
 const toleratedStallMs = 3000;
 
@@ -212,16 +227,19 @@ describe("the watchdog", options, () => {
 
   test("leaves no process behind if its log is closed", async (t) => {
     const { etcdPort } = await setUpGuardedNodes(t);
+    const lnd = "read -t 60 <> <(:); echo survived";
     // Every process inherits descriptor 5, so this one ends only when all have.
-    const command = `exec bash "$0" sh -c 'echo started; exec sleep 600' 5>&1 2> >(true)`;
+    const command = `exec bash "$0" bash -c '${lnd}' 5>&1 2> >(true)`;
     await using node = new TestProcess(["bash", "-c", command, watchdogScript], {
       env: {
         PATH: pathWithEtcdctl,
         ETCDCTL_ENDPOINTS: `127.0.0.1:${etcdPort}`,
       },
     });
-    await node.line(/^started/);
+    // The script starts its guard just after lnd, and only the guard can react to this signal.
+    await waitFor("the guard", async () => isWatching(node.pid));
     assert.equal((await node.kill("SIGKILL")).signal, "SIGKILL");
+    assert.doesNotMatch(node.output, /survived/);
   });
 
   test("refuses to start without etcdctl, or with a start timeout that is no number", async () => {
@@ -273,16 +291,8 @@ describe("the watchdog", options, () => {
       },
     });
     assert.match(key, /^prod\/vote\/\w+$/);
-    const readCommandLines = () =>
-      listDescendants(node.pid).flatMap((pid) => {
-        try {
-          return readFileSync(`/proc/${pid}/cmdline`, "utf8");
-        } catch {
-          return [];
-        }
-      });
-    while (!readCommandLines().join().includes("etcdctl\0watch")) await clock.sleep(20, t.signal);
-    assert.doesNotMatch(readCommandLines().join(), /s3cret/);
+    await waitFor("the watch", async () => isWatching(node.pid));
+    assert.doesNotMatch(readCommandLines(node.pid), /s3cret/);
     await say(`--user=root:root lease revoke ${lease}`);
     assert.deepEqual(await node.ended, killed);
     assert.match(node.output, /its (lease|key) is gone/);
