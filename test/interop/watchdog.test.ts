@@ -234,9 +234,10 @@ describe("the watchdog", options, () => {
       env: {
         PATH: pathWithEtcdctl,
         ETCDCTL_ENDPOINTS: `127.0.0.1:${etcdPort}`,
+        WATCHDOG_START_TIMEOUT: "600", // This timeout must not end lnd first.
       },
     });
-    // The script starts its guard just after lnd, and only the guard can react to this signal.
+    // Only the guard can kill lnd once the script is dead, and it starts just after lnd.
     await waitFor("the guard", async () => isWatching(node.pid));
     assert.equal((await node.kill("SIGKILL")).signal, "SIGKILL");
     assert.doesNotMatch(node.output, /survived/);

@@ -32,7 +32,7 @@ export const noLinks: Incident = {
     scene.isolate(leader);
     scene.isolate(one);
     const cutAt = scene.clock.now();
-    // Members notice up to a second apart, and each times its streams from its own moment.
+    // Members detect the loss of the leader up to a second apart, and the streams are on `one`.
     const [oneNoticedAfterMs] = await Promise.all([
       scene.untilLeaderless(one),
       scene.untilLeaderless(other),
