@@ -46,7 +46,7 @@ function readCommandLines(pid: number): string {
   return lines.join();
 }
 
-/** Tells whether the guard of the watchdog with this process ID has started its watch. */
+/** Reports whether the watchdog has spawned `etcdctl watch`. */
 const isWatching = (pid: number) => readCommandLines(pid).includes("etcdctl\0watch");
 
 /** At a TTL of 60 s, the watchdog kills 4 s before the lease expires. */
@@ -238,7 +238,7 @@ describe("the watchdog", options, () => {
       },
     });
     // Only the guard can kill lnd once the script is dead, and it starts just after lnd.
-    await waitFor("the guard", async () => isWatching(node.pid));
+    await waitFor("the guard", () => isWatching(node.pid));
     assert.equal((await node.kill("SIGKILL")).signal, "SIGKILL");
     assert.doesNotMatch(node.output, /survived/);
   });
@@ -292,7 +292,7 @@ describe("the watchdog", options, () => {
       },
     });
     assert.match(key, /^prod\/vote\/\w+$/);
-    await waitFor("the watch", async () => isWatching(node.pid));
+    await waitFor("the watch", () => isWatching(node.pid));
     assert.doesNotMatch(readCommandLines(node.pid), /s3cret/);
     await say(`--user=root:root lease revoke ${lease}`);
     assert.deepEqual(await node.ended, killed);
