@@ -13,7 +13,7 @@ import { buildSite } from "./site.mjs";
 import { transpile } from "./transpile.mjs";
 
 const dist = join(root, "dist");
-const workspaceParents = ["packages", "apps", "compat"].map((name) => join(root, name));
+const workspaceParents = ["packages", "apps"].map((name) => join(root, name));
 const sources = [
   ...workspaceParents,
   ...["scripts", "package.json", "package-lock.json", "node_modules/.package-lock.json"]

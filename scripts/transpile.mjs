@@ -13,7 +13,7 @@ export async function transpile() {
   const { build } = await import("esbuild");
   const { outputFiles } = await build({
     absWorkingDir: root,
-    entryPoints: ["packages", "apps", "compat"].flatMap(listEntryPoints),
+    entryPoints: ["packages", "apps"].flatMap(listEntryPoints),
     outdir: root,
     write: false,
     bundle: true,

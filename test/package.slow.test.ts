@@ -159,7 +159,7 @@ test("the bundle has no long lines, because Node prints the line that threw an u
 });
 
 test("the build writes the files that each workspace exports", () => {
-  const folders = ["packages", "apps", "compat"]
+  const folders = ["packages", "apps"]
     .flatMap((parent) => readdirSync(join(root, parent)).map((name) => `${parent}/${name}`))
     .filter((folder) => existsSync(join(root, folder, "package.json")));
   const listTargets = (exports: string | object): string[] =>

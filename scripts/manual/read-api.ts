@@ -77,10 +77,7 @@ export async function readApi(folder: string): Promise<readonly ApiModule[]> {
   }));
 }
 
-/**
- * Copies the declarations, names each entry point as programs import it, and removes its deprecated
- * names. Returns the entry points' paths.
- */
+/** Copies the declarations, and names each entry point as programs import it. Returns their paths. */
 function copyDeclarations(folder: string): readonly string[] {
   cpSync(join(root, "dist", "types"), join(folder, "dist", "types"), { recursive: true });
   const exports: Readonly<Record<string, { readonly require?: { readonly types: string } }>> =
@@ -88,9 +85,10 @@ function copyDeclarations(folder: string): readonly string[] {
   return Object.entries(exports).flatMap(([subpath, { require }]) => {
     if (require === undefined) return [];
     const path = join(folder, require.types);
-    const text = readFileSync(path, "utf8")
-      .replace("@module", `@module leaderlab${subpath.slice(1)}`)
-      .replace(/^export \* from "\.\/legacy\/.*$/m, "");
+    const text = readFileSync(path, "utf8").replace(
+      "@module",
+      `@module leaderlab${subpath.slice(1)}`,
+    );
     writeFileSync(path, text);
     return [path];
   });

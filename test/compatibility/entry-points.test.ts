@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { join } from "node:path";
 import { test } from "node:test";
 import { root } from "../tidy/source-files.ts";
-import { entryPoints, formatName, listPublishedNames, readSnapshot } from "./published-names.ts";
+import { formatName, listPublishedNames, readSnapshot } from "./published-names.ts";
 
 test("the package exports the values and types in entry-points.txt, and no others", async () => {
   const published = (await listPublishedNames()).map(formatName);
@@ -15,21 +15,7 @@ test("the package exports the values and types in entry-points.txt, and no other
   assert.ok(
     differences.length === 0,
     `The built package differs from test/compatibility/entry-points.txt:\n${differences.join("\n")}\n` +
-      "A public name stays forever. If you mean to add or deprecate one, edit its line there; never remove one.",
-  );
-});
-
-test("the deprecated names are those in the legacy files", () => {
-  const inLegacyFiles = [...entryPoints].flatMap(([module, path]) => {
-    if (!readFileSync(path, "utf8").includes('"./legacy/')) return [];
-    const text = readFileSync(join(dirname(path), "legacy", basename(path)), "utf8");
-    const names = text.replaceAll(/\/\*\*.*?\*\/|\/\/[^\n]*/gs, "").matchAll(/(\w+)\s*[,}]/g);
-    return [...names].map(([, name]) => `${module} ${name}`);
-  });
-  const deprecated = readSnapshot().filter(({ isDeprecated }) => isDeprecated);
-  assert.deepEqual(
-    inLegacyFiles.sort(),
-    deprecated.map(({ module, name }) => `${module} ${name}`).sort(),
+      "If you mean to add or remove a name, edit its line there. A removal needs an upgrade step in CHANGELOG.md.",
   );
 });
 

@@ -2,51 +2,21 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../tidy/source-files.ts";
 
-/** The baselines of which old programs, types and tables are kept: the first release and later commits. */
-export const olderVersions = ["0.1.0", "bfb3d79", "425fbad", "21be8df7", "f69a990f"] as const;
-/** Every version whose exports, flags and routes are listed. */
-export const listedVersions = [
-  ...olderVersions,
-  "0.2.0",
-  "0.3.0",
-  "0.4.0",
-  "0.5.0",
-  "0.6.0",
-  "0.7.0",
-  "0.8.0",
-  "0.9.0",
-] as const;
-export type OlderVersion = (typeof listedVersions)[number];
-
-/** Names each commit's files in `test/data` and `programs/` after the feature that it was the first baseline to have. */
-const fileNames: Readonly<Record<OlderVersion, string>> = {
+/**
+ * The builds whose files are in `test/data`, with their folders' names. A commit between releases
+ * is named after the feature that it was the first to have.
+ */
+const fileNames = {
   "0.1.0": "0.1.0",
   bfb3d79: "with-networks",
   "425fbad": "with-etcd-members",
   "21be8df7": "with-stored-labs",
-  f69a990f: "with-real-lnd",
   "0.2.0": "0.2.0",
   "0.3.0": "0.3.0",
-  "0.4.0": "0.4.0",
   "0.5.0": "0.5.0",
-  "0.6.0": "0.6.0",
-  "0.7.0": "0.7.0",
-  "0.8.0": "0.8.0",
-  "0.9.0": "0.9.0",
-};
+} as const;
 
-/** A version's public surface: exported values by module, flags by command, and playground API routes. */
-export interface Surface {
-  readonly exports: { readonly [module: string]: readonly string[] };
-  readonly flags: { readonly [command: string]: readonly string[] };
-  readonly routes?: readonly string[];
-}
-
-export function readSurface(version: OlderVersion): Surface {
-  return JSON.parse(
-    readFileSync(join(root, `test/data/surface-${fileNames[version]}.json`), "utf8"),
-  );
-}
+export type OlderVersion = keyof typeof fileNames;
 
 /** Returns the path of a file that an older version wrote. */
 export function storedPath(version: OlderVersion, name: string): string {

@@ -10,7 +10,6 @@ export interface PublishedName {
   readonly module: string;
   readonly name: string;
   readonly kind: "value" | "type";
-  readonly isDeprecated: boolean;
 }
 
 /** The entry points of the npm package, each with the path of its declaration file. */
@@ -23,8 +22,8 @@ export const entryPoints: ReadonlyMap<string, string> = new Map(
 );
 
 /** Formats a name as a line of `entry-points.txt`. */
-export function formatName({ module, name, kind, isDeprecated }: PublishedName): string {
-  return `${module} ${name} ${kind}${isDeprecated ? " deprecated" : ""}`;
+export function formatName({ module, name, kind }: PublishedName): string {
+  return `${module} ${name} ${kind}`;
 }
 
 /** Reads the names that the package is meant to have. */
@@ -33,8 +32,8 @@ export function readSnapshot(): readonly PublishedName[] {
     .split(/\r?\n/)
     .filter((line) => line !== "" && !line.startsWith("#"))
     .map((line) => {
-      const [module = "", name = "", kind, deprecated] = line.split(" ");
-      return { module, name, kind: kind === "value" ? kind : "type", isDeprecated: !!deprecated };
+      const [module = "", name = "", kind] = line.split(" ");
+      return { module, name, kind: kind === "value" ? kind : "type" };
     });
 }
 
@@ -45,9 +44,9 @@ export function importEach(names: readonly Pick<PublishedName, "module" | "name"
     .join("");
 }
 
-/** Asks the compiler what the built package exports, and which of those imports an editor strikes through. */
+/** Asks the compiler what the built package exports. */
 export async function listPublishedNames(): Promise<readonly PublishedName[]> {
-  const names = withProgram("", ({ program, checker }) =>
+  const names = withDeclarations(({ program, checker }) =>
     [...entryPoints].flatMap(([module, path]) => {
       const file = program.getSourceFile(path);
       const symbol = file && checker.getSymbolAtLocation(file);
@@ -55,43 +54,27 @@ export async function listPublishedNames(): Promise<readonly PublishedName[]> {
       return checker.getExportsOfModule(symbol).map(({ name }) => ({ module, name }));
     }),
   );
-  const text = importEach(names);
-  const deprecatedLines = withProgram(text, ({ program }, file) =>
-    program
-      .getSuggestionDiagnostics(file)
-      .filter(({ reportsDeprecated }) => reportsDeprecated)
-      .map(({ pos }) => text.slice(0, pos).split("\n").length - 1),
-  );
   return Promise.all(
-    names.map(async ({ module, name }, line) => ({
+    names.map(async ({ module, name }) => ({
       module,
       name,
       kind: name in (await import(module)) ? ("value" as const) : ("type" as const),
-      isDeprecated: deprecatedLines.includes(line),
     })),
   );
 }
 
-/** Loads the package's declarations and one source file into the compiler. */
-function withProgram<Result>(
-  text: string,
-  use: (project: Project, file: string) => Result,
-): Result {
+/** Loads the package's declarations into the compiler. */
+function withDeclarations<Result>(use: (project: Project) => Result): Result {
   using folder = temporaryFolder();
-  const file = join(folder.path, "program.mts");
   const config = join(folder.path, "tsconfig.json");
   const paths = Object.fromEntries([...entryPoints].map(([module, path]) => [module, [path]]));
   const compilerOptions = { module: "nodenext", types: [], paths };
-  writeFileSync(file, text);
-  writeFileSync(
-    config,
-    JSON.stringify({ compilerOptions, files: [file, ...entryPoints.values()] }),
-  );
+  writeFileSync(config, JSON.stringify({ compilerOptions, files: [...entryPoints.values()] }));
   const api = new API({ cwd: folder.path });
   try {
     const [project] = api.createSnapshot({ openProjects: [config] }).getProjects();
     if (!project) throw new Error(`The compiler could not open ${config}.`);
-    return use(project, file);
+    return use(project);
   } finally {
     api.close();
   }

@@ -1,33 +1,21 @@
-// Runs the documented examples against the workspace's build. test/installation runs today's against
+// Runs the documented examples against the workspace's build. test/installation runs them against
 // the packed package too, and checks their types, so `.ci/run` does not repeat them here.
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { after, describe, test } from "node:test";
-import { transformSync } from "esbuild";
 import { runToEnd } from "../harness/child-process.ts";
 import { needs, type Part, parts } from "../harness/required-part.ts";
-import { projectFiles, root } from "../tidy/source-files.ts";
+import { root } from "../tidy/source-files.ts";
 import {
   assertTestsPassed,
-  extractExamples,
   findExamples,
   moveToFreePorts,
   writeExamples,
 } from "./documented-examples.ts";
 
 const current = findExamples();
-/** The examples from the 0.1.0 docs must keep working. Our API is the same under every runner. */
-const old = projectFiles()
-  .filter(({ path }) => /^test\/data\/docs-0\.1\.0\/(embedding|contract)\.md$/.test(path))
-  .flatMap(extractExamples)
-  .filter(({ runner }) => runner === "node:test")
-  // They use TypeScript and `await using`, which Node 20 cannot parse.
-  .map((example) => ({
-    ...example,
-    code: transformSync(example.code, { loader: "ts", target: "node20" }).code,
-  }));
-const examples = process.env["LEADERLAB_REQUIRE_PARTS"] === "1" ? old : [...current, ...old];
+const examples = process.env["LEADERLAB_REQUIRE_PARTS"] === "1" ? [] : current;
 
 // The examples are written next to the test runners, so that they can import the runners' packages
 // and the workspace's.
@@ -61,7 +49,6 @@ const runners: Readonly<Record<string, Runner>> = {
 test("the manual has examples for node:test, Vitest and Jest", () => {
   const used = new Set(current.map(({ runner }) => runner));
   for (const runner of ["node:test", "vitest", "jest"]) assert.ok(used.has(runner), runner);
-  assert.ok(old.length > 0);
 });
 
 test("each copy of an example with fixed ports gets its own", async () => {

@@ -5,8 +5,6 @@ import { after, before, test } from "node:test";
 import { testOldCommandLines } from "../compatibility/old-command-lines.ts";
 import { listOldExamples, readRelease, writeFiles } from "../compatibility/old-examples.ts";
 import { testOldLabCommands } from "../compatibility/old-lab-commands.ts";
-import { testOldPrograms } from "../compatibility/old-programs.ts";
-import { testOldRoutes } from "../compatibility/old-routes.ts";
 import {
   type Example,
   findExamples,
@@ -85,13 +83,6 @@ test("the examples of every release are strict TypeScript, with the types of all
 });
 
 // An installation is expensive, so the README and the compatibility tests share this one.
-for (const register of [
-  testReadme,
-  testFirstSweep,
-  testOldPrograms,
-  testOldCommandLines,
-  testOldLabCommands,
-  testOldRoutes,
-]) {
+for (const register of [testReadme, testFirstSweep, testOldCommandLines, testOldLabCommands]) {
   register(() => copy, { ...needed, timeout });
 }

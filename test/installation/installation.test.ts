@@ -8,7 +8,7 @@ import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { root } from "../tidy/source-files.ts";
 import { asRepository, type InstalledCopy, install, pack } from "./installed-copy.ts";
-import { hasTypes, loadsModules, marksLegacyNames } from "./installed-modules.ts";
+import { hasTypes, loadsModules } from "./installed-modules.ts";
 
 const place = temporaryFolder();
 after(() => place[Symbol.dispose]());
@@ -59,17 +59,10 @@ export const schema: ZodType = spanSchema;`;
   assert.equal(code, 0, output);
 });
 
-test("TypeScript 5 strikes through the legacy names, and no others", {
-  ...needs(parts.node20, parts.publint),
-  timeout,
-}, async () => {
-  marksLegacyNames(await sharedCopy());
-});
-
 // An installation from git builds the package, which takes minutes, so there is only one. A global one is the harder
 // case, because npm runs `prepare` before it has installed any dependencies.
 test("installed globally from a git branch on Node 26, it works and has types", {
-  ...needs(parts.node26, parts.publint),
+  ...needs(parts.node26),
   timeout: 2 * timeout,
 }, async () => {
   // Without --install-links, npm links to a clone that it then deletes.
@@ -79,7 +72,6 @@ test("installed globally from a git branch on Node 26, it works and has types", 
   linkIntoProject(copy);
   await loadsModules(copy);
   await hasTypes(copy);
-  marksLegacyNames(copy);
 });
 
 test("installed globally from a tarball on Node 26, it works", {

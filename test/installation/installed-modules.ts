@@ -1,14 +1,7 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join } from "node:path";
-import {
-  entryPoints,
-  formatName,
-  importEach,
-  readSnapshot,
-} from "../compatibility/published-names.ts";
-import { parts } from "../harness/required-part.ts";
+import { entryPoints, importEach, readSnapshot } from "../compatibility/published-names.ts";
 import { root } from "../tidy/source-files.ts";
 import type { InstalledCopy } from "./installed-copy.ts";
 
@@ -48,33 +41,4 @@ console.log(endpoint);
   const { code, output } = await copy.run("node", "use.js");
   assert.equal(code, 0, output);
   assert.match(output, /^http:\/\/127\.0\.0\.1:\d+$/m);
-}
-
-/** Asks TypeScript 5's language service, which most editors run, which imports it strikes through. */
-export function marksLegacyNames(copy: InstalledCopy): void {
-  const ts = createRequire(join(parts.publint.program, "../.."))("typescript");
-  assert.match(ts.version, /^5\./);
-  const names = readSnapshot();
-  const file = join(copy.folder, "every-name.ts");
-  const text = importEach(names);
-  writeFileSync(file, text);
-  const service = ts.createLanguageService({
-    ...ts.sys,
-    useCaseSensitiveFileNames: () => true,
-    getCompilationSettings: () => ({ module: ts.ModuleKind.NodeNext, types: [] }),
-    getDefaultLibFileName: ts.getDefaultLibFilePath,
-    getScriptFileNames: () => [file],
-    getScriptVersion: () => "1",
-    getScriptSnapshot: (path: string) => ts.ScriptSnapshot.fromString(ts.sys.readFile(path) ?? ""),
-  });
-  assert.equal(service.getSemanticDiagnostics(file).length, 0);
-  const diagnostics: readonly { start: number; reportsDeprecated?: boolean }[] =
-    service.getSuggestionDiagnostics(file);
-  const lines = diagnostics
-    .filter(({ reportsDeprecated }) => reportsDeprecated)
-    .map(({ start }) => text.slice(0, start).split("\n").length - 1);
-  assert.deepEqual(
-    names.filter((_, line) => lines.includes(line)).map(formatName),
-    names.filter(({ isDeprecated }) => isDeprecated).map(formatName),
-  );
 }

@@ -18,7 +18,7 @@ const knownPaths = new Set(
 
 /** Matches our own folders and TypeScript files. Any other path may refer to the user's project. */
 const projectPath =
-  /^(?:apps|clients|compat|docs|examples|packages|scripts|src|stubs|test|web|\.ci)\/|^\w.*\.tsx?$/;
+  /^(?:apps|clients|docs|examples|packages|scripts|src|stubs|test|web|\.ci)\/|^\w.*\.tsx?$/;
 /** Matches an uppercase placeholder, as in `test/NAME.ts`. */
 const placeholder = /\b(?!README|LICENSE)[A-Z]{2,}\b/;
 

@@ -6,7 +6,7 @@ import { projectFiles, root } from "./source-files.ts";
 
 const files = projectFiles();
 const workspaces = files.flatMap(({ path, text }) => {
-  const folder = /^((?:packages|apps|compat)\/[^/]+)\/package\.json$/.exec(path)?.[1];
+  const folder = /^((?:packages|apps)\/[^/]+)\/package\.json$/.exec(path)?.[1];
   return folder === undefined ? [] : [{ folder, scripts: JSON.parse(text).scripts ?? {} }];
 });
 const testFiles = files.map(({ path }) => path).filter((path) => /\.test\.[cm]?[jt]s$/.test(path));

@@ -27,5 +27,3 @@ export type {
   VirtualClock,
   VirtualClockOptions,
 } from "@leaderlab/clock";
-
-export * from "./legacy/clock.ts";

@@ -15,5 +15,3 @@ export { startMemoryCluster } from "@leaderlab/lnd-cluster/memory";
 
 export type { SimulationOptions, SimulationResult } from "@leaderlab/experiments/memory";
 export type { Cluster, MemoryClusterOptions } from "@leaderlab/lnd-cluster/memory";
-
-export * from "./legacy/cluster-memory.ts";

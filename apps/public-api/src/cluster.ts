@@ -115,5 +115,3 @@ export type {
   PeerStatus,
 } from "@leaderlab/lnd-sim";
 export type { ProbeSettings } from "@leaderlab/lnd-timing";
-
-export * from "./legacy/cluster.ts";

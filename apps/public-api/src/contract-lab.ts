@@ -21,5 +21,3 @@ export type {
   HeldPorts,
   HoldOptions,
 } from "@leaderlab/check/lab";
-
-export * from "./legacy/contract-lab.ts";

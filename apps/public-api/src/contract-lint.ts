@@ -35,5 +35,3 @@ export type {
   Unfixed,
   Unjudged,
 } from "@leaderlab/check/lint";
-
-export * from "./legacy/contract-lint.ts";

@@ -68,5 +68,3 @@ export type {
   TrafficContract,
   TruthTable,
 } from "@leaderlab/check";
-
-export * from "./legacy/contract.ts";

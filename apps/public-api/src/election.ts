@@ -58,5 +58,3 @@ export type {
   WatchEvent,
   WatchResult,
 } from "@leaderlab/election";
-
-export * from "./legacy/election.ts";

@@ -38,5 +38,3 @@ export type {
   StopOptions,
   TimeMode,
 } from "@leaderlab/etcd-server";
-
-export * from "./legacy/etcd.ts";

@@ -46,5 +46,3 @@ export type {
   PeerStatus,
   WalletState,
 } from "@leaderlab/lnd-sim";
-
-export * from "./legacy/lnd.ts";

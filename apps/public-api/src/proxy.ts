@@ -33,5 +33,3 @@ export type {
   TrackerTimings,
   TrafficContract,
 } from "@leaderlab/leader-proxy";
-
-export * from "./legacy/proxy.ts";

@@ -15,5 +15,3 @@ export type {
   StartRaceOptions,
   Template,
 } from "@leaderlab/race";
-
-export * from "./legacy/race.ts";

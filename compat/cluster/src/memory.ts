@@ -1,2 +1,0 @@
-export * from "@leaderlab/experiments/memory";
-export * from "@leaderlab/lnd-cluster/memory";

@@ -1,1 +1,0 @@
-export { createRunFolder, removeRunFolders } from "@leaderlab/lnd-sim/run-folder";

@@ -1,1 +1,0 @@
-export { startLab } from "@leaderlab/lab";
