@@ -4,9 +4,7 @@ import { test } from "node:test";
 import { promisify } from "node:util";
 import {
   breaks,
-  fixFile,
   judgeFile,
-  lintFile,
   proposeFixes,
   ruleTable,
   shells,
@@ -45,11 +43,11 @@ test("a fixed probe meets the contract in every state and every shell", options,
     fixed.map(([id, contract]) =>
       t.test(`${id}, ${contract}`, async () => {
         const fixture = fixtures.find((one) => one.id === id) ?? assert.fail(id);
-        const { text } = fixFile(fixture.source, { contract });
-        const { findings } = lintFile({ ...fixture.source, text }, { contract });
+        const { text } = await proposeFixes(fixture.source, { contract });
+        const { findings } = await judgeFile({ ...fixture.source, text }, { contract });
         // `patience` extends the probe's timeout, so extend the command's own limit with it.
         const patient = text.replace(/(?<=timeout )\d+/g, (limit) => `${Number(limit) * patience}`);
-        const { containers } = lintFile({ ...fixture.source, text: patient }, { contract });
+        const { containers } = await judgeFile({ ...fixture.source, text: patient }, { contract });
         const faults = findings.filter(({ severity }) => severity !== "note");
         assert.deepEqual(faults, []);
         const probes = containers.flatMap((container) => container.probes);

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { fixFile } from "@leaderlab/check";
-import { checkProxies } from "@leaderlab/check/proxy-contract";
+import { proposeFixes } from "@leaderlab/check";
+import { checkProxy } from "@leaderlab/check/proxy-contract";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { changeScenario, readLesson } from "../../apps/page/src/lessons/lesson.ts";
@@ -25,10 +25,13 @@ async function shareOfHaproxy(text: string): Promise<number> {
   let [requests, toFollowers] = [0, 0];
   for (let runs = 0; requests < minRequests; runs++) {
     assert.ok(runs < 20, `only ${requests} requests in ${runs} runs`);
-    const [verdict] = await checkProxies(
-      [{ subject: "haproxy", proxy: { kind: "config", engine: "haproxy", source } }],
-      { clock: createRealClock(), random: createSystemRandom(), scenarios: ["steady"] },
-    );
+    const [verdict] = await checkProxy({
+      subject: "haproxy",
+      proxy: { kind: "config", engine: "haproxy", source },
+      clock: createRealClock(),
+      random: createSystemRandom(),
+      scenarios: ["steady"],
+    });
     const measured = (name: string) =>
       verdict?.measures.find((one) => one.name === name)?.value ?? assert.fail(`no "${name}"`);
     requests += measured("requests") - measured("errors");
@@ -66,7 +69,10 @@ test(
     const [real, model] = [await shareOfHaproxy(config), await shareOfModel({})];
     assert.ok(Math.abs(real - model) < 0.1, `HAProxy ${real}, model ${model}`);
     assert.ok(real > 0.5);
-    const fixed = fixFile({ file: "haproxy.cfg", text: config }, { contract: "serving" });
+    const fixed = await proposeFixes(
+      { file: "haproxy.cfg", text: config },
+      { contract: "serving" },
+    );
     assert.equal(await shareOfHaproxy(fixed.text), 0);
     assert.equal(await shareOfModel(lesson.task.solution), 0);
   },

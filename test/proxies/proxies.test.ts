@@ -3,10 +3,10 @@ import { spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, test } from "node:test";
-import { fixFile, lintFile, type ScenarioVerdict } from "@leaderlab/check";
+import { judgeFile, proposeFixes, type ScenarioVerdict } from "@leaderlab/check";
 import { type GeneratorName, generateDefaults, generators } from "@leaderlab/check/generate";
 import {
-  checkProxies,
+  checkProxy,
   type LabScenarioName,
   type NamedProxy,
   type ProxyEngineName,
@@ -39,12 +39,14 @@ const inFront = ({ engine, ...source }: ReturnType<typeof written>): NamedProxy 
   proxy: { kind: "config", engine, source },
 });
 
-const check = (proxies: readonly NamedProxy[], scenarios?: readonly LabScenarioName[]) =>
-  checkProxies(proxies, {
-    clock: createRealClock(),
-    random: createSystemRandom(),
-    ...(scenarios !== undefined && { scenarios }),
-  });
+async function check(proxies: readonly NamedProxy[], scenarios?: readonly LabScenarioName[]) {
+  const verdicts: ScenarioVerdict[] = [];
+  for (const proxy of proxies) {
+    const options = { ...proxy, clock: createRealClock(), random: createSystemRandom() };
+    verdicts.push(...(await checkProxy({ ...options, ...(scenarios && { scenarios }) })));
+  }
+  return verdicts;
+}
 
 const broken = (verdicts: readonly ScenarioVerdict[]) =>
   verdicts.flatMap(({ subject, scenario, demands, tolerated = [] }) =>
@@ -53,9 +55,9 @@ const broken = (verdicts: readonly ScenarioVerdict[]) =>
       .map(({ name, detail }) => `${subject}, ${scenario}: ${name}: ${detail}`),
   );
 
-const rulesOf = ({ engine, ...source }: ReturnType<typeof written>) =>
-  lintFile(source, { contract: "serving", kind: engine })
-    .findings.map(({ rule }) => rule)
+const rulesOf = async ({ engine, ...source }: ReturnType<typeof written>) =>
+  (await judgeFile(source, { contract: "serving", kind: engine })).findings
+    .map(({ rule }) => rule)
     .toSorted();
 
 test(
@@ -110,8 +112,9 @@ const naive = [
   },
 ] as const;
 
-test("naive configurations break the expected rules", () => {
-  for (const { config, rules } of naive) assert.deepEqual(rulesOf(config), rules, config.file);
+test("naive configurations break the expected rules", async () => {
+  for (const { config, rules } of naive)
+    assert.deepEqual(await rulesOf(config), rules, config.file);
 });
 
 /** Configurations that break a single rule, and the requirement that each breaks in one scenario. */
@@ -142,7 +145,7 @@ describe("in front of clusters", { concurrency: 2 }, () => {
   test("the effects that PROXY003 and PROXY004 describe are observed", required, async () => {
     await Promise.all(
       reporting.map(async ({ config, rule, scenario }) => {
-        assert.deepEqual([...new Set(rulesOf(config))], [rule], config.file);
+        assert.deepEqual([...new Set(await rulesOf(config))], [rule], config.file);
         const [verdict] = await check([inFront(config)], [scenario]);
         const found = verdict?.demands.find(({ name }) => name === demandOf[scenario]);
         assert.equal(found?.holds, false, `${config.file}: ${found?.detail}`);
@@ -155,7 +158,8 @@ describe("in front of clusters", { concurrency: 2 }, () => {
     needs(caddy),
     async () => {
       const lines: string[] = [];
-      const verdicts = await checkProxies([inFront(written("caddy", "long-penalty.Caddyfile"))], {
+      const verdicts = await checkProxy({
+        ...inFront(written("caddy", "long-penalty.Caddyfile")),
         clock: createRealClock(),
         random: createSystemRandom(),
         nodes: 2,
@@ -173,7 +177,7 @@ describe("in front of clusters", { concurrency: 2 }, () => {
 
   test("a naive HAProxy configuration passes after leaderlab fix", needs(haproxy), async () => {
     const { engine, ...source } = written("haproxy", "status-only.cfg");
-    const fixed = fixFile(source, { contract: "serving", kind: engine });
+    const fixed = await proposeFixes(source, { contract: "serving", kind: engine });
     const proxy = {
       kind: "config",
       engine,
@@ -191,19 +195,19 @@ describe("in front of clusters", { concurrency: 2 }, () => {
       const hosts = [1, 2, 3].map((last) => `127.99.${process.pid % 250}.${last}`);
       const grpcPort = await freePort();
       const restPort = await freePort();
-      const places = hosts.map((host) => ({ host, grpcPort, restPort }));
-      const nodes = places.map((place, index) => ({ name: `lnd-${index + 1}`, ...place }));
+      const backends = hosts.map((host) => ({ host, grpcPort, restPort }));
+      const nodes = backends.map((place, index) => ({ name: `lnd-${index + 1}`, ...place }));
       const host = "127.0.0.1";
       const listen = { host, grpcPort: await freePort(), restPort: await freePort() };
       const file = join(folder.path, "haproxy.cfg");
       writeFileSync(file, generators.haproxy({ ...generateDefaults, nodes, listen }));
       const running = spawn(haproxy.program, ["-db", "-f", file], { stdio: "ignore" });
       try {
-        const entrances = {
+        const endpoints = {
           grpc: { host, port: listen.grpcPort, isTls: true },
           rest: { host, port: listen.restPort, isTls: true },
         };
-        const proxy = { kind: "running", entrances, places } as const;
+        const proxy = { kind: "running", endpoints, backends } as const;
         assert.deepEqual(broken(await check([{ subject: "mine", proxy }], ["graceful"])), []);
       } finally {
         running.kill("SIGKILL");
@@ -226,7 +230,8 @@ test(
       return sleep(delayMs, signal);
     };
     const lines: string[] = [];
-    const [verdict] = await checkProxies([inFront(written("haproxy", "bare-httpchk.cfg"))], {
+    const [verdict] = await checkProxy({
+      ...inFront(written("haproxy", "bare-httpchk.cfg")),
       clock,
       random: createSystemRandom(),
       scenarios: ["steady"],

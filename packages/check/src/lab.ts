@@ -8,7 +8,6 @@
  * @module
  */
 
-export type { HeldPlace } from "./deprecated.ts";
 export {
   type HeldLab,
   type HeldLabOptions,

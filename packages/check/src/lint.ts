@@ -7,7 +7,6 @@
  * @module
  */
 
-export { duplicateIds } from "./check/duplicate-ids.ts";
 export {
   type FixedFile,
   proposeFixes,
@@ -16,7 +15,7 @@ export {
 } from "./check/fix/fix-file.ts";
 export { judgeFile } from "./check/judge-file.ts";
 export type { LintedFile, LintFileSettings } from "./check/linted-file.ts";
-export type { Unmended } from "./deprecated.ts";
+export { fileKinds } from "./formats/file-kinds.ts";
 export { readConf } from "./formats/manifests/lnd-conf/read-conf.ts";
 export {
   breaks,
@@ -41,10 +40,10 @@ export {
   type TruthTable,
 } from "./model/check-report.ts";
 export {
-  getExpectedResult as expectedOf,
-  getExpectedResults as expectationsOf,
+  getExpectedResult,
+  getExpectedResults,
 } from "./model/deployment/expectations.ts";
-export { findShellCall as shellOf } from "./model/deployment/parsed-probe.ts";
+export { findShellCall } from "./model/deployment/parsed-probe.ts";
 export {
   kubernetesTimings,
   type Probe,
@@ -70,12 +69,3 @@ export { SourcePositions } from "./model/files/source-positions.ts";
 export type { SourceText } from "./model/files/source-text.ts";
 export type { Edit, Finding, Notice, Position } from "./model/finding.ts";
 export { visibleText } from "./report/visible-text.ts";
-export {
-  type FileKind,
-  fileKindOf,
-  fileKinds,
-  fixFile,
-  type LintingFileKind,
-  lintFile,
-  lndConfKind,
-} from "./synchronous.ts";

@@ -8,21 +8,14 @@
  */
 
 export {
-  type CheckProxiesOptions,
-  checkProxies,
   checkProxy,
   type NamedProxy,
   type ProxyUnderTest,
 } from "./check/check-proxy.ts";
-export type { Entrance, Entrances, NodePlace } from "./deprecated.ts";
 export { type ProxyEngineName, proxyEngines } from "./formats/proxies/proxy-formats.ts";
 export { type LabScenarioName, labScenarioNames } from "./harness/proxies/lab-scenarios.ts";
 export type { ProxyEndpoint, ProxyEndpoints } from "./harness/proxies/proxy-endpoints.ts";
 export type { ProxyEngine } from "./harness/proxies/proxy-engine.ts";
-export {
-  ProxyError,
-  /** @deprecated Use `ProxyError`. */
-  ProxyError as ProxyProblem,
-} from "./harness/proxies/proxy-error.ts";
+export { ProxyError } from "./harness/proxies/proxy-error.ts";
 export type { NodeAddresses } from "./harness/proxies/proxy-lab.ts";
 export { rewriteForLab } from "./harness/proxies/rewrite-for-lab.ts";

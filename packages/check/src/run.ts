@@ -7,16 +7,16 @@
  * @module
  */
 
-export { listDurations as durationsOf, timeoutFinding } from "./check/timeout-finding.ts";
-export { measureSlowdown as slownessOf } from "./harness/run/machine-speed.ts";
+export { listDurations, timeoutFinding } from "./check/timeout-finding.ts";
+export { measureSlowdown } from "./harness/run/machine-speed.ts";
 export {
   type LncliCall,
-  ProbeProblem,
+  ProbeError,
   type RunLncli,
   type RunSettings,
   type TruthTableOptions,
 } from "./harness/run/run-settings.ts";
-export { getRunTimeout as limitOf, truthTable } from "./harness/run/truth-table.ts";
+export { getRunTimeout, truthTable } from "./harness/run/truth-table.ts";
 export { lndPorts } from "./harness/scripts/lnd-addresses.ts";
 export { type ProbeProgram, probePrograms } from "./harness/scripts/real-shell/tools.ts";
-export { getExpectedResult as expectedOf } from "./model/deployment/expectations.ts";
+export { getExpectedResult } from "./model/deployment/expectations.ts";

@@ -7,8 +7,7 @@ import { IsolatedScript } from "./harness/scripts/worker/isolated-script.ts";
 import type { HeldState } from "./model/check-report.ts";
 import { type Block, ShellSyntaxError } from "./model/scripts/syntax.ts";
 
-export type { ProbeVerdict as Judgement } from "./harness/scripts/script-verdict.ts";
-export { lndStates } from "./model/check-report.ts";
+export type { ProbeVerdict } from "./harness/scripts/script-verdict.ts";
 
 /** Options for `judgeIn`. */
 export interface CheckAtOptions {

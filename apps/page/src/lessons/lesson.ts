@@ -1,4 +1,3 @@
-import { lndStates } from "@leaderlab/check/judge";
 import {
   eventPatternSchema,
   expectationSchema,
@@ -6,6 +5,7 @@ import {
   scenarioSchema,
   spanSchema,
 } from "@leaderlab/experiments/scenarios";
+import { lndStates } from "@leaderlab/lnd-timing";
 import * as z from "zod";
 import { type Topic, topics } from "../course/curriculum.ts";
 import { readChoice } from "./lesson-choices.ts";

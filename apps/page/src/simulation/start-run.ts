@@ -1,4 +1,4 @@
-import { type Judgement, lndStates } from "@leaderlab/check/judge";
+import type { ProbeVerdict } from "@leaderlab/check/shell";
 import { formatSeconds, parseDuration } from "@leaderlab/clock";
 import {
   ScenarioRun,
@@ -7,6 +7,7 @@ import {
 } from "@leaderlab/experiments/memory";
 import type { Expectation, ExpectationResult } from "@leaderlab/experiments/scenarios";
 import { StateHistory } from "@leaderlab/lnd-cluster/state";
+import { lndStates } from "@leaderlab/lnd-timing";
 import type { LessonExpectation, LessonScenario } from "../lessons/lesson.ts";
 import { defaultProbe } from "../view/probe-request.ts";
 import { type Recordings, type RunHandle, TimelineRun } from "./run-handle.ts";
@@ -62,10 +63,10 @@ export async function startRun(
 type State = (typeof lndStates)[number];
 
 /** The last evaluation, because callers ask several questions about one probe. */
-let evaluated: { readonly probe: string; readonly judgements: readonly Judgement[] } | undefined;
+let evaluated: { readonly probe: string; readonly judgements: readonly ProbeVerdict[] } | undefined;
 
 /** Evaluates a probe in each wallet state. The shell is large, so it loads on first use. */
-async function evaluateProbe(probe: string): Promise<readonly Judgement[]> {
+async function evaluateProbe(probe: string): Promise<readonly ProbeVerdict[]> {
   const { judgeIn } = await import("@leaderlab/check/shell");
   if (evaluated?.probe !== probe)
     evaluated = { probe, judgements: await judgeIn(lndStates, probe) };

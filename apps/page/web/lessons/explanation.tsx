@@ -1,4 +1,4 @@
-import { lndStates } from "@leaderlab/check/judge";
+import { lndStates } from "@leaderlab/lnd-timing";
 import {
   describeDifferences,
   readRunSettings,

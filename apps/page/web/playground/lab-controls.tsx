@@ -1,4 +1,4 @@
-import { lndStates } from "@leaderlab/check/judge";
+import { lndStates } from "@leaderlab/lnd-timing";
 import type { LiveRun } from "../runs/live-run.ts";
 import { apiAddress } from "../screens/host.ts";
 import { Button } from "../ui/button.tsx";

@@ -6,9 +6,9 @@ import { startHeldLab } from "../lab.ts";
 import { outcomeOf } from "../model/check-report.ts";
 import { kubernetesTimings } from "../model/deployment/probe.ts";
 import { assertRows } from "../testing/assert-rows.ts";
+import { checkSources } from "../testing/check-sources.ts";
 import { analyzeFile } from "./analyze-file.ts";
 import { checkCommand } from "./check-command.ts";
-import { checkFiles } from "./check-files.ts";
 import type { CheckSettings } from "./check-settings.ts";
 import { checkUrl } from "./check-url.ts";
 import { applyEdits } from "./fix/apply-edits.ts";
@@ -18,7 +18,6 @@ import { planProbes } from "./plan-probes.ts";
 import { checkFile } from "./project/check-paths.ts";
 import { runContainers } from "./run-containers.ts";
 import { runProxyFile } from "./run-proxy.ts";
-import { withDuplicateIds } from "./with-duplicate-ids.ts";
 
 const settings = { clock: createVirtualClock(), random: createSeededRandom(1) };
 const lintOnly = { ...settings, isLintOnly: true };
@@ -44,10 +43,8 @@ test("a cluster.id that an earlier file has is reported, even next to a file tha
     file: `${index}/lnd.conf`,
     text: `[cluster]\ncluster.enable-leader-election=true\ncluster.id=${id}\n`,
   }));
-  const reports = await Promise.all(sources.map((source) => checkFile(source, lintOnly)));
-  const rules = withDuplicateIds(reports, sources).map(({ findings }) =>
-    findings.map(({ rule }) => rule),
-  );
+  const reports = await checkSources(sources, lintOnly);
+  const rules = reports.map(({ findings }) => findings.map(({ rule }) => rule));
   const notes = ["TIME003", "TIME004"];
   assert.deepEqual(rules, [notes, notes, [...notes, "TIME002"], []]);
 });
@@ -154,7 +151,7 @@ test("a file with nothing to judge never holds: it is unrelated, or a problem if
 test("beside a file that was judged, one with nothing to judge is a notice", async () => {
   const empty = { file: "a.sh", text: "echo lnd" };
   const counts = async (...others: readonly { file: string; text: string }[]) => {
-    const [{ problems, notices, isUnjudged } = assert.fail()] = await checkFiles(
+    const [{ problems, notices, isUnjudged } = assert.fail()] = await checkSources(
       [empty, ...others],
       lintOnly,
     );
@@ -163,13 +160,13 @@ test("beside a file that was judged, one with nothing to judge is a notice", asy
   assert.deepEqual(await counts({ file: "b.txt", text: "" }), [1, 0, true]);
   assert.deepEqual(await counts({ file: "b.sh", text: serves }), [0, 1, undefined]);
   const signal = AbortSignal.abort(new Error("Ctrl-C"));
-  await assert.rejects(checkFiles([empty], { ...lintOnly, signal }), /Ctrl-C/);
+  await assert.rejects(checkSources([empty], { ...lintOnly, signal }), /Ctrl-C/);
 });
 
 test("files that are checked together share their objects, and the first ten get fixes", async () => {
   const misspelt = { file: "lnd.conf", text: "db.etcd.certfile=a\n" };
   const fixed = async (count: number, more: Partial<CheckSettings>) => {
-    const reports = await checkFiles(Array(count).fill(misspelt), { ...lintOnly, ...more });
+    const reports = await checkSources(Array(count).fill(misspelt), { ...lintOnly, ...more });
     return reports.filter(({ findings }) => findings[0]?.edits !== undefined).length;
   };
   assert.deepEqual([await fixed(11, {}), await fixed(1, { hasNoFixes: true })], [10, 0]);
@@ -177,10 +174,10 @@ test("files that are checked together share their objects, and the first ten get
     "{apiVersion: v1, kind: Pod, spec: {containers: [{name: lnd}]}}",
     "{apiVersion: v1, kind: Service, metadata: {name: lnd}}",
   ].map((text, index) => ({ file: `${index}.yaml`, text }));
-  const [, service] = await checkFiles(sources, lintOnly);
+  const [, service] = await checkSources(sources, lintOnly);
   assert.deepEqual([service?.isEmpty, service?.problems], [undefined, []]);
   const unit = { file: "a.service", text: "ExecStartPre=/lnd/wait.sh" };
-  const [report] = await checkFiles(
+  const [report] = await checkSources(
     [unit],
     lintOnly,
     () => (path) => (path === "wait.sh" ? serves : undefined),

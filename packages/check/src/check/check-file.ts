@@ -102,7 +102,7 @@ async function createReport(
   const emptyReport: CheckReport = { target: source.file, contract, ...emptyResult };
   const isAboutLnd = target !== "other-file";
   if (isBlank(source.text)) {
-    // `checkFiles` turns this problem into a notice if another file has something to check.
+    // `checkPaths` turns this problem into a notice if another file has something to check.
     const problems = [
       `${source.file} is empty or has only comments, so there is nothing to check; pass the file that deploys or probes lnd`,
     ];

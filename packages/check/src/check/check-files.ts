@@ -1,5 +1,4 @@
 import { abortable } from "@leaderlab/clock";
-import { checkOptions } from "@leaderlab/options";
 import { simulateJointDeployment } from "../facts/establish-facts.ts";
 import { detectFileKind } from "../formats/file-kinds.ts";
 import { type CheckReport, outcomeOf } from "../model/check-report.ts";
@@ -11,7 +10,7 @@ import type { SourceText } from "../model/files/source-text.ts";
 import { type Finding, isSameFinding } from "../model/finding.ts";
 import { hasCertainError } from "./certain-error.ts";
 import { checkText } from "./check-file.ts";
-import { type CheckSettings, checkSettingTable, getContract } from "./check-settings.ts";
+import { type CheckSettings, getContract } from "./check-settings.ts";
 import { withoutConfirmedFindings } from "./confirmed-findings.ts";
 import {
   joinsEtcdMembers,
@@ -24,7 +23,6 @@ import { findIncludedSources } from "./included-sources.ts";
 import { addSkipNotices, findMountedSources, runMountedSource } from "./mounted-sources.ts";
 import { readRestApi } from "./rest-api.ts";
 import { runEmbeddedProxies } from "./run-embedded-proxies.ts";
-import { Silencer } from "./silence/silencer.ts";
 
 /** Computing fixes is much slower than linting, so only this many files get them. */
 const maxFilesWithFixes = 10;
@@ -35,20 +33,8 @@ const hasFixes = ({ findings }: CheckReport) => findings.some(({ edits }) => edi
  * Checks several files and returns one report for each. Their Kubernetes objects are treated as one
  * deployment, and a file that a Compose project mounts is part of that project's report.
  * `filesBeside` and `foldersBeside` return the `readFile` and `listFiles` settings for a file.
+ * The caller applies ignore comments and the `ignore` setting.
  */
-export async function checkFiles(
-  sources: readonly SourceText[],
-  settings: CheckSettings,
-  filesBeside?: (file: string) => CheckSettings["readFile"],
-  foldersBeside?: (file: string) => CheckSettings["listFiles"],
-): Promise<readonly CheckReport[]> {
-  checkOptions("checkFiles", settings, checkSettingTable);
-  const silencer = new Silencer(sources, settings);
-  const track = (file: string) => silencer.track(file, filesBeside?.(file) ?? settings.readFile);
-  return silencer.apply(await checkTogether(sources, settings, track, foldersBeside));
-}
-
-/** Like `checkFiles`, but does not apply ignore comments or the `ignore` setting. */
 export async function checkTogether(
   sources: readonly SourceText[],
   settings: CheckSettings,

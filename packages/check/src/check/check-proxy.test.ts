@@ -31,7 +31,7 @@ async function check(miss: (cluster: number, titles: readonly string[]) => Requi
   const options = {
     clock: createVirtualClock(),
     random: createSeededRandom(1),
-    proxy: { kind: "running", entrances: {}, places: [] },
+    proxy: { kind: "running", endpoints: {}, backends: [] },
     subject: "proxy",
     scenarios: ["steady", "graceful"],
     onScenario: (line: string) => lines.push(line),

@@ -9,7 +9,6 @@ import {
   labScenarios,
   validateScenarios,
 } from "../harness/proxies/lab-scenarios.ts";
-import { ProxyError } from "../harness/proxies/proxy-error.ts";
 import type { ScenarioVerdict } from "../model/check-report.ts";
 import { formatList } from "../model/format.ts";
 import { isTimed } from "../model/requirement.ts";
@@ -23,19 +22,19 @@ export interface NamedProxy {
   readonly subject: string;
 }
 
-/** Options for `checkProxy` and `checkProxies`. */
-export interface CheckProxiesOptions {
+/** Options for `checkProxy`. */
+export interface CheckProxyOptions extends NamedProxy {
   readonly clock: Clock;
   readonly random: Random;
   /** Number of nodes in the cluster, at most 10. Default: 3. */
   readonly nodes?: number | undefined;
-  /** @internal How long to wait for the proxy to recover after a failed scenario. Default: no wait. */
+  /** How long to wait for the proxy to recover after a failed scenario. Default: no wait. */
   readonly recoveryMs?: number | undefined;
-  /** @internal Whether a running proxy gets the idle scenario, which then takes a minute. Default: false. */
+  /** Whether a running proxy gets the idle scenario, which then takes a minute. Default: false. */
   readonly isStrict?: boolean | undefined;
-  /** @internal Whether this verdict of the steady state makes the other scenarios pointless. */
+  /** Whether this verdict of the steady state makes the other scenarios pointless. */
   readonly endsCheck?: ((verdict: ScenarioVerdict) => boolean) | undefined;
-  /** @internal Called with a line of text at the start, and after each run of a scenario. */
+  /** Called with a line of text at the start, and after each run of a scenario. */
   readonly onScenario?: ((line: string) => void) | undefined;
   /** The scenarios to run. Must not be empty. Default: all. */
   readonly scenarios?: readonly LabScenarioName[];
@@ -76,25 +75,9 @@ const warmUpTimeoutMs = 10_000;
  * triggers each kind of failover, and evaluates what clients see. The user's files are not modified.
  * Rejects with a ProxyError if the check cannot run.
  */
-export async function checkProxy(
-  options: CheckProxiesOptions & NamedProxy,
-): Promise<readonly ScenarioVerdict[]> {
+export async function checkProxy(options: CheckProxyOptions): Promise<readonly ScenarioVerdict[]> {
   if (options.scenarios !== undefined) validateScenarios(options.scenarios);
   return new ProxyCheck(options).run();
-}
-
-/** Like `checkProxy`, for several proxies in turn. Verdicts are ordered by scenario, then by proxy. */
-export async function checkProxies(
-  proxies: readonly NamedProxy[],
-  options: CheckProxiesOptions,
-): Promise<readonly ScenarioVerdict[]> {
-  if (proxies.length === 0) throw new ProxyError("no proxy was given");
-  const results = [];
-  for (const proxy of proxies) results.push(await checkProxy({ ...options, ...proxy }));
-  return results
-    .flatMap((verdicts) => [...verdicts.entries()])
-    .toSorted(([a], [b]) => a - b)
-    .map(([, verdict]) => verdict);
 }
 
 /**
@@ -102,7 +85,7 @@ export async function checkProxies(
  * through many failovers, and a failure counts on whichever cluster it is seen.
  */
 export class ProxyCheck {
-  readonly #options: CheckProxiesOptions & NamedProxy;
+  readonly #options: CheckProxyOptions;
   readonly #startSession: typeof startSession;
   readonly #isRunning: boolean;
   readonly #names: readonly LabScenarioName[];
@@ -114,7 +97,7 @@ export class ProxyCheck {
   #recoveryMs: number | undefined;
   #finalVerdict: ScenarioVerdict | undefined;
 
-  constructor(options: CheckProxiesOptions & NamedProxy, start = startSession) {
+  constructor(options: CheckProxyOptions, start = startSession) {
     const { proxy, scenarios, isStrict, signal } = options;
     this.#options = options;
     this.#startSession = start;

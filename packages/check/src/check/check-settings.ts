@@ -29,7 +29,7 @@ export interface RunningProxySettings {
   readonly grpc?: { readonly host: string; readonly port: number };
 }
 
-/** Options for `checkFile`, `checkFiles`, `checkCommand` and `checkUrl`. */
+/** Options for `checkFile`, `checkPaths`, `checkCommand` and `checkUrl`. */
 export interface CheckSettings extends RunSettings {
   /**
    * Which nodes should get traffic. If it or `role` is set, any breach is an error, however brief.
@@ -58,17 +58,17 @@ export interface CheckSettings extends RunSettings {
   readonly asCluster?: number;
   /** The round trip between the nodes and etcd, in milliseconds, up to 500. Default: 0, for a nearby etcd. */
   readonly etcdLatencyMs?: number;
-  /** Whether the project has no election, so that its scripts need not handle standbys. `checkFiles` detects this for folders. */
+  /** Whether the project has no election, so that its scripts need not handle standbys. `checkPaths` detects this for folders. */
   readonly isSingleNode?: boolean;
-  /** The database fence that the checked files install, to block a former leader's writes. `checkFiles` sets this. */
+  /** The database fence that the checked files install, to block a former leader's writes. `checkPaths` sets this. */
   readonly fence?: Fence | undefined;
-  /** The manifests whose ConfigMaps and Secrets the file's pods can use. `checkFiles` sets this. */
+  /** The manifests whose ConfigMaps and Secrets the file's pods can use. `checkPaths` sets this. */
   readonly manifests?: readonly SourceText[];
   /** Runs probes in a real shell on this machine, and ignores the virtual shell's results. Default: false. */
   readonly isOnMachine?: boolean;
   /** @internal The REST API of the nodes in the files that are checked together, if those show it. */
   readonly restApi?: RestApi | undefined;
-  /** The simulated clusters of all files that are checked together. `checkFiles` sets this. */
+  /** The simulated clusters of all files that are checked together. `checkPaths` sets this. */
   readonly together?: JointFacts;
   /** The Kubernetes version to simulate, such as `1.35`. Default: `1.34`. */
   readonly kubernetes?: string;

@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { createRealClock, createSystemRandom } from "@leaderlab/clock";
 import { type CheckReport, outcomeOf } from "../model/check-report.ts";
 import { assertRows } from "../testing/assert-rows.ts";
+import { checkSources } from "../testing/check-sources.ts";
 import {
   type ClusterManifestOptions,
   clusterFlags,
@@ -11,7 +12,6 @@ import {
   toArgs,
   toShell,
 } from "../testing/cluster-manifest.ts";
-import { checkFiles } from "./check-files.ts";
 import type { CheckSettings } from "./check-settings.ts";
 import { proposeFixes } from "./fix/fix-file.ts";
 import { checkFile } from "./project/check-paths.ts";
@@ -102,7 +102,7 @@ test("an option in a Secret is judged, and never quoted", async () => {
     container: "volumeMounts: [{name: v, mountPath: /root/.lnd}]",
     pod: "volumes: [{name: v, secret: {secretName: c}}]",
   });
-  const reports = await checkFiles([{ file: "lnd.yaml", text }, secret], deps);
+  const reports = await checkSources([{ file: "lnd.yaml", text }, secret], deps);
   assert.equal(reports.map(summarize)[0], "broken, TIME002 error");
   assert.doesNotMatch(JSON.stringify(reports), /swordfish/);
 });

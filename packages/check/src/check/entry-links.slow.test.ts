@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { checkSources } from "../testing/check-sources.ts";
 import { isProblem } from "../testing/is-problem.ts";
-import { checkFiles } from "./check-files.ts";
 import { readSettings } from "./check-settings.ts";
 import { planCharts } from "./project/plan-charts.ts";
 
@@ -27,9 +27,9 @@ async function check(name: string, ...changes: readonly Change[]) {
       text.replace(from, () => to),
     );
   }
-  const reports = await checkFiles(
+  const reports = await checkSources(
     [...files].map(([file, text]) => ({ file, text, isInFolder: true })),
-    readSettings("checkFiles", { isLintOnly: true, hasNoFixes: true }),
+    readSettings("checkPaths", { isLintOnly: true, hasNoFixes: true }),
     (file) => (path) => files.get(join(dirname(file), path)),
   );
   const links = reports

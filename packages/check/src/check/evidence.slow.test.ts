@@ -5,8 +5,7 @@ import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import { probeContract, proxyContract } from "../contracts/index.ts";
 import { outcomeOf } from "../model/check-report.ts";
 import { conclusionOf, formatReports, overallOutcome, reportFormats } from "../report/index.ts";
-import { checkFiles } from "./check-files.ts";
-import { checkProxies } from "./check-proxy.ts";
+import { checkSources } from "../testing/check-sources.ts";
 import { proposeFixes } from "./fix/fix-file.ts";
 import { checkFile } from "./project/check-paths.ts";
 
@@ -65,7 +64,7 @@ const withoutEvidence: readonly (readonly [name: string, file: string, text: str
 
 for (const [name, file, text] of withoutEvidence) {
   test(`check and fix are inconclusive for ${name}`, async () => {
-    const reports = await checkFiles([{ file, text }], settings);
+    const reports = await checkSources([{ file, text }], settings);
     assert.deepEqual(reports.map(outcomeOf), ["could-not-run"], formatReports(reports, "table"));
     assert.equal(overallOutcome(reports), "could-not-run");
     const unjudged = await proposeFixes({ file, text }, { contract: "serving" }).then(
@@ -77,7 +76,7 @@ for (const [name, file, text] of withoutEvidence) {
 }
 
 test("every format shows an error when no file had anything to check", async () => {
-  const unrelated = await checkFiles([{ file: "a.txt", text: "words" }], settings);
+  const unrelated = await checkSources([{ file: "a.txt", text: "words" }], settings);
   for (const reports of [unrelated, []]) {
     for (const format of reportFormats) {
       assert.match(formatReports(reports, format), /found no lnd probe/, format);
@@ -91,7 +90,7 @@ test("files with nothing to check are skipped beside one that passes, but standa
       { file: "probe.sh", text: good },
       { file, text },
     ];
-    return overallOutcome(await checkFiles(sources, settings));
+    return overallOutcome(await checkSources(sources, settings));
   };
   assert.equal(await outcomeWith("a.txt", "words"), "holds");
   assert.equal(await outcomeWith("a.sh", "echo lnd"), "holds");
@@ -117,12 +116,11 @@ test("fix reports a wrong result that no rule explains", async () => {
   assert.deepEqual(fixed.unexplained, ["probe.sh has the wrong result in garbage"]);
 });
 
-test("contracts reject options that would leave them without cases or expectations", async () => {
+test("contracts reject options that would leave them without cases or expectations", () => {
   assert.throws(() => proxyContract({ scenarios: [] }), /scenarios is empty/);
   assert.throws(() => proxyContract({ scenarios: ["crash" as never] }), /unknown scenario "crash"/);
   assert.throws(() => probeContract({ role: "ready" as never }), /role must be one of/);
   assert.throws(() => probeContract({ contract: "server" as never }), /contract must be one of/);
-  await assert.rejects(checkProxies([], settings), /no proxy/);
 });
 
 test("a contract is inconclusive for a command that never queries lnd, also when its case is repeated", async () => {

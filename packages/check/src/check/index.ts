@@ -1,8 +1,6 @@
 export { checkCommand, commandFile } from "./check-command.ts";
-export { checkFiles } from "./check-files.ts";
 export type { CheckSettings, RunningProxySettings } from "./check-settings.ts";
 export { checkUrl } from "./check-url.ts";
 export { type CheckPathsOptions, checkFile, checkPaths } from "./project/check-paths.ts";
 export type { HelmOptions } from "./project/render-job.ts";
 export { isRoleUnused } from "./role-notice.ts";
-export { withDuplicateIds } from "./with-duplicate-ids.ts";

@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { createRealClock, createSeededRandom } from "@leaderlab/clock";
 import type { SourceText } from "../model/files/source-text.ts";
 import { formatReports, overallOutcome } from "../report/index.ts";
+import { checkSources } from "../testing/check-sources.ts";
 import {
   clusterFlags,
   clusterManifest,
@@ -11,7 +12,6 @@ import {
   toArgs,
   toShell,
 } from "../testing/cluster-manifest.ts";
-import { checkFiles } from "./check-files.ts";
 import type { CheckSettings } from "./check-settings.ts";
 
 interface Input extends Partial<CheckSettings> {
@@ -211,12 +211,12 @@ const defaults = {
   // The nodes are kept short, without a password file or a restart policy.
   ignore: ["ROUTE005", "START005"] as const,
 };
-const checks = new Map<string, ReturnType<typeof checkFiles>>();
+const checks = new Map<string, ReturnType<typeof checkSources>>();
 
 /** Checks an input once, however many cases lead to it. */
 function check({ sources, ...settings }: Input) {
   const key = JSON.stringify([sources, settings, Object.keys(settings)]);
-  const reports = checks.get(key) ?? checkFiles(sources, { ...defaults, ...settings });
+  const reports = checks.get(key) ?? checkSources(sources, { ...defaults, ...settings });
   checks.set(key, reports);
   return reports;
 }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { checkSources } from "../testing/check-sources.ts";
 import { applyTextEdits, soundCompose, type TextEdit } from "../testing/sound-clusters.ts";
-import { checkFiles } from "./check-files.ts";
 import { readSettings } from "./check-settings.ts";
 
 const mountPaths = {
@@ -27,10 +27,10 @@ async function check(
     ["compose.yaml", cluster + proxy],
     [file, config],
   ]);
-  const reports = await checkFiles(
+  const reports = await checkSources(
     [...files].map(([name, text]) => ({ file: name, text, isInFolder: true })),
     {
-      ...readSettings("checkFiles", { isLintOnly, hasNoFixes: true }),
+      ...readSettings("checkPaths", { isLintOnly, hasNoFixes: true }),
       onRun: (commands) => assert.deepEqual(commands, []),
     },
     () => (path) => files.get(path.replace(/^\.\//, "")),

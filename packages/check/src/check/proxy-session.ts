@@ -28,13 +28,13 @@ export type ProxyUnderTest =
   /** A proxy that is started on this machine with a copy of the user's configuration. */
   | { readonly kind: "config"; readonly engine: ProxyEngineName; readonly source: SourceText }
   /**
-   * A proxy that the user has already started. `entrances` are the endpoints that clients connect
-   * to, and `places` are its backend addresses, on which the nodes will listen.
+   * A proxy that the user has already started. `endpoints` are the endpoints that clients connect
+   * to, and `backends` are its backend addresses, on which the nodes will listen.
    */
   | {
       readonly kind: "running";
-      readonly entrances: ProxyEndpoints;
-      readonly places: readonly NodeAddresses[];
+      readonly endpoints: ProxyEndpoints;
+      readonly backends: readonly NodeAddresses[];
     }
   /** `leaderlab proxy`. */
   | { readonly kind: "leader-proxy" };
@@ -159,7 +159,7 @@ export async function startSession(
 
 /** Chooses the nodes for a proxy. Rejects with a ProxyError if the proxy must not be run. */
 async function chooseLayout(proxy: ProxyUnderTest, { nodes }: SessionOptions) {
-  if (proxy.kind === "running") return { places: proxy.places };
+  if (proxy.kind === "running") return { backends: proxy.backends };
   if (proxy.kind === "leader-proxy") return { nodes };
   requirePosix("starting a proxy", "Pass --lint-only to check its rules.");
   const engine = proxyEngines[proxy.engine];
@@ -175,7 +175,7 @@ async function startProxy(
   { idleScale = 1, signal }: SessionOptions,
   cleanups: (() => Promise<void>)[],
 ): Promise<Omit<StartedProxy, "stop">> {
-  if (proxy.kind === "running") return { endpoints: proxy.entrances };
+  if (proxy.kind === "running") return { endpoints: proxy.endpoints };
   let leaderProxy = placeholderProxy;
   if (proxy.kind === "leader-proxy" || isLeaderProxy(proxy.source.text)) {
     const process = await startLeaderProxyProcess(lab);

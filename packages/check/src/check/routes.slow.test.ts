@@ -4,13 +4,13 @@ import { createRealClock, createSystemRandom } from "@leaderlab/clock";
 import { outcomeOf } from "../model/check-report.ts";
 import { conclusionOf } from "../report/conclusion.ts";
 import { formatRoute } from "../report/route-text.ts";
+import { checkSources } from "../testing/check-sources.ts";
 import {
   applyTextEdits,
   soundCompose,
   soundManifest,
   type TextEdit,
 } from "../testing/sound-clusters.ts";
-import { checkFiles } from "./check-files.ts";
 
 const deps = { clock: createRealClock(), random: createSystemRandom() };
 
@@ -22,7 +22,7 @@ async function check(text: string, ...edits: readonly TextEdit[]) {
     text: part,
     isInFolder: true,
   }));
-  const [report] = await checkFiles(sources, { ...deps, isLintOnly: true, hasNoFixes: true });
+  const [report] = await checkSources(sources, { ...deps, isLintOnly: true, hasNoFixes: true });
   assert.ok(report);
   return { report, failover: report.survivals?.[0]?.answers[0] };
 }
@@ -102,7 +102,7 @@ test("a database's probe is not lnd's because its user or database is called lnd
       applyTextEdits(soundCompose, [["  etcd1:\n", service]]),
     ]) {
       const settings = { ...deps, isLintOnly: true, hasNoFixes: true };
-      const [report] = await checkFiles([{ file: "all.yaml", text }], settings);
+      const [report] = await checkSources([{ file: "all.yaml", text }], settings);
       assert.deepEqual(report?.problems, []);
       assert.deepEqual(
         report?.probes.filter(({ name }) => /\bdb\b/.test(name)),
@@ -115,7 +115,7 @@ test("a database's probe is not lnd's because its user or database is called lnd
 test("the probe from lnd's guide, which passes in every state of a leader, survives the scenarios", async () => {
   const states = "grep -qE 'NON_EXISTING|LOCKED|UNLOCKED|RPC_ACTIVE|SERVER_ACTIVE'";
   const text = applyTextEdits(soundManifest, [["grep -q SERVER_ACTIVE", states]]);
-  const [report] = await checkFiles([{ file: "all.yaml", text }], { ...deps, hasNoFixes: true });
+  const [report] = await checkSources([{ file: "all.yaml", text }], { ...deps, hasNoFixes: true });
   assert.ok(report && report.scenarios.length > 0);
   assert.equal(outcomeOf(report), "holds");
 });

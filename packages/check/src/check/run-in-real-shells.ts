@@ -1,7 +1,7 @@
 import { startHeldLab } from "../harness/lab/held-lab.ts";
 import { measureSlowdown } from "../harness/run/machine-speed.ts";
 import { reachesNode } from "../harness/run/reaches-node.ts";
-import { ProbeProblem } from "../harness/run/run-settings.ts";
+import { ProbeError } from "../harness/run/run-settings.ts";
 import { truthTable } from "../harness/run/truth-table.ts";
 import type { TruthTable } from "../model/check-report.ts";
 import type { Probe, ProbedContainer } from "../model/deployment/probe.ts";
@@ -63,7 +63,7 @@ export async function runInRealShells(
       if (slowness !== undefined) notices.push({ message: `${probe.name}: ${slowness}` });
       else timings.push({ kind: "timing", name: probe.name, timed: probe, durationsMs });
     } catch (error) {
-      if (!(error instanceof ProbeProblem)) throw error;
+      if (!(error instanceof ProbeError)) throw error;
       problems.push(`${probe.name}: ${error.message}`);
     }
   }

@@ -26,7 +26,7 @@ import { explainsRequirement, isError, type Violation } from "../rules/rule.ts";
 import { toFinding } from "../rules/to-finding.ts";
 import type { AnalyzedFile } from "./analyze-file.ts";
 import { hasCertainError } from "./certain-error.ts";
-import { type CheckProxiesOptions, checkProxy, type ProxyUnderTest } from "./check-proxy.ts";
+import { type CheckProxyOptions, checkProxy, type ProxyUnderTest } from "./check-proxy.ts";
 import type { CheckSettings } from "./check-settings.ts";
 import { toRunnableSource } from "./included-sources.ts";
 import { emptyResult, type RunResults } from "./run-results.ts";
@@ -193,7 +193,7 @@ export async function checkRunningProxy(url: URL, settings: CheckSettings): Prom
     isTls: await detectTls(grpc, settings.clock, tlsDetectionTimeoutMs),
   };
   const endpoints = { rest, ...(grpcEndpoint !== undefined && { grpc: grpcEndpoint }) };
-  const proxy = { kind: "running", entrances: endpoints, places: nodes } as const;
+  const proxy = { kind: "running", endpoints, backends: nodes } as const;
   const { isStrict, ignore = [] } = settings;
   const endsCheck = ({ holds }: ScenarioVerdict) => !holds && ignore.length === 0;
   const { error: _error, ...run } = await runScenarios(proxy, target, settings, {
@@ -217,10 +217,7 @@ async function runScenarios(
   proxy: ProxyUnderTest,
   subject: string,
   { clock, random, signal, onScenario }: CheckSettings,
-  options: Pick<
-    CheckProxiesOptions,
-    "nodes" | "recoveryMs" | "isStrict" | "endsCheck" | "scenarios"
-  >,
+  options: Pick<CheckProxyOptions, "nodes" | "recoveryMs" | "isStrict" | "endsCheck" | "scenarios">,
 ): Promise<RunResults & { readonly error?: Error }> {
   try {
     const checkOptions = { clock, random, proxy, subject, signal, onScenario, ...options };

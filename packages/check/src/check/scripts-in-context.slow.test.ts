@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { createRealClock, createSystemRandom } from "@leaderlab/clock";
 import { outcomeOf } from "../model/check-report.ts";
 import { formatReports, overallOutcome } from "../report/index.ts";
-import { checkFiles } from "./check-files.ts";
+import { checkSources } from "../testing/check-sources.ts";
 import { checkFile } from "./project/check-paths.ts";
 
 const deps = { clock: createRealClock(), random: createSystemRandom(), hasNoScenarios: true };
@@ -185,19 +185,22 @@ test("in a folder, a script that cannot be judged is counted, and a role applies
     "invalid.sh": `until ${sound}; do "`,
     "ready.sh": "lncli state | grep -q SERVER_READY",
   }).map(([file, text]) => ({ file, text, isInFolder: true }));
-  const reports = await checkFiles(sources, deps);
+  const reports = await checkSources(sources, deps);
   const output = formatReports(reports, "table", { isBrief: true });
   assert.match(
     output,
     /3 scripts not checked.*\n✓ No known mistake found: 1 file checked \(1 probe\)/,
   );
   assert.doesNotMatch(JSON.stringify(reports), /run-anything/);
-  assert.equal(overallOutcome(await checkFiles(sources, { ...deps, role: "readiness" })), "broken");
+  assert.equal(
+    overallOutcome(await checkSources(sources, { ...deps, role: "readiness" })),
+    "broken",
+  );
 });
 
 test("in a folder, a script that only tests whether lnd is active is a readiness probe", async () => {
   const judgeInFolder = async (text: string) => {
-    const [report] = await checkFiles([{ file: "a.sh", text, isInFolder: true }], deps);
+    const [report] = await checkSources([{ file: "a.sh", text, isInFolder: true }], deps);
     return report?.probes.map(({ role }) => `${role} ${outcomeOf(report)}`).join();
   };
   assert.equal(await judgeInFolder(sound), "readiness holds");

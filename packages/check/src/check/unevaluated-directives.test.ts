@@ -47,7 +47,7 @@ const snippet = (text: string) =>
   after("annotations:\n", `    nginx.ingress.kubernetes.io/server-snippet: "${text}"\n`);
 const caddySnippet = "(a) {\nimport a.conf\n}\n";
 const wasm = "type.googleapis.com/envoy.extensions.filters.network.wasm.v3.Wasm";
-const lintOnly = readSettings("checkFiles", { isLintOnly: true });
+const lintOnly = readSettings("checkPaths", { isLintOnly: true });
 
 /** Each row has a file, the directive that makes it inconclusive or "" if it passes, and its edits. */
 const rows: readonly (readonly [keyof typeof sound, string, ...TextEdit[]])[] = [

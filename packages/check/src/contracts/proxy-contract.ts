@@ -159,7 +159,7 @@ function toProxyUnderTest(subject: ProxySubject): ProxyUnderTest {
   if (!("config" in subject)) {
     validateEndpoints(subject.entrances, "run: the subject's entrances");
     validateNodeAddresses(subject.places, "run: the subject's places");
-    return { kind: "running", ...subject };
+    return { kind: "running", endpoints: subject.entrances, backends: subject.places };
   }
   const { config } = subject;
   validateSource(config, "run: the subject's config");

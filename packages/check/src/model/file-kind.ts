@@ -36,7 +36,7 @@ export interface LintSettings {
   readonly readFile?: ((path: string) => string | undefined) | undefined;
   /** Lists the names in a folder of the same project, by its path relative to the checked file. */
   readonly listFiles?: ((folder: string) => readonly string[]) | undefined;
-  /** The fence that the checked files install. `checkFiles` sets this. */
+  /** The fence that the checked files install. `checkPaths` sets this. */
   readonly fence?: Fence | undefined;
   /** The manifests that are checked together with this file. Pods can use their ConfigMaps and Secrets. */
   readonly manifests?: readonly SourceText[] | undefined;

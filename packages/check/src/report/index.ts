@@ -14,14 +14,6 @@ import { formatSarif } from "./sarif.ts";
 import { formatTerminal } from "./table.ts";
 import { formatTap } from "./tap.ts";
 
-export {
-  /** @deprecated Use `formatAction`. */
-  formatAction as actionWord,
-  /** @deprecated Use `formatDuration`. */
-  formatDuration as spanWord,
-  /** @deprecated Use `formatExpected`. */
-  formatExpected as expectedWord,
-} from "../model/format.ts";
 export { conclusionOf, exitCodes, overallOutcome, shortConclusionOf } from "./conclusion.ts";
 export { jsonSchemaVersion } from "./json.ts";
 export { logLines } from "./log-commands.ts";

@@ -2,10 +2,10 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join, posix } from "node:path";
 import type { TestContext } from "node:test";
-import { checkFiles } from "../check/check-files.ts";
 import { type CheckOptions, readSettings } from "../check/check-settings.ts";
 import { overallOutcome } from "../report/conclusion.ts";
 import { formatReports } from "../report/index.ts";
+import { checkSources } from "./check-sources.ts";
 
 /** Writes files into a new folder that lasts as long as the test, and returns its path. */
 export async function writeFolder(t: TestContext, files: Record<string, string>): Promise<string> {
@@ -22,7 +22,7 @@ export async function writeFolder(t: TestContext, files: Record<string, string>)
 export async function checkFolder(files: Record<string, string>, options: CheckOptions = {}) {
   const sources = Object.entries(files).map(([file, text]) => ({ file, text, isInFolder: true }));
   const settings = readSettings("checkFolder", { isLintOnly: true, hasNoFixes: true, ...options });
-  const reports = await checkFiles(
+  const reports = await checkSources(
     sources,
     settings,
     (file) => (path) => files[posix.join(file, "..", path)],

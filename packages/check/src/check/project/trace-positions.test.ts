@@ -22,7 +22,7 @@ async function locate(value: string, files: { readonly [file: string]: string })
   );
   const { findings } = await checkText(
     { file: "kustomization.yaml", text, renderedFrom },
-    readSettings("checkFiles", { isLintOnly: true }),
+    readSettings("checkPaths", { isLintOnly: true }),
   );
   return findings.map(({ position }) => `${position?.file}:${position?.line}`);
 }
@@ -71,7 +71,7 @@ async function locateCertificate(written: readonly string[], rendered: readonly 
   const text = `---\n# Source: c/templates/lnd.yaml\n${cluster("lnd", rendered)}`;
   const { findings } = await checkText(
     { file: "c", text, renderedFrom: [subchart, template] },
-    readSettings("checkFiles", { isLintOnly: true }),
+    readSettings("checkPaths", { isLintOnly: true }),
   );
   const position = findings.find(({ rule }) => rule === "ROUTE006")?.position;
   assert.equal(position?.file, template.file);

@@ -4,8 +4,8 @@ import { test } from "node:test";
 import { createRealClock, createSystemRandom } from "@leaderlab/clock";
 import { type CheckReport, outcomeOf } from "../../model/check-report.ts";
 import { casesOf, conclusionOf, formatReports, reportFormats } from "../../report/index.ts";
+import { checkSources } from "../../testing/check-sources.ts";
 import { checkCommand } from "../check-command.ts";
-import { checkFiles } from "../check-files.ts";
 import type { CheckSettings } from "../check-settings.ts";
 import { proposeFixes } from "../fix/fix-file.ts";
 import { emptyResult } from "../run-results.ts";
@@ -15,7 +15,7 @@ import { Silencer } from "./silencer.ts";
 const defaults = { clock: createRealClock(), random: createSystemRandom(), hasNoFixes: true };
 
 async function check(file: string, text: string, settings: Partial<CheckSettings> = {}) {
-  const [report] = await checkFiles([{ file, text }], { ...defaults, ...settings });
+  const [report] = await checkSources([{ file, text }], { ...defaults, ...settings });
   assert.ok(report);
   return report;
 }

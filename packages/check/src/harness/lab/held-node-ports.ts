@@ -84,7 +84,6 @@ async function startSlot(
       return clientPaths(lndDir).macaroonPath;
     },
     moveTo: async (targetState) => moveTo(is.oneOf(heldStates)(targetState, "moveTo: the state")),
-    turn: moveTo,
     release: () =>
       enqueue(async () => {
         reservations.release();

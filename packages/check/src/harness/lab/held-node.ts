@@ -30,8 +30,6 @@ export interface HeldNodeSlot extends HeldNode {
    * open and streams report it. Any other transition restarts the node.
    */
   moveTo(state: HeldState): Promise<void>;
-  /** @deprecated Use `moveTo`. */
-  turn(state: HeldState): Promise<void>;
   /** Stops the node. Resolves once its connections are closed and its ports are free. */
   release(): Promise<void>;
 }

@@ -48,7 +48,7 @@ function judged(scenario: Partial<LabScenario>, seen: Seen): ScenarioVerdict {
   const lab = {
     clock,
     cluster,
-    places: [{}, {}],
+    backends: [{}, {}],
     seenCalls: { subscriptions: new Set() },
   } as unknown as ProxyLab;
   const observed = {

@@ -90,7 +90,7 @@ function listRequirements(context: EvaluationContext): ReturnType<typeof evaluat
     ? []
     : [requireNoFollowerResponses(context), requireLeaderResponses(observation)];
   const isRouted = routing.every(({ holds }) => holds);
-  const isSingleNode = lab.places.length === 1;
+  const isSingleNode = lab.backends.length === 1;
   const traffic = evaluateTraffic(observation, lab.seenCalls, { isIdle, isRouted, isSingleNode });
   return { ...traffic, demands: [...routing, ...traffic.demands] };
 }

@@ -26,7 +26,7 @@ export interface ProxyLab extends AsyncDisposable {
   readonly cluster: Cluster;
   readonly clock: Clock;
   readonly random: Random;
-  readonly places: readonly NodeAddresses[];
+  readonly backends: readonly NodeAddresses[];
   readonly folder: string;
   /** Paths of the PEM files for the proxy's own certificate. */
   readonly certificate: { readonly cert: string; readonly key: string; readonly both: string };
@@ -40,10 +40,10 @@ export interface ProxyLabOptions {
   readonly random: Random;
   /** An empty folder, which is removed at the end. */
   readonly folder: string;
-  /** Number of nodes, unless their addresses are given in `places`. Default: 3. */
+  /** Number of nodes, unless their addresses are given in `backends`. Default: 3. */
   readonly nodes?: number | undefined;
   /** The nodes' addresses. Default: free ports of 127.0.0.1. */
-  readonly places?: readonly NodeAddresses[];
+  readonly backends?: readonly NodeAddresses[];
   /** @internal Gives the nodes the same ports on distinct loopback addresses, which only Linux has. */
   readonly sharesPorts?: boolean;
   /** Whether the nodes serve REST without TLS. Default: false. */
@@ -64,17 +64,17 @@ const startTimeoutMs = 60_000;
 export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab> {
   const { clock, random, folder, hasPlainRest = false } = options;
   const pickAddresses = options.sharesPorts ? pickHosts : pickPorts;
-  const places =
-    options.places ?? (await pickAddresses(random, Math.min(options.nodes ?? 3, maxNodes)));
+  const backends =
+    options.backends ?? (await pickAddresses(random, Math.min(options.nodes ?? 3, maxNodes)));
   const cluster = await startCluster({
     clock,
     random,
     folder: join(folder, "nodes"),
-    nodes: places.length,
+    nodes: backends.length,
     ttl: labTimings.ttlSeconds,
     // The nodes share this process, so the work of a full startup would stall all of them.
     hosts: (index) => ({
-      listen: getListenAddress(places, index),
+      listen: getListenAddress(backends, index),
       labEnvironment: { startsQuickly: () => true },
     }),
     lndFlags: (index) => [
@@ -84,7 +84,7 @@ export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab>
       ...(hasPlainRest ? ["--no-rest-tls"] : []),
       `--alias=lnd-${index + 1}`,
       `--color=${labColor}`,
-      `--tlsextraip=${places[index]?.host}`,
+      `--tlsextraip=${backends[index]?.host}`,
       `--healthcheck.leader.interval=${labTimings.leaderCheckMs}ms`,
       `--healthcheck.leader.timeout=${labTimings.leaderCheckTimeoutMs}ms`,
     ],
@@ -106,7 +106,7 @@ export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab>
       cluster,
       clock,
       random,
-      places,
+      backends,
       folder,
       certificate: copyCertificate(first, folder),
       nodeCertificates: writeText(join(folder, "nodes.pem"), certificates.join("")),
@@ -125,15 +125,15 @@ export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab>
 
 /** Returns the endpoint at which a node serves REST, without the proxy. */
 export function getRestEndpoint(
-  { places, cluster, hasPlainRest }: ProxyLab,
+  { backends, cluster, hasPlainRest }: ProxyLab,
   node: ClusterNode,
 ): ProxyEndpoint {
-  const { host, restPort } = getListenAddress(places, cluster.nodes.indexOf(node));
+  const { host, restPort } = getListenAddress(backends, cluster.nodes.indexOf(node));
   return { host, port: restPort, isTls: !hasPlainRest };
 }
 
-function getListenAddress(places: readonly NodeAddresses[], index: number) {
-  const addresses = places[index];
+function getListenAddress(backends: readonly NodeAddresses[], index: number) {
+  const addresses = backends[index];
   if (addresses === undefined) throw new Error(`the lab has no address for node ${index}`);
   return { host: addresses.host, rpcPort: addresses.grpcPort, restPort: addresses.restPort };
 }

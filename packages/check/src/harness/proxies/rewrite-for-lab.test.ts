@@ -100,7 +100,7 @@ test("an HAProxy backend without a frontend gets one, and a template becomes the
 
 test("a configuration that cannot reach the lab's nodes is refused with the reason", async () => {
   await assert.rejects(rewritten(haproxyEngine, "backend web\n server a a:80"), {
-    name: "ProxyProblem",
+    name: "ProxyError",
     message: /^f: no frontend with a `bind` uses a backend that belongs to lnd/,
   });
   const peers = "backend lnd\n server a a:10009 check port 9735";

@@ -14,7 +14,7 @@ export async function startLeaderProxyProcess(lab: ProxyLab): Promise<LeaderProx
   const ephemeralAddress = { host, port: 0 };
   const proxy = await startLeaderProxy({
     clock: lab.clock,
-    backends: lab.places.map((addresses, index) => ({
+    backends: lab.backends.map((addresses, index) => ({
       name: `lnd-${index + 1}`,
       grpcAddress: `${addresses.host}:${addresses.grpcPort}`,
       restAddress: `${addresses.host}:${addresses.restPort}`,

@@ -47,7 +47,7 @@ export async function startEngine(
   options: StartOptions,
 ): Promise<StartedProxy> {
   const { missing, ...started } = await launch(engine, source, lab, options);
-  const [leader, ...standbys] = lab.places;
+  const [leader, ...standbys] = lab.backends;
   if (missing.length === 0 || leader === undefined) return started;
   try {
     // A second copy of the proxy reaches the leader through a tap, which shows what the proxy sends.
@@ -55,7 +55,7 @@ export async function startEngine(
     const tapped = {
       ...lab,
       folder: join(lab.folder, "tap"),
-      places: [tap.addresses, ...standbys],
+      backends: [tap.addresses, ...standbys],
     };
     await (await launch(engine, source, tapped, options)).stop();
     const [obstacle] = missing.flatMap((route) => explainNoRoute(route, tap.seen, source) ?? []);
@@ -75,7 +75,7 @@ async function launch(
   const folder = join(lab.folder, engine.program.name);
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const targets = {
-    nodes: lab.places,
+    nodes: lab.backends,
     leaderProxy,
     idleScale,
     certificate: lab.certificate,

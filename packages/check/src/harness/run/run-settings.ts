@@ -51,6 +51,6 @@ export interface TruthTableOptions extends RunSettings {
  * Thrown when a probe cannot run on this machine, for example because a program is missing. The
  * message says what to do.
  */
-export class ProbeProblem extends Error {
-  override readonly name = "ProbeProblem";
+export class ProbeError extends Error {
+  override readonly name = "ProbeError";
 }

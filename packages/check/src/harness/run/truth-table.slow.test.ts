@@ -10,7 +10,7 @@ import {
   type ProbeAction,
   type ProbeRole,
 } from "../../model/deployment/probe.ts";
-import { ProbeProblem } from "./run-settings.ts";
+import { ProbeError } from "./run-settings.ts";
 import { getRunTimeout, truthTable } from "./truth-table.ts";
 
 const clock = createRealClock();
@@ -83,7 +83,7 @@ test("a probe that cannot be run names what is missing", async () => {
   const refused = async (action: ProbeAction, message: RegExp) =>
     assert.rejects(
       truthTable(probe(action), lab, settings),
-      (error) => error instanceof ProbeProblem && message.test(error.message),
+      (error) => error instanceof ProbeError && message.test(error.message),
     );
   const exec = (...command: string[]) => ({ kind: "exec", command }) as const;
   await refused(exec("/scripts/ready.sh"), /runs \/scripts\/ready\.sh, which this machine/);

@@ -16,7 +16,7 @@ import {
 import { ExecSandbox } from "../scripts/real-shell/exec-sandbox.ts";
 import { ConcurrencyLimit } from "./concurrency-limit.ts";
 import { runNetworkProbeInAllStates } from "./network-probe.ts";
-import { ProbeProblem, type RunSettings, type TruthTableOptions } from "./run-settings.ts";
+import { ProbeError, type RunSettings, type TruthTableOptions } from "./run-settings.ts";
 import { TimeoutRetries } from "./timeout-retries.ts";
 
 /** In these states a probe mostly waits and uses no CPU, so they have a separate concurrency limit. */
@@ -44,7 +44,7 @@ export function getRunTimeout({ role, timings }: Probe, settings: RunSettings): 
 
 /**
  * Runs a probe against every state concurrently: an exec probe in real shells on this machine, any
- * other in memory. Rejects with a ProbeProblem if it cannot run here, and with the signal's reason
+ * other in memory. Rejects with a ProbeError if it cannot run here, and with the signal's reason
  * when it aborts.
  *
  * The load of these runs could make any probe time out, so a timeout counts only if it happens
@@ -124,7 +124,7 @@ const commandNotFound = 127;
 function assertProgramsFound(runs: readonly ProbeRun[]): void {
   const [first] = runs;
   if (first === undefined || runs.some(({ exitCode }) => exitCode !== commandNotFound)) return;
-  throw new ProbeProblem(
+  throw new ProbeError(
     `the probe exits with 127 in every state, because a program is missing here: ${first.output}; install it, or correct its path`,
   );
 }

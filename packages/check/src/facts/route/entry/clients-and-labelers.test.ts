@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
-import { checkFiles } from "../../../check/check-files.ts";
 import { detectFileKind } from "../../../formats/file-kinds.ts";
 import { resolveDeployment } from "../../../harness/launch/resolve-deployment.ts";
+import { checkSources } from "../../../testing/check-sources.ts";
 import { judgeFacts } from "../../../testing/judge-facts.ts";
 import { applyTextEdits, soundManifest, type TextEdit } from "../../../testing/sound-clusters.ts";
 import { resolveRoutes } from "../resolve-routes.ts";
@@ -105,7 +105,7 @@ test("a Role in a file of its own is found, and the selector is blamed instead o
     const sources = Object.entries({ "lnd.yaml": manifest, "rbac.yaml": rules }).map(
       ([file, text]) => ({ file, text, isInFolder: true }),
     );
-    const reports = await checkFiles(sources, {
+    const reports = await checkSources(sources, {
       clock: createVirtualClock(),
       random: createSeededRandom(1),
       isLintOnly: true,

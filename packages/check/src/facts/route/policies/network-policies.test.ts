@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
-import { checkFiles } from "../../../check/check-files.ts";
 import { detectFileKind } from "../../../formats/file-kinds.ts";
 import { resolveDeployment } from "../../../harness/launch/resolve-deployment.ts";
+import { checkSources } from "../../../testing/check-sources.ts";
 import { judgeFacts } from "../../../testing/judge-facts.ts";
 import { applyTextEdits, soundManifest } from "../../../testing/sound-clusters.ts";
 import { resolveRoutes } from "../resolve-routes.ts";
@@ -175,7 +175,7 @@ test("a policy in a file of its own is reported at the peer that matches no pod"
     { file: "policy.yaml", text, isInFolder: true },
   ];
   const deps = { clock: createVirtualClock(), random: createSeededRandom(1) };
-  const reports = await checkFiles(sources, { ...deps, hasNoFixes: true, isLintOnly: true });
+  const reports = await checkSources(sources, { ...deps, hasNoFixes: true, isLintOnly: true });
   const finding = reports
     .flatMap(({ findings }) => findings)
     .find(({ rule }) => rule === "ROUTE004");

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { duplicateIds } from "../../../check/duplicate-ids.ts";
+import { readSettings } from "../../../check/check-settings.ts";
 import { judgeFile } from "../../../check/judge-file.ts";
 import { readNodeFacts } from "../../../facts/nodes/node-facts.ts";
+import { checkSources } from "../../../testing/check-sources.ts";
 import { judgeFacts } from "../../../testing/judge-facts.ts";
 import { listReportedRules } from "../../../testing/reported-rules.ts";
 import { edited } from "../../../testing/source-ranges.ts";
@@ -54,10 +55,13 @@ test("a missing cluster.id is a warning only with leader election", async () => 
   assert.deepEqual(await listReportedRules(lndConfKind, "bitcoin.mainnet=true\n"), []);
 });
 
-test("of two files with the same id, the second is reported", () => {
+test("of two files with the same id, the second is reported", async () => {
   const other = elected.replace("lnd-1", "lnd-2");
   const files = [elected, other, elected].map((text, index) => ({ file: `${index}.conf`, text }));
-  const found = duplicateIds(files);
+  const reports = await checkSources(files, readSettings("checkPaths", { isLintOnly: true }));
+  const found = reports
+    .flatMap(({ findings }) => findings)
+    .filter(({ rule }) => rule === "TIME002");
   assert.deepEqual(
     found.map(({ rule, position }) => `${rule} ${position?.file}:${position?.line}`),
     ["TIME002 2.conf:3"],

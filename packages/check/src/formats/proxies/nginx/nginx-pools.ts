@@ -146,10 +146,6 @@ export function nginxPools(file: NginxFile, _notices?: Notice[]): readonly Nginx
   });
 }
 
-/** Splits an address such as `10.0.0.1:10009` or `lnd-1` into its host and port, if any. */
-export const splitNginxAddress: (text: string) => { host: string; port?: number } =
-  parseHostAddress;
-
 function readPool(first: NginxPass, passes: readonly NginxPass[], file: NginxFile): NginxPool {
   const { upstream, target, directive } = first;
   const head = upstream?.args[0] ?? directive;

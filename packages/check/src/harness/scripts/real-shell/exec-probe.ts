@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import type { ProbeRun } from "../../../model/check-report.ts";
 import type { Shell } from "../../../model/file-kind.ts";
 import type { HeldNode, HeldPorts } from "../../lab/held-node.ts";
-import { ProbeProblem, type RunSettings } from "../../run/run-settings.ts";
+import { ProbeError, type RunSettings } from "../../run/run-settings.ts";
 import { type ExecSandbox, machinePath } from "./exec-sandbox.ts";
 import { rewriteTargets } from "./rewrite-targets.ts";
 import { runCommand } from "./run-command.ts";
@@ -30,7 +30,7 @@ const callsLncli = /(?<![\w-])lncli(?![\w-])/;
 
 /**
  * Lists the variants to run a command in: each shell if it calls `sh`, and lncli's one-space output
- * if it calls lncli. Throws a ProbeProblem if it cannot run on this machine.
+ * if it calls lncli. Throws a ProbeError if it cannot run on this machine.
  */
 export function execVariants(
   command: readonly string[],
@@ -40,7 +40,7 @@ export function execVariants(
   const [program = ""] = command;
   const usesLncli = command.some((word) => callsLncli.test(word));
   if (usesLncli && !hasLncli)
-    throw new ProbeProblem("the probe calls lncli, but no lncli function was given");
+    throw new ProbeError("the probe calls lncli, but no lncli function was given");
   const isShell = shellNames.test(program);
   checkPrograms(isShell ? ["", ...command.slice(1)] : command, machinePath);
   if (!isShell) localProgram(program, machinePath);
@@ -56,7 +56,7 @@ export function execVariants(
 /** Throws unless the script of `sh FILE` exists here. It is usually only in the image. */
 function requireScript(path: string): void {
   if (existsSync(path)) return;
-  throw new ProbeProblem(
+  throw new ProbeError(
     `the probe runs the script ${path}, which this machine does not have; it can be checked as a file`,
   );
 }
@@ -103,7 +103,7 @@ export async function runExec(
     // `spawn` throws for a command that is too long for the system, or has a NUL byte.
     const { code = "" } = (error ?? {}) as NodeJS.ErrnoException;
     if (code !== "E2BIG" && code !== "ERR_INVALID_ARG_VALUE") throw error;
-    throw new ProbeProblem(
+    throw new ProbeError(
       `this machine cannot start the command (${code}); check it without --shell and --run-anything`,
     );
   } finally {

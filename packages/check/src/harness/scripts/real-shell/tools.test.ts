@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { ProbeProblem } from "../../run/run-settings.ts";
+import { ProbeError } from "../../run/run-settings.ts";
 import { checkPrograms, localProgram } from "./tools.ts";
 
 const posixOnly = { skip: process.platform === "win32" && "needs a POSIX shell and its tools" };
@@ -41,7 +41,7 @@ test(
     assert.equal(localProgram(join(folder, "jq"), ""), join(folder, "jq"));
     assert.equal(localProgram("/opt/image/bin/jq", folder), "jq");
     assert.equal(localProgram("/bin/lncli", ""), "lncli");
-    assert.throws(() => localProgram("/scripts/ready.sh", folder), ProbeProblem);
+    assert.throws(() => localProgram("/scripts/ready.sh", folder), ProbeError);
   },
 );
 
@@ -65,7 +65,7 @@ test("a command that would act on this machine is not run", () => {
   ]) {
     assert.throws(
       check(script),
-      (error) => error instanceof ProbeProblem && /is not run here/.test(error.message),
+      (error) => error instanceof ProbeError && /is not run here/.test(error.message),
     );
   }
 });

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { findProgram, getInstallHint } from "@leaderlab/files/system";
 import { baseName } from "../../../model/route/file-mount.ts";
-import { ProbeProblem } from "../../run/run-settings.ts";
+import { ProbeError } from "../../run/run-settings.ts";
 
 /** Programs that probes commonly use, and that systems have packages for. */
 const packagedPrograms =
@@ -37,35 +37,35 @@ export function probePrograms(path: string): readonly ProbeProgram[] {
 const forbiddenPrograms =
   /^(docker|docker-compose|podman|nerdctl|ctr|crictl|kubectl|helm|systemctl|service|supervisorctl|sudo|doas|su|ssh|reboot|shutdown|halt|poweroff|mount|umount|iptables|nft|ip|chroot|nsenter)$/;
 
-/** Returns a program's path. Throws a ProbeProblem that says where to get a missing one. */
+/** Returns a program's path. Throws a ProbeError that says where to get a missing one. */
 export function requireProgram(name: string, path: string): string {
   const programPath = findProgram(name, path);
   if (programPath !== undefined) return programPath;
   const source = describeSource(name);
-  throw new ProbeProblem(`the probe needs ${name}, which this machine does not have: ${source}`);
+  throw new ProbeError(`the probe needs ${name}, which this machine does not have: ${source}`);
 }
 
 const shimmedPrograms = /^(lncli|pidof|pgrep|hostname)$/;
 
-/** Resolves a program by its exact path, or else on the PATH. Throws a ProbeProblem if it is missing. */
+/** Resolves a program by its exact path, or else on the PATH. Throws a ProbeError if it is missing. */
 export function localProgram(program: string, path: string): string {
   const name = baseName(program);
   if (shimmedPrograms.test(name)) return name;
   if (program.includes("/") && existsSync(program)) return program;
   if (findProgram(name, path) !== undefined) return name;
-  throw new ProbeProblem(
+  throw new ProbeError(
     `the probe runs ${program}, which this machine does not have; a script of the image can be checked as a file`,
   );
 }
 
 /**
- * Throws a ProbeProblem if a command calls a program that must not run here, or a common one that
+ * Throws a ProbeError if a command calls a program that must not run here, or a common one that
  * is not installed. Only words in command position count.
  */
 export function checkPrograms(command: readonly string[], path: string): void {
   for (const name of findCalledPrograms(command)) {
     if (forbiddenPrograms.test(name)) {
-      throw new ProbeProblem(
+      throw new ProbeError(
         `the probe calls ${name}, which is not run here: check the command that runs inside lnd's container instead`,
       );
     }
