@@ -18,7 +18,7 @@ for (const hasElection of [false, true]) {
     random: createSystemRandom(),
     folder: folder.path,
     nodes: 2,
-    sessionTtlSeconds: 5,
+    ttl: 5,
     startsNodes: false,
     postgres: { hasElection },
   });

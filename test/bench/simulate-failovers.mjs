@@ -13,7 +13,7 @@ const cpuSeconds = () => {
 };
 
 const startedMs = performance.now();
-const cluster = await startCluster({ fabric: "memory", seed: 1, nodes, sessionTtlSeconds: 90 });
+const cluster = await startCluster({ runtime: "memory", seed: 1, nodes, ttl: 90 });
 await cluster.time.advance(minuteMs);
 const startSeconds = seconds(startedMs);
 let failovers = 0;

@@ -12,7 +12,7 @@ const nodes = Number(process.argv[2]);
 const folder = mkdtempSync(join(tmpdir(), "leaderlab-bench-"));
 const startedMs = performance.now();
 const parts = { clock: createRealClock(), random: createSystemRandom(), folder };
-const cluster = await startCluster({ ...parts, nodes, sessionTtlSeconds: 60 });
+const cluster = await startCluster({ ...parts, nodes, ttl: 60 });
 const startSeconds = (performance.now() - startedMs) / 1000;
 const { user, system } = process.cpuUsage();
 console.log(JSON.stringify({ startSeconds, cpuSeconds: (user + system) / 1e6 }));

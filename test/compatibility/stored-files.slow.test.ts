@@ -78,7 +78,7 @@ for (const [version, identity, memos] of [
     for (const name of ["wallet.db", "admin.macaroon"]) {
       copyFileSync(storedPath(version, name), join(folder, name));
     }
-    await using node = await startLnd({ flags: [`--lnddir=${copies.path}`] });
+    await using node = await startLnd({ lndFlags: [`--lnddir=${copies.path}`] });
     const client = createRpcClient(node.rpcAddress, { ca: Buffer.from(node.cert) });
     const macaroon = readFileSync(storedPath(version, "admin.macaroon"), "hex");
     const { GetInfo, ListInvoices } = lightning.methods;
@@ -229,7 +229,7 @@ test("the phases of a scenario have every field that they had at 21be8df7", asyn
 });
 
 test("the playground's API has every field that it had", async () => {
-  await using cluster = await startCluster({ fabric: "memory", seed: 7, nodes: 3, proxy: {} });
+  await using cluster = await startCluster({ runtime: "memory", seed: 7, nodes: 3, proxy: {} });
   await cluster.time.advance(10_000);
   await cluster.node("lnd-1").kill();
   await cluster.time.advance(10_000);

@@ -232,7 +232,11 @@ for (const run of [1, 2] as const) {
   }, async (t) => {
     await using network = await startNetwork({
       nodes: names,
-      flags: ["--accept-keysend", "--bitcoin.defaultchanconfs=1", "--protocol.option-scid-alias"],
+      lndFlags: [
+        "--accept-keysend",
+        "--bitcoin.defaultchanconfs=1",
+        "--protocol.option-scid-alias",
+      ],
       channels:
         run === 1
           ? []

@@ -62,7 +62,7 @@ for (const etcdMembers of [1, 3]) {
 }
 
 test("a lab's stopped Postgres and its killed node keep their ports", async () => {
-  await using cluster = await startCluster({ nodes: 1, database: "postgres" });
+  await using cluster = await startCluster({ nodes: 1, db: "postgres" });
   const node = cluster.node("lnd-1");
   const { postgres, nodes } = cluster.snapshot();
   await node.kill();

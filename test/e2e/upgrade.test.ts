@@ -99,7 +99,7 @@ test("the JSON report has the outcome of each call, and every field that 425fbad
 test("calls that set up a network, and calls to a node of another version, are not evidence", () => {
   const { status, report } = upgrade(`
     const { startLnd, startNetwork } = await import("./dist/lnd.js");
-    const [network, pinned] = await Promise.all([startNetwork(), startLnd({ version: "0.19" })]);
+    const [network, pinned] = await Promise.all([startNetwork(), startLnd({ lndVersion: "0.19" })]);
     await get("/v1/getinfo", pinned.macaroon, pinned.restUrl);
     await Promise.all([network.stop(), pinned.stop()]);`);
   const { passed, calls, otherVersionCalls } = report.to;

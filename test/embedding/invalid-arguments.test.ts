@@ -45,7 +45,7 @@ test("functions refuse invalid arguments before they start anything", async () =
     [() => startEtcd({ port: 70_000 }), "startEtcd: port must be"],
     [() => startEtcd({ electionTimeoutMs: "long" }), "startEtcd: electionTimeoutMs must be"],
     [() => startLnd({ holdIn: untyped("locked") }), "startLnd: holdIn must be one of"],
-    [() => startLnd({ version: untyped(0.2) }), "startLnd: version must be a string"],
+    [() => startLnd({ lndVersion: untyped(0.2) }), "startLnd: lndVersion must be a string"],
     [() => startLnd({ clock }), "startLnd: lnd cannot start on a clock from createVirtualClock"],
     [() => startNetwork({ nodes: untyped("alice") }), "startNetwork: nodes must be an array"],
     [
@@ -54,10 +54,10 @@ test("functions refuse invalid arguments before they start anything", async () =
     ],
     [() => startCluster({ nodes: -1 }), "startCluster: nodes must be"],
     [() => startCluster({ runtime: untyped("docker") }), "startCluster: runtime must be one of"],
-    [() => startCluster({ sessionTtlSeconds: "1.5s" }), "startCluster: sessionTtlSeconds must be"],
+    [() => startCluster({ ttl: "1.5s" }), "startCluster: ttl must be"],
     [() => startMemoryCluster({ clock: untyped("real") }), "startCluster: a cluster in memory"],
     [() => simulate(untyped({ seed: 1, ttlSeconds: 3 }), []), "simulate: durationMs is missing"],
-    [() => startRace({ ttlMs: Number.NaN }), "startRace: ttlMs must be"],
+    [() => startRace({ ttl: Number.NaN }), "startRace: ttl must be"],
     [() => startLeaderProxy(untyped({ clock })), "startLeaderProxy: backends is missing"],
     [() => startLeaderProxy(untyped({ backends })), "startLeaderProxy: clock is missing"],
     [
@@ -120,7 +120,7 @@ test("loosely typed calls that have one meaning work", async () => {
   assert.equal(etcd.faults[0]?.fault.delayMs, 1000);
   await etcd.stop(untyped("SIGINT"));
   await using cluster = await startMemoryCluster(
-    untyped({ nodes: "2", proxy: true, version: 0.19 }),
+    untyped({ nodes: "2", proxy: true, lndVersion: 0.19 }),
   );
   assert.deepEqual(
     cluster.nodes.map(({ version }) => version),

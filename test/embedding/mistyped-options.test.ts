@@ -21,7 +21,7 @@ test("every function rejects a mistyped option before starting anything, and sug
     ["channels.capacity", () => startNetwork(untyped({ channels: [{ capacitty: 5 }] }))],
     ["nodes", () => startCluster(untyped({ node: 2 }))],
     ["proxy.restPort", () => startCluster(untyped({ proxy: { restport: 1 } }))],
-    ["ttl", () => startMemoryCluster(untyped({ seed: 1, sessionTTL: 5 }))],
+    ["ttl", () => startMemoryCluster(untyped({ seed: 1, TTL: 5 }))],
     ["backends", () => startLeaderProxy(untyped({ backend: [] }))],
     ["timeoutMs", () => probeContract(untyped({ timeout: 5 }))],
     ["isLintOnly", () => checkCommand("true", untyped({ lintOnly: true }))],

@@ -262,7 +262,7 @@ const library: readonly (readonly [(options: never) => Promise<unknown>, string[
   [startLab, Object.keys(labOptionTable).filter((name) => name !== "dir")],
   [startLnd, ["lndFlags", "lndVersion", "holdIn", "host", "restPort"]],
   [startNetwork, ["nodes", "channels", "lndFlags", "lndVersion"]],
-  [startCluster, ["lndFlags", "lndVersion", "etcd", "database", "postgres", "runtime", "peers"]],
+  [startCluster, ["lndFlags", "lndVersion", "etcd", "db", "postgres", "runtime", "peers"]],
   [startEtcd, ["host", "port", "listen", "flags", "members"]],
   [startRace, ["backend", "ttlMs", "faults"]],
   [

@@ -28,8 +28,8 @@ const onSockets = (options: LabOptions) => async () =>
     ...options,
   })) as unknown as Setup;
 
-const inMemory = (database: "etcd" | "postgres") => async (): Promise<Setup> => {
-  const options = { seed: 1, nodes: 1, chain: true, database, sessionTtlSeconds: ttl };
+const inMemory = (db: "etcd" | "postgres") => async (): Promise<Setup> => {
+  const options = { seed: 1, nodes: 1, chain: true, db, ttl };
   const cluster = await startCluster({ runtime: "memory", ...options });
   Object.assign(cluster.lightning, { activity: new Map() });
   const node = cluster.node("lnd-1");

@@ -62,14 +62,24 @@ const invalidOptions = [
   [{ clock: "fake" }, RangeError, /clock must be "real", "virtual" or a clock/],
   [{ clock: {} }, TypeError, /clock must be/],
   [{ clok: "virtual" }, TypeError, /did you mean clock\?/],
-  [{ version: "0.1" }, RangeError, /: version .*(0\.\d\d|3\.6)/],
-  [{ flags: "--a=b" }, TypeError, /flags must be an array such as/],
-  [{ flags: [7] }, TypeError, /flags\[0\] must be a string, not 7/],
-  [{ flags: ["--nonsense"] }, Error, /nonsense/],
   [{ seed: "abc" }, TypeError, /seed must be a finite number/],
   [{ seed: Number.NaN }, RangeError, /seed must be a finite number, not NaN/],
   [{ random: 7 }, TypeError, /random must be/],
   [{ history: { maxMessages: -1 } }, RangeError, /history.maxMessages must be/],
+] as const;
+
+const invalidEtcdOptions = [
+  [{ version: "0.1" }, RangeError, /: version .*3\.6/],
+  [{ flags: "--a=b" }, TypeError, /flags must be an array such as/],
+  [{ flags: [7] }, TypeError, /flags\[0\] must be a string, not 7/],
+  [{ flags: ["--nonsense"] }, Error, /nonsense/],
+] as const;
+
+const invalidLndOptions = [
+  [{ lndVersion: "0.1" }, RangeError, /: lndVersion .*0\.\d\d/],
+  [{ lndFlags: "--a=b" }, TypeError, /lndFlags must be an array such as/],
+  [{ lndFlags: [7] }, TypeError, /lndFlags\[0\] must be a string, not 7/],
+  [{ lndFlags: ["--nonsense"] }, Error, /nonsense/],
 ] as const;
 
 const invalidDurations = [
@@ -97,7 +107,8 @@ for (const { name, start, node, isInMemory = false } of subjects) {
     after(() => lab.stop());
 
     test("an invalid option is refused with what to pass", async () => {
-      for (const [options, type, message] of invalidOptions) {
+      const own = node ? invalidLndOptions : invalidEtcdOptions;
+      for (const [options, type, message] of [...invalidOptions, ...own]) {
         const starting = start(options).then((started) => started.stop());
         await assert.rejects(
           starting,
@@ -218,54 +229,33 @@ test("etcd's flags take effect, and must not contradict an option", async () => 
   await assert.rejects(startEtcd({ flags: ["--election-timeout=1"] }), RangeError);
 });
 
-test("an old spelling works alone or with the same value, but not with another", async () => {
-  const base = { fabric: "memory", nodes: 1, lndFlags: () => ["--alias=old"] } as const;
-  for (const options of [base, { ...base, runtime: "memory", flags: ["--alias=old"] } as const]) {
-    await using cluster = await startCluster(options);
-    assert.equal(cluster.time.mode, "virtual");
-    assert.equal(cluster.node("lnd-1").flags.at(-1), "--alias=old");
-  }
-  await assert.rejects(startCluster({ ...base, flags: [] }), /Pass only lndFlags\./);
-  await assert.rejects(
-    startCluster({ ...base, runtime: "sockets" } as never),
-    /Pass only runtime\./,
-  );
+test("a lab and a cluster take the same names", async () => {
+  const options = {
+    ttl: "30s",
+    lndVersion: "0.19",
+    lndFlags: ["--alias=zed"],
+    db: "etcd",
+  } as const;
+  await using lab = await startLab({ nodes: 2, peers: [], web: false, ...options });
+  const { sessionTtlSeconds } = Object(await (await fetch(`${lab.apiUrl}api/snapshot`)).json());
+  const { version, alias } = lab.status().nodes[0] ?? assert.fail();
+  assert.deepEqual([sessionTtlSeconds, version.slice(0, 4), alias], [30, "0.19", "zed"]);
+
+  await using cluster = await startMemoryCluster({ nodes: 1, ...options });
+  assert.equal(cluster.sessionTtlSeconds, 30);
+  assert.deepEqual(cluster.node("lnd-1").flags.slice(-2), ["--sim.version=0.19", "--alias=zed"]);
+  await cluster.fault({ kind: "partition", link: "lnd-1:etcd" });
+  await cluster.fault({ kind: "reset", link: "lnd-1:etcd" });
+  assert.equal(cluster.faults.length, 2);
 });
 
-test("a lab and a cluster take the same names, and the same old ones", async () => {
-  for (const options of [
-    { ttl: "30s", lndVersion: "0.19", lndFlags: ["--alias=zed"], db: "etcd" },
-    { sessionTtlSeconds: 30, version: "0.19", flags: ["--alias=zed"], database: "etcd" },
-  ] as const) {
-    await using lab = await startLab({ nodes: 2, peers: [], web: false, ...options });
-    const { sessionTtlSeconds } = Object(await (await fetch(`${lab.apiUrl}api/snapshot`)).json());
-    const { version, alias } = lab.status().nodes[0] ?? assert.fail();
-    assert.deepEqual([sessionTtlSeconds, version.slice(0, 4), alias], [30, "0.19", "zed"]);
-
-    await using cluster = await startMemoryCluster({ nodes: 1, ...options });
-    assert.equal(cluster.sessionTtlSeconds, 30);
-    assert.deepEqual(cluster.node("lnd-1").flags.slice(-2), ["--sim.version=0.19", "--alias=zed"]);
-    await cluster.fault({ kind: "partition", link: "lnd-1:etcd" });
-    await cluster.inject({ kind: "reset", link: "lnd-1:etcd" });
-    assert.equal(cluster.faults.length, 2);
-  }
-});
-
-test("a scenario's options can be overridden under either name", async () => {
+test("a scenario's options can be overridden", async () => {
   const options = scenarioCluster({
     ...(namedScenario("killed-leader") ?? assert.fail()),
     database: "etcd",
   });
-  for (const changes of [
-    { ttl: "30s", db: "postgres" },
-    { sessionTtlSeconds: 30, database: "postgres" },
-  ] as const) {
-    await using cluster = await startMemoryCluster({ ...options, ...changes });
-    assert.deepEqual(
-      [cluster.sessionTtlSeconds, cluster.process("postgres").name],
-      [30, "postgres"],
-    );
-  }
+  await using cluster = await startMemoryCluster({ ...options, ttl: "30s", db: "postgres" });
+  assert.deepEqual([cluster.sessionTtlSeconds, cluster.process("postgres").name], [30, "postgres"]);
 });
 
 test("a cluster takes its TTL, its faults' delays and their limit as text", async () => {
@@ -286,7 +276,7 @@ test("a virtual cluster's proxy serves at once, and a held cluster does not dela
   await using held = await startCluster({
     clock: "virtual",
     nodes: 1,
-    flags: ["--sim.hold-in=RPC_ACTIVE"],
+    lndFlags: ["--sim.hold-in=RPC_ACTIVE"],
   });
   assert.equal(held.node("lnd-1").state, "RPC_ACTIVE");
 });

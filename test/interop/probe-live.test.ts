@@ -52,7 +52,7 @@ async function killOnSockets(probe: Probe) {
     random,
     folder: folder.path,
     // No session may expire in a stall of the machine. The test ends the leader's lease itself.
-    sessionTtlSeconds: 120,
+    ttl: 120,
   });
   const record = new RunRecord();
   const kubelets = new Map<string, Kubelet>();

@@ -52,7 +52,7 @@ async function failover(start: (options: MemoryClusterOptions) => Promise<Cluste
     runtime: "memory",
     seed: 7,
     nodes: 3,
-    sessionTtlSeconds: 10,
+    ttl: 10,
   });
   await cluster.time.advance(2000);
   await cluster.node("lnd-1").kill();

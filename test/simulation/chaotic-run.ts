@@ -19,7 +19,7 @@ const roundMs = 15_000;
 
 /** Runs the simulation and returns its timeline as JSON lines. */
 export async function chaoticTimeline(seed: number): Promise<string> {
-  const cluster = await startCluster({ runtime: "memory", seed, nodes: 5, sessionTtlSeconds: 5 });
+  const cluster = await startCluster({ runtime: "memory", seed, nodes: 5, ttl: 5 });
   const { nodes, clock, time } = cluster;
   const probes = startReadinessProbes({ nodes, clock });
   const readiness: string[] = [];

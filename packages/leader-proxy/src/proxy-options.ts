@@ -38,7 +38,6 @@ export const proxyOptionTable: OptionTable<LeaderProxyOptions> = {
     keepAliveMs: is.milliseconds,
   },
   maxConnections: is.limit,
-  mostConnections: is.renamedTo("maxConnections"),
   onRoute: is.callback,
   onFault: is.callback,
 };
@@ -70,8 +69,6 @@ export interface LeaderProxyOptions {
   readonly timings?: Partial<TrackerTimings & GateTimings> | undefined;
   /** The connection limit of each port. Default: 1000. */
   readonly maxConnections?: number | undefined;
-  /** @deprecated Use `maxConnections`. */
-  readonly mostConnections?: number | undefined;
   /** Called when a client is connected to a backend. */
   readonly onRoute?: ((backend: Backend, gate: GateName) => void) | undefined;
   /** Called with unexpected internal errors. */

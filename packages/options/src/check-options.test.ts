@@ -56,7 +56,6 @@ test("options come back in their normal form, and the caller's object is not cha
     history: is.history,
     name: is.string,
     limit: is.limit,
-    most: is.renamedTo("limit"),
   };
   const given = Object.freeze({
     port: "2379",
@@ -65,7 +64,7 @@ test("options come back in their normal form, and the caller's object is not cha
     flags: new Set(["--a"]),
     history: true,
     name: null,
-    most: Number.POSITIVE_INFINITY,
+    limit: Number.POSITIVE_INFINITY,
   });
   assert.deepEqual(checkOptions("start", given, rules), {
     port: 2379,
@@ -75,8 +74,6 @@ test("options come back in their normal form, and the caller's object is not cha
     history: {},
     limit: Number.POSITIVE_INFINITY,
   });
-  assert.deepEqual(checkOptions("start", { most: 1, limit: 1 }, rules), { limit: 1 });
-  assert.throws(() => checkOptions("start", { most: 1, limit: 2 }, rules), /Pass only limit\.$/);
 });
 
 test("an error says what to pass, and does not repeat text that may be a secret", () => {

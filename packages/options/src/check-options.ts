@@ -19,8 +19,8 @@ type NestedTable<Value> = Value extends readonly (infer Item)[]
 export type AnyTable = { readonly [name: string]: true | Rule | AnyTable };
 
 /**
- * Validates `options`, and returns them in their normal form: durations are numbers, deprecated
- * names are replaced, and an option with a rule is left out if it is null. `options` is not changed.
+ * Validates `options`, and returns them in their normal form: durations are numbers, and an option
+ * with a rule is left out if it is null. `options` is not changed.
  *
  * If an unknown name resembles a known option, throws a TypeError that suggests it. Other unknown
  * names only cause a warning, because callers may pass the same object to several functions.
@@ -39,7 +39,7 @@ export function applyEntry(entry: Rule | AnyTable, value: unknown, name: string)
   if (typeof entry === "function") return entry(value, name);
   const [functionName = "", path] = name.split(": ");
   const context = { functionName, path: `${path?.replace(/\[\d+\]$/, "")}.` };
-  const fields = Object.keys(entry).filter((field) => !getNewName(entry[field]));
+  const fields = Object.keys(entry);
   const expected = fields.length > 0 ? `an object with ${fields.join(", ")}` : "an object";
   return check(context, requireObject(value, name, expected), entry);
 }
@@ -71,18 +71,13 @@ function withInherited(options: Values, table: AnyTable): Values {
 
 function check(context: Context, original: Values, table: AnyTable): Values {
   const options = withInherited(original, table);
-  const given = Object.keys(options).filter((name) => options[name] !== undefined);
-  const unknown = given.filter((name) => !Object.hasOwn(table, name));
-  if (unknown.length > 0) report(context, unknown, given, table);
-  const renamed = replaceOldNames(context, options, table);
-  let result = renamed;
+  reportUnknownNames(context, options, table);
+  let result = options;
   for (const [name, entry] of Object.entries(table)) {
     if (entry === true) continue;
-    // An error names the option as the caller wrote it.
-    const written = given.find((each) => each === name || getNewName(table[each]) === name) ?? name;
-    const label = `${context.functionName}: ${context.path}${written}`;
-    const value = readOption(entry, renamed[name] ?? undefined, label);
-    if (Object.is(value, renamed[name])) continue;
+    const label = `${context.functionName}: ${context.path}${name}`;
+    const value = readOption(entry, options[name] ?? undefined, label);
+    if (Object.is(value, options[name])) continue;
     result = { ...result, [name]: value };
     if (value === undefined) delete result[name];
   }
@@ -98,56 +93,15 @@ function readOption(entry: Rule | AnyTable, value: unknown, name: string): unkno
   return value === false ? value : applyEntry(entry, value, name);
 }
 
-function getNewName(entry: AnyTable[string] | undefined): string | undefined {
-  return typeof entry === "function" ? entry.newName : undefined;
-}
-
-function replaceOldNames(
-  { functionName, path }: Context,
-  options: Values,
-  table: AnyTable,
-): Values {
-  let result = options;
-  for (const [oldName, entry] of Object.entries(table)) {
-    const newName = getNewName(entry);
-    const value = options[oldName] ?? undefined;
-    if (newName === undefined || value === undefined) continue;
-    const newValue = options[newName] ?? value;
-    if (newValue !== value && !(entry as Rule).newNameWins) {
-      throw conflictingNames(functionName, `${path}${oldName}`, `${path}${newName}`);
-    }
-    result = { ...result, [newName]: newValue };
-    delete result[oldName];
-  }
-  return result;
-}
-
-/** Returns the error for an option that was given under both of its names, with different values. */
-export function conflictingNames(
-  functionName: string,
-  oldName: string,
-  newName: string,
-): TypeError {
-  return invalidType(
-    `${functionName}: ${oldName} is the old name of ${newName}, and their values differ. Pass only ${newName}.`,
-  );
-}
-
-function report(
-  { functionName, path }: Context,
-  unknown: readonly string[],
-  given: readonly string[],
-  table: AnyTable,
-): void {
-  const preferred = (name: string) => getNewName(table[name]) ?? name;
-  const used = given.map(preferred);
-  const unused = Object.keys(table).filter((name) => !used.includes(preferred(name)));
-  const current = unused.filter((name) => preferred(name) === name);
+function reportUnknownNames({ functionName, path }: Context, options: Values, table: AnyTable) {
+  const given = Object.keys(options).filter((name) => options[name] !== undefined);
+  const unknown = given.filter((name) => !Object.hasOwn(table, name));
+  if (unknown.length === 0) return;
+  const unused = Object.keys(table).filter((name) => !given.includes(name));
   for (const name of unknown) {
-    // A mistyped old name is rejected too, but only the new name is suggested.
-    const meant = suggestName(name, current) ?? suggestName(name, unused);
+    const meant = suggestName(name, unused);
     if (meant === undefined) continue;
-    const problem = `there is no option ${path}${name}; did you mean ${path}${preferred(meant)}?`;
+    const problem = `there is no option ${path}${name}; did you mean ${path}${meant}?`;
     throw invalidType(`${functionName}: ${problem}`);
   }
   const names = unknown.map((name) => `${path}${formatInput(name)}`).join(", ");

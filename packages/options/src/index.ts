@@ -6,7 +6,7 @@
  * @module
  */
 
-export { checkOptions, conflictingNames, type OptionTable } from "./check-options.ts";
+export { checkOptions, type OptionTable } from "./check-options.ts";
 export { convertDurations, type WithDurations } from "./durations.ts";
 export { CommandError, InputError, UsageError } from "./errors.ts";
 export { formatCommand, program } from "./format-command.ts";

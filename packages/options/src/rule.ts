@@ -11,10 +11,6 @@ export interface Rule<Value = unknown> {
   readonly isRequired?: boolean;
   /** Whether `false` leaves the option out, as in `log: isVerbose && console.log`. */
   readonly isOmittedByFalse?: boolean;
-  /** The option that replaces this deprecated one. */
-  readonly newName?: string;
-  /** Whether a value under `newName` overrides this one, instead of conflicting with it. */
-  readonly newNameWins?: boolean;
 }
 
 const invalidArgument = { code: "LAB_INVALID_ARGUMENT" } as const;

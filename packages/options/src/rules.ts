@@ -148,11 +148,3 @@ export const history = toggle({ maxMessages: limit, maxBytes: limit }, false);
 export function required<Value>(rule: Rule<Value>): Rule<Value> {
   return Object.assign((value: unknown, name: string) => rule(value, name), { isRequired: true });
 }
-
-/**
- * Marks a deprecated option, whose value moves to `newName`. Different values under both names are an
- * error, unless `newNameWins`. Set that if earlier releases accepted both names in one object.
- */
-export function renamedTo(newName: string, { newNameWins = false } = {}): Rule {
-  return Object.assign((value: unknown) => value, { newName, newNameWins });
-}

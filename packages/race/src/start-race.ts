@@ -32,8 +32,6 @@ export interface StartRaceOptions {
    * seconds, or a duration such as "500ms". Default: 3.
    */
   readonly ttl?: number | string;
-  /** @deprecated Use `ttl`. */
-  readonly ttlMs?: number;
   /** Accepts a copy that works on for up to `ttl` after `resume`, as client-go's leader does. Default: false. */
   readonly allowFreezeOverlap?: boolean;
 }
@@ -123,7 +121,6 @@ const optionTable: OptionTable<StartRaceOptions> = {
   backend: is.string,
   templates: is.list(is.object),
   ttl: is.seconds,
-  ttlMs: is.milliseconds,
   allowFreezeOverlap: is.boolean,
 };
 const linePattern = is.matching<string | RegExp>(
@@ -150,8 +147,8 @@ export async function startRace(given: WithDurations<StartRaceOptions> = {}): Pr
   const options = checkOptions("startRace", given, optionTable);
   const clock = createRealClock();
   const { etcdMembers = 1, env = {}, backend, templates, allowFreezeOverlap } = options;
-  const ttlMs = options.ttl === undefined ? options.ttlMs : Number(options.ttl) * 1000;
-  const tolerances = { ttlMs: ttlMs ?? defaultTtlMs, allowFreezeOverlap };
+  const ttlMs = options.ttl === undefined ? defaultTtlMs : Number(options.ttl) * 1000;
+  const tolerances = { ttlMs, allowFreezeOverlap };
   if (!process.listeners("exit").includes(killAllGroups)) process.on("exit", killAllGroups);
   const harness = await startLiveHarness({ etcdMembers, backend, clock });
   let evidence: string | undefined;

@@ -48,7 +48,7 @@ for (const [name, incident] of Object.entries(fenceIncidents)) {
       const facts = findAgreedFacts(recorded.map(summarizeRun));
       for (const seed of seeds) {
         const { seen, events } = await playIncident(incident, seed, {
-          database: "postgres",
+          db: "postgres",
           fence,
         });
         const here = { ...summarizeEvents(events), ...seen };

@@ -25,7 +25,7 @@ export async function playIncident(
   incident: Incident,
   seed: number,
   storage: {
-    readonly database?: "postgres";
+    readonly db?: "postgres";
     readonly fence?: boolean;
     readonly watchdog?: boolean;
   } = {},
@@ -38,8 +38,8 @@ export async function playIncident(
     nodes: 2,
     chain: true,
     ...storage,
-    sessionTtlSeconds: ttl,
-    flags: [...flags, ...(incident.flags ?? []), `--healthcheck.leader.interval=${check}`],
+    ttl,
+    lndFlags: [...flags, ...(incident.flags ?? []), `--healthcheck.leader.interval=${check}`],
   });
   const network = await cluster.finish(createNetwork(cluster, incident, flags));
   await cluster.finish(openChannels(network, incident));

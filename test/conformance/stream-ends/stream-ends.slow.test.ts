@@ -68,7 +68,7 @@ test("the recording has every streaming RPC that a node serves", async () => {
 for (const signal of ["stop", "kill"] as const) {
   for (const transport of transports) {
     test(`a ${signal} ends each stream over ${transport} as in real lnd`, async () => {
-      await using network = await startNetwork({ flags: nodeFlags });
+      await using network = await startNetwork({ lndFlags: nodeFlags });
       const [node, peer] = [network.node("alice"), network.node("bob")];
       const endings = await endStreams(
         toTwoNodes(node, peer, network.counterparty),
@@ -86,7 +86,7 @@ for (const transport of transports) {
       nodes: 2,
       chain: true,
       proxy: {},
-      flags: nodeFlags,
+      lndFlags: nodeFlags,
     });
     await awaitEvent(
       cluster.timeline,

@@ -57,7 +57,7 @@ export function channelCases(): void {
 
   test("subscribeToChannels fails at the first CHANNEL_UPDATE of 0.21, and keeps working on 0.20", async () => {
     for (const version of ["0.20", "0.21"]) {
-      await using lab = await startParties({ version });
+      await using lab = await startParties({ lndVersion: version });
       const { alice, bob } = lab;
       const closed = follow(alice.ln.subscribeToChannels(), "channel_closed");
       await received(alice, "SubscribeChannelEvents");

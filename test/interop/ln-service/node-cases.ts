@@ -94,7 +94,7 @@ export function nodeCases(): void {
   });
 
   test("middleware sees requests, and rejects one", async () => {
-    await using lab = await startParties({ flags: ["--rpcmiddleware.enable"] });
+    await using lab = await startParties({ lndFlags: ["--rpcmiddleware.enable"] });
     const { alice, bob } = lab;
     const { subscription } = await alice.ln.subscribeToRpcRequests({
       is_intercepting_open_channel_requests: true,

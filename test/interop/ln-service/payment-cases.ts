@@ -87,7 +87,7 @@ export function paymentCases(): void {
   });
 
   test("a keysend payment arrives with its preimage", async () => {
-    await using lab = await startParties({ flags: ["--accept-keysend"] });
+    await using lab = await startParties({ lndFlags: ["--accept-keysend"] });
     const { alice, carol } = lab;
     const value = "07".repeat(32);
     const id = sha256(value);

@@ -27,7 +27,7 @@ before(async () => {
     random,
     folder: folder.path,
     nodes: 2,
-    sessionTtlSeconds: 600,
+    ttl: 600,
   });
   leader = cluster.node("lnd-1");
   follower = cluster.node("lnd-2");

@@ -61,6 +61,6 @@ test("upgrade and startNetwork run with --no-macaroons", async () => {
     clock: createRealClock(),
   });
   assert.match(stdout, /lnd 0\.21: passed/);
-  await using network = await startNetwork({ flags: lndFlags });
+  await using network = await startNetwork({ lndFlags: lndFlags });
   await network.fund("alice", 1000);
 });

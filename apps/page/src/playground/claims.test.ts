@@ -113,7 +113,7 @@ async function openLab(seed: number, etcdMembers = 1) {
     seed,
     nodes: 3,
     etcdMembers,
-    sessionTtlSeconds: ttlMs / 1000,
+    ttl: ttlMs / 1000,
   });
   const { timeline, nodes, clock } = cluster;
   const stop = startDryRuns({ timeline, nodes, time: { speed: 1 } } as Cluster, clock);

@@ -65,7 +65,7 @@ async function openLab(seed: number, ttlSeconds: number, etcdMembers = 1) {
     seed,
     nodes: 3,
     etcdMembers,
-    sessionTtlSeconds: ttlSeconds,
+    ttl: ttlSeconds,
   });
   const history = new StateHistory();
   const advance = async (ms: number) => {

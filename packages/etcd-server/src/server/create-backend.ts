@@ -66,7 +66,7 @@ export function createBackend(
       void tokens.assign({ userName, authRevision: core.auth.revision, raftIndex, secret });
     },
   });
-  const { dressCore = (plain: Etcd) => plain, wrapCore = dressCore } = options;
+  const { wrapCore = (plain: Etcd) => plain } = options;
   const observed = wrapCore(core);
   const ticker = createTicker(observed, clock);
   const consensus = deps.connect({ core, observed, ticker });

@@ -64,7 +64,6 @@ export const etcdOptionTable: OptionTable<EtcdOptions> = {
   commandLine: is.list(is.string),
   log: is.callback,
   wrapCore: is.callback,
-  dressCore: is.renamedTo("wrapCore"),
   authToken: is.string,
   authTokenTtlSeconds: is.seconds,
   bcryptCost: is.number,

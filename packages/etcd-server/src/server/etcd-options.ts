@@ -108,8 +108,6 @@ export interface EtcdOptions extends AuthOptions {
    * using that proxy when it syncs its endpoints. Default: every caller gets the advertised URLs.
    */
   readonly mapClientUrls?: ClientUrlMapper | undefined;
-  /** @deprecated Use `wrapCore`. */
-  readonly dressCore?: (core: Etcd) => Etcd;
 }
 
 /** Options for stopping a server. */

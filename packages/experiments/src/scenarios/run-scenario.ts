@@ -26,15 +26,14 @@ const defaultAwaitTimeoutMs = 120_000;
 export function scenarioCluster(
   scenario: Scenario,
 ): CommonClusterOptions & { readonly lndFlags?: (index: number) => readonly string[] } {
-  // It keeps the old names of `ttl` and `db`, because programs read and override them.
   const { wrongPassword = [], noPasswordFile = [], peers = [] } = scenario;
   return {
     nodes: scenario.nodes,
-    sessionTtlSeconds: Math.round((parseDuration(scenario.ttl) ?? 0) / 1000),
+    ttl: Math.round((parseDuration(scenario.ttl) ?? 0) / 1000),
     startsNodes: scenario.startsNodes,
     ...(scenario.etcdMembers !== undefined && { etcdMembers: scenario.etcdMembers }),
     ...(scenario.etcdFlags !== undefined && { etcdFlags: scenario.etcdFlags }),
-    ...(scenario.database !== undefined && { database: scenario.database }),
+    ...(scenario.database !== undefined && { db: scenario.database }),
     ...(scenario.fence && { fence: true }),
     ...(scenario.watchdog && { watchdog: true }),
     ...(scenario.handover && { handover: true }),

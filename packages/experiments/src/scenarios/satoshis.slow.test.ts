@@ -14,9 +14,9 @@ import * as lnd from "@leaderlab/proto/lnd";
 const names = [clusterName, "bob", "carol"] as const;
 const minute = 60_000;
 
-async function startLab(fabric: ClusterOptions) {
+async function startLab(options: ClusterOptions) {
   const cluster = await startCluster({
-    ...fabric,
+    ...options,
     nodes: 2,
     createLightning: createChainNetwork,
   });
@@ -79,15 +79,15 @@ async function accounts(cluster: Cluster, name: string) {
 /** Mirrors: regtest, which halves the subsidy every 150 blocks. */
 const subsidyAt = (height: number) => 5_000_000_000n >> BigInt(Math.floor(height / 150));
 
-async function check(fabric: ClusterOptions, seed: number, actions: number): Promise<void> {
-  const lab = await startLab(fabric);
+async function check(options: ClusterOptions, seed: number, actions: number): Promise<void> {
+  const lab = await startLab(options);
   const { cluster, ledger } = lab;
   const random = createSeededRandom(seed);
   const pick = (below: number) => Math.floor(random.nextFloat() * below);
   const pass = (ms: number) => cluster.finish(cluster.clock.sleep(ms));
   for (let count = 0; count < actions; count++) {
     await act(lab, pick);
-    await pass(pick(fabric.fabric === "memory" ? 5000 : 500));
+    await pass(pick(options.runtime === "memory" ? 5000 : 500));
   }
   for (const node of cluster.nodes) if (node.status === "killed") await node.start();
   const paid = async () => {
@@ -96,7 +96,7 @@ async function check(fabric: ClusterOptions, seed: number, actions: number): Pro
       all.reduce((sum, one) => sum + one[field], 0);
     return { sent: total("sent"), received: total("received"), underWay: total("underWay") };
   };
-  await pass(fabric.fabric === "memory" ? 5 * minute : 10_000);
+  await pass(options.runtime === "memory" ? 5 * minute : 10_000);
   const { sent, received, underWay } = await paid();
   assert.deepEqual([underWay, sent], [0, received]);
   assert.ok(sent > 0, "payments arrived");

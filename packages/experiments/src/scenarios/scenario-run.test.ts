@@ -30,7 +30,7 @@ test("a scenario's settings become the cluster's options, with a node's own flag
   );
   assert.deepEqual(options, {
     nodes: 2,
-    sessionTtlSeconds: 1200,
+    ttl: 1200,
     startsNodes: true,
     etcdMembers: 3,
     proxy: { timings: { checkIntervalMs: 2000 } },
@@ -215,7 +215,7 @@ test("dry runs begin with a leader, measure in the lab's time, and pause while t
 });
 
 test("dry runs on a leader that has lost its key succeed, and do not count as writes", async () => {
-  await using simulated = await startMemoryCluster({ seed: 1, nodes: 1, sessionTtlSeconds: 3 });
+  await using simulated = await startMemoryCluster({ seed: 1, nodes: 1, ttl: 3 });
   const { timeline, nodes, clock, time } = simulated;
   await time.advance(1000);
   await simulated.node("lnd-1").pause();

@@ -45,7 +45,7 @@ export interface FaultTiming {
 
 /** Returns the election settings of a scenario's first node. */
 export function readElectionSettings(scenario: Scenario): ElectionSettings {
-  const { lndFlags, sessionTtlSeconds: ttl } = scenarioCluster(scenario);
+  const { lndFlags, ttl } = scenarioCluster(scenario);
   const flags = [`--cluster.leader-session-ttl=${ttl}`, ...(lndFlags?.(0) ?? [])];
   const flagValues = Object.fromEntries(flags.map((flag) => flag.slice(2).split("=")));
   try {

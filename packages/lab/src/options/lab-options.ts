@@ -130,15 +130,6 @@ export interface LabOptions {
   /** Whether to serve the page at `apiUrl`. Default: true. */
   readonly web?: boolean;
 
-  /** @deprecated Use `ttl`. */
-  readonly sessionTtlSeconds?: number | string;
-  /** @deprecated Use `lndVersion`. */
-  readonly version?: string;
-  /** @deprecated Use `lndFlags`. */
-  readonly flags?: readonly string[];
-  /** @deprecated Use `db`. */
-  readonly database?: "etcd" | "postgres";
-
   /** @internal Adds alice without a channel, and allows direct payments. */
   readonly peer?: boolean;
   /** @internal A folder through which the nodes of other processes are paid, in place of a chain. */
@@ -243,10 +234,6 @@ export const labOptionTable: OptionTable<LabOptions> = {
   bitcoindPort: is.port,
   bitcoindAuth: is.string,
   web: is.boolean,
-  sessionTtlSeconds: is.renamedTo("ttl", { newNameWins: true }),
-  version: is.renamedTo("lndVersion", { newNameWins: true }),
-  flags: is.renamedTo("lndFlags", { newNameWins: true }),
-  database: is.renamedTo("db", { newNameWins: true }),
   peer: is.boolean,
   lightningNetwork: is.string,
   replaysByCreation: is.boolean,

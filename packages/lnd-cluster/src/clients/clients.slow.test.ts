@@ -6,7 +6,7 @@ import { startReadinessProbes } from "./readiness-probes.ts";
 
 const second = 1000;
 
-const simulate = () => startCluster({ runtime: "memory", seed: 5, nodes: 3, sessionTtlSeconds: 5 });
+const simulate = () => startCluster({ runtime: "memory", seed: 5, nodes: 3, ttl: 5 });
 
 test("a probe makes a node ready at its first success and unready at its third failure in a row", async () => {
   await using cluster = await simulate();

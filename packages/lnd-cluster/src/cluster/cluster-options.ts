@@ -17,8 +17,6 @@ import type { CommonClusterOptions } from "./start-cluster.ts";
 /** Options for a cluster that runs on real sockets on 127.0.0.1. */
 export interface SocketsClusterOptions extends CommonClusterOptions {
   readonly runtime?: "sockets";
-  /** @deprecated Use `runtime`. */
-  readonly fabric?: "sockets";
   /**
    * With "virtual", the clock is paused once the first leader serves, and then only `advance` moves
    * it. If the start is stuck for 30 s, or takes 5 min on a busy machine, it is paused with a
@@ -68,8 +66,6 @@ export interface SocketsClusterOptions extends CommonClusterOptions {
 export interface MemoryClusterOptions extends CommonClusterOptions {
   /** Must be "memory" when passed to `startCluster`, which otherwise uses sockets. */
   readonly runtime?: "memory";
-  /** @deprecated Use `runtime`. */
-  readonly fabric?: "memory";
   /** A simulation's clock is always virtual. */
   readonly clock?: "virtual";
   /** The random seed, a non-negative integer. Default: 1. */
@@ -88,10 +84,9 @@ export type StartMemoryClusterOptions = WithDurations<Partial<MemoryClusterOptio
 export type StartClusterOptions =
   WithDurations<SocketsClusterOptions, NestedOptions> | StartMemoryClusterOptions;
 
-export type AllClusterOptions = Omit<SocketsClusterOptions, "runtime" | "fabric"> &
+export type AllClusterOptions = Omit<SocketsClusterOptions, "runtime"> &
   Pick<MemoryClusterOptions, "network"> & {
     readonly runtime?: "sockets" | "memory";
-    readonly fabric?: "sockets" | "memory";
   };
 
 /** Keeps a mistyped number from exhausting the memory or the ports. */
@@ -111,22 +106,18 @@ const wholeSeconds: Rule = (value, name) => {
 /** The options that `startCluster` accepts, for both runtimes. */
 export const clusterOptionTable: OptionTable<AllClusterOptions> = {
   ...nodeOptionTable,
-  flags,
   lndFlags: flags,
   runtime: is.oneOf(["sockets", "memory"]),
-  fabric: is.renamedTo("runtime"),
   folder: is.string,
   network: { latencyMs: is.milliseconds, jitterMs: is.milliseconds },
   nodes: is.integer(0, maxNodes),
   etcdMembers: is.number,
   etcdFlags: is.list(is.string, '["--auth-token-ttl=3"]'),
   db: is.oneOf(["etcd", "postgres"]),
-  database: is.renamedTo("db", { newNameWins: true }),
   fence: is.boolean,
   watchdog: is.boolean,
   handover: is.boolean,
   ttl: wholeSeconds,
-  sessionTtlSeconds: is.renamedTo("ttl", { newNameWins: true }),
   electionPrefix: is.string,
   namespace: is.string,
   lightning: is.objectWith("a network from createLightningNetwork()", "join"),

@@ -20,7 +20,7 @@ beforeEach(
   async () => {
     folder = mkdtempSync(join(tmpdir(), "leaderlab-cluster-"));
     const [clock, random] = [createScaledClock(createRealClock()), createSystemRandom()];
-    cluster = await startCluster({ clock, random, folder, sessionTtlSeconds: 4 });
+    cluster = await startCluster({ clock, random, folder, ttl: 4 });
     await happened((event) => event.kind === "state" && event.state === "SERVER_ACTIVE");
   },
   { timeout },

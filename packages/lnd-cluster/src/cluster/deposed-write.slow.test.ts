@@ -25,7 +25,7 @@ test("a leader without its key can still write to the database, and the timeline
     random,
     folder,
     nodes: 2,
-    sessionTtlSeconds: 600,
+    ttl: 600,
   });
   const { timeline } = cluster;
   const active = (node: string) =>

@@ -42,7 +42,7 @@ async function startLab(name: string, ledger?: Ledger) {
     random,
     folder: `${folder}/${name}`,
     nodes: 2,
-    sessionTtlSeconds: 600,
+    ttl: 600,
     lightning,
   });
   await awaitEvent(

@@ -16,7 +16,7 @@ const simulate = (proxy: ProxySettings = {}, seed = 5) =>
     runtime: "memory",
     seed,
     nodes: 3,
-    sessionTtlSeconds: 5,
+    ttl: 5,
     proxy,
     lndFlags: (index) => [`--alias=lnd-${index + 1}`],
   });

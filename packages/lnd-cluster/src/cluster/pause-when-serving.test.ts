@@ -7,7 +7,7 @@ import { startMemoryCluster } from "./start-memory-cluster.ts";
 async function waitForLeader(t: TestContext, kdfTime: string, load: "busy" | "idle") {
   const emitWarning = t.mock.method(process, "emitWarning", () => {});
   const flags = [`--sim.kdf-time=${kdfTime}`];
-  await using cluster = await startMemoryCluster({ nodes: 1, flags });
+  await using cluster = await startMemoryCluster({ nodes: 1, lndFlags: flags });
   const { clock } = cluster;
   const startMs = clock.now();
   await cluster.finish(pauseWhenServing(cluster, () => (load === "busy" ? 0 : clock.now())));

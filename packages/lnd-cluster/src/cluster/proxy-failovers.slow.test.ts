@@ -43,7 +43,7 @@ before(async () => {
     random: createSystemRandom(),
     folder,
     nodes: 3,
-    sessionTtlSeconds: 3,
+    ttl: 3,
     proxy: { timings: { checkIntervalMs: 300, checkTimeoutMs: 1500, longestBackoffMs: 300 } },
     lndFlags: (index) => [`--alias=lnd-${index + 1}`],
   });

@@ -281,7 +281,7 @@ test("lnd means the node that was elected last, also while a deposed one serves"
 });
 
 test("a peer has the cluster's version, and serves while the cluster's etcd is down", async () => {
-  await using cluster = await serving({ nodes: 1, version: "0.19" });
+  await using cluster = await serving({ nodes: 1, lndVersion: "0.19" });
   const alice = await cluster.finish(cluster.peers.start("alice"));
   await cluster.process("etcd").kill();
   const { payee } = await cluster.counterparty.createInvoice({ satoshis: 5 });

@@ -62,8 +62,6 @@ export interface CommonClusterOptions {
    * `cluster.process("postgres")` controls. Default: "etcd".
    */
   readonly db?: "etcd" | "postgres";
-  /** @deprecated Use `db`. */
-  readonly database?: "etcd" | "postgres";
   /**
    * Makes the database serve only the node that opened it last, as Postgres does with
    * examples/cluster/fence.sql. The data is then not in etcd. Default: false.
@@ -84,8 +82,6 @@ export interface CommonClusterOptions {
    * failovers are quick, or 10 with `watchdog` (lnd's default is 90).
    */
   readonly ttl?: number | string;
-  /** @deprecated Use `ttl`. */
-  readonly sessionTtlSeconds?: number;
   /** The election's key prefix. Default: `cluster-leader`, as in lnd's guide. */
   readonly electionPrefix?: string;
   /** The nodes' `--db.etcd.namespace`. Default: none. */
@@ -103,15 +99,11 @@ export interface CommonClusterOptions {
   readonly history?: HistoryLimits | false;
   /** The lnd version to simulate, such as "0.19". Default: $LEADERLAB_LND_VERSION, or "master". */
   readonly lndVersion?: string;
-  /** @deprecated Use `lndVersion`. */
-  readonly version?: string;
   /**
    * Extra lnd flags for every node, or a function that returns those of the node at `index`. They
    * override the lab's flags and `lndVersion`.
    */
   readonly lndFlags?: readonly string[] | ((index: number) => readonly string[]);
-  /** @deprecated Use `lndFlags`. */
-  readonly flags?: readonly string[] | ((index: number) => readonly string[]);
   /** Starts a leader-aware proxy in front of the nodes. Default: no proxy. */
   readonly proxy?: ProxySettings | undefined;
   /** Returns host settings for the node at `index`. */

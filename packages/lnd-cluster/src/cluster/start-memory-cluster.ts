@@ -49,7 +49,7 @@ export async function startCheckedMemoryCluster(
   options: AllClusterOptions & InternalOptions,
   plantedBug?: PlantedBug,
 ): Promise<Cluster> {
-  const { runtime, fabric, clock, seed = 1, canCreateNode, ...rest } = options;
+  const { runtime, clock, seed = 1, canCreateNode, ...rest } = options;
   if (clock === "real") {
     throw new RangeError(
       'startCluster: a cluster in memory has a virtual clock. For real time, call startCluster without runtime: "memory".',

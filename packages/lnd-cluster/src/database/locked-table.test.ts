@@ -11,7 +11,7 @@ async function startLocked(flags: readonly string[] = [], table = "channeldb_kv"
     runtime: "memory",
     seed: 1,
     nodes: 1,
-    database: "postgres",
+    db: "postgres",
     lndFlags: () => ["--db.postgres.timeout=3s", ...flags],
   });
   const { timeline } = cluster;

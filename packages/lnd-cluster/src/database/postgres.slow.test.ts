@@ -27,7 +27,7 @@ afterEach(async () => {
 
 async function start(postgres: PostgresOptions): Promise<Cluster> {
   const [clock, random] = [createScaledClock(createRealClock()), createSystemRandom()];
-  cluster = await startCluster({ clock, random, folder, nodes: 2, sessionTtlSeconds: 4, postgres });
+  cluster = await startCluster({ clock, random, folder, nodes: 2, ttl: 4, postgres });
   return cluster;
 }
 
@@ -67,7 +67,7 @@ test("a managed Postgres on sockets keeps the wallet across a restart, and refus
   timeout,
 }, async () => {
   const [clock, random] = [createScaledClock(createRealClock()), createSystemRandom()];
-  cluster = await startCluster({ clock, random, folder, nodes: 3, database: "postgres" });
+  cluster = await startCluster({ clock, random, folder, nodes: 3, db: "postgres" });
   const { timeline } = cluster;
   const postgres = cluster.process("postgres");
   await awaitEvent(timeline, serves("lnd-1"));

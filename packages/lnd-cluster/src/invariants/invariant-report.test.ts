@@ -16,7 +16,7 @@ function followed(checks = { isEtcdObserved: true, hasProxy: true, counts: {} })
 }
 
 test("a report lists what holds, and all windows", async () => {
-  const shape = { runtime: "memory", seed: 1, nodes: 2, sessionTtlSeconds: 5 } as const;
+  const shape = { runtime: "memory", seed: 1, nodes: 2, ttl: 5 } as const;
   await using cluster = await startCluster(shape);
   await cluster.time.advance(2000);
   await cluster.fault({ kind: "blackhole", link: "lnd-1:etcd" });

@@ -8,7 +8,7 @@ let network: Network;
 let alice: RpcClient;
 let bob: RpcClient;
 before(async () => {
-  network = await startNetwork({ channels: [], flags: ["--bitcoin.defaultchanconfs=1"] });
+  network = await startNetwork({ channels: [], lndFlags: ["--bitcoin.defaultchanconfs=1"] });
   await network.fund("alice", 5_000_000);
   [alice, bob] = ["alice", "bob"].map((name) => {
     const { rpcAddress, cert } = network.node(name);

@@ -9,7 +9,7 @@ const { AddInvoice, GetInfo, RegisterRPCMiddleware, SubscribeInvoices } = lnd.li
 const enable = "--rpcmiddleware.enable";
 
 async function start(context: TestContext, flags: readonly string[]) {
-  const node = await startLnd({ flags, clock: "virtual" });
+  const node = await startLnd({ lndFlags: flags, clock: "virtual" });
   const client = createRpcClient(node.rpcAddress, { ca: Buffer.from(node.cert) });
   context.after(async () => {
     client.close();

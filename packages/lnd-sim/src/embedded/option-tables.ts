@@ -13,11 +13,9 @@ const version: Rule<string> = (value, name) => {
 /** The options that `startLnd`, `startNetwork` and `startCluster` have in common. */
 export const nodeOptionTable = {
   lndVersion: version,
-  version: is.renamedTo("lndVersion", { newNameWins: true }),
   clock: is.clockOption,
   seed: is.finite,
   random: is.random,
   lndFlags: is.list(is.string, '["--accept-keysend"]'),
-  flags: is.renamedTo("lndFlags", { newNameWins: true }),
   history: is.history,
 } as const;

@@ -40,7 +40,7 @@ async function startWithClient(options?: LndOptions) {
 test("a node serves when it has started, and leaves nothing behind", async () => {
   let node: Lnd;
   {
-    await using started = await startWithClient({ flags: ["--alias=alice"] });
+    await using started = await startWithClient({ lndFlags: ["--alias=alice"] });
     node = started.node;
     const { alias, synced_to_chain } = await started.info();
     assert.deepEqual([alias, synced_to_chain, node.state], ["alice", true, "SERVER_ACTIVE"]);
@@ -92,7 +92,7 @@ test("a node is held in a state until it is released", async () => {
 });
 
 test("a node that was killed starts again, with its ports, invoices and overrides", async () => {
-  await using payee = await startWithClient({ flags: ["--alias=alice"] });
+  await using payee = await startWithClient({ lndFlags: ["--alias=alice"] });
   const { node } = payee;
   const { payment_request, r_hash } = await payee.invoice("1000");
   node.override({ blockHeight: 77 });
@@ -126,7 +126,7 @@ test("with a virtual clock, an invoice expires only when the test advances it", 
 });
 
 test("a flag that lnd refuses is refused in its words, and passwords are not kept", async () => {
-  await assert.rejects(startLnd({ flags: ["--nosuch"] }), /startLnd: .*unknown flag `nosuch'/);
+  await assert.rejects(startLnd({ lndFlags: ["--nosuch"] }), /startLnd: .*unknown flag `nosuch'/);
   await using node = await startLnd({ holdIn: "NON_EXISTING" });
   const client = createRpcClient(node.rpcAddress, { ca: Buffer.from(node.cert) });
   const { GenSeed } = lnd.walletUnlocker.methods;
@@ -142,7 +142,7 @@ test("a port that is in use is named with its flag's error, and a payment that w
   const { node, client } = lab;
   const settings = { metadata: { macaroon: node.macaroon } };
   const rest = node.restUrl.replace("https://", "");
-  const taken = (flag: string, address: string) => startLnd({ flags: [`--${flag}=${address}`] });
+  const taken = (flag: string, address: string) => startLnd({ lndFlags: [`--${flag}=${address}`] });
   await assert.rejects(taken("rpclisten", rest), /grpc endpoint: listen tcp4 .* already in use/);
   await assert.rejects(taken("restlisten", rest), /REST proxy: listen tcp4 .* already in use/);
   const { AddHoldInvoice, SubscribeSingleInvoice } = lnd.invoices.methods;
@@ -162,7 +162,7 @@ test("a port that is in use is named with its flag's error, and a payment that w
 });
 
 test("REST closes a connection whose headers take longer than --http-header-timeout", async () => {
-  await using node = await startLnd({ flags: ["--no-rest-tls", "--http-header-timeout=50ms"] });
+  await using node = await startLnd({ lndFlags: ["--no-rest-tls", "--http-header-timeout=50ms"] });
   const { hostname, port } = new URL(node.restUrl);
   const socket = connect(Number(port), hostname).on("error", () => {});
   socket.resume().write("GET /v1/state HTTP/1.1\r\nHost: lnd\r\n");

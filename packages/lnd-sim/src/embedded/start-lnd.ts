@@ -44,8 +44,6 @@ import { type NodePorts, RestartableNode } from "./restartable-node.ts";
 export interface LndOptions {
   /** The lnd version to simulate, such as "0.19". Default: $LEADERLAB_LND_VERSION, or "master". */
   readonly lndVersion?: string;
-  /** @deprecated Use `lndVersion`. */
-  readonly version?: string;
   /**
    * With "virtual", the clock starts paused and only `advance` moves it. Several labs can share a
    * clock from `createScaledClock`. Default "real".
@@ -61,8 +59,6 @@ export interface LndOptions {
   readonly holdIn?: WalletState;
   /** Extra lnd flags, such as `--alias=alice`. */
   readonly lndFlags?: readonly string[];
-  /** @deprecated Use `lndFlags`. */
-  readonly flags?: readonly string[];
   /**
    * A network shared with other nodes, so that they can pay each other. Default: a private network.
    */

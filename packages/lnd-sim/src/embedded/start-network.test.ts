@@ -14,7 +14,7 @@ type Name = (typeof names)[number];
 async function startThree() {
   const network = await startNetwork({
     nodes: names,
-    flags: ["--accept-keysend"],
+    lndFlags: ["--accept-keysend"],
     channels: [
       { from: "alice", to: "bob", capacity: 1_000_000, pushed: 200_000 },
       { from: "bob", to: "carol", capacity: 2_000_000 },
@@ -60,7 +60,7 @@ async function lastStatus(updates: AsyncIterable<lnd.Payment>): Promise<string> 
 test("a held payment fails when blocks come near its end, and its invoice is canceled", {
   timeout,
 }, async () => {
-  await using network = await startNetwork({ flags: ["--invoices.holdexpirydelta=20"] });
+  await using network = await startNetwork({ lndFlags: ["--invoices.holdexpirydelta=20"] });
   const [alice, bob] = (["alice", "bob"] as const).map((name) => {
     const { rpcAddress, cert, macaroon } = network.node(name);
     const client = createRpcClient(rpcAddress, { ca: Buffer.from(cert) });

@@ -30,10 +30,7 @@ import {
 
 /** Options of `startNetwork`. */
 export interface NetworkOptions
-  extends Pick<
-    LndOptions,
-    "lndVersion" | "version" | "clock" | "seed" | "random" | "lndFlags" | "flags" | "history"
-  > {
+  extends Pick<LndOptions, "lndVersion" | "clock" | "seed" | "random" | "lndFlags" | "history"> {
   /** The node names. Default: alice and bob. */
   readonly nodes?: readonly string[];
   /**

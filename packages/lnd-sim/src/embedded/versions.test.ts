@@ -38,7 +38,7 @@ function connect(node: Lnd) {
   return { history: node.history, client, options, call, rest };
 }
 
-const [network, newest] = await Promise.all([startNetwork({ version: "0.17" }), startLnd()]);
+const [network, newest] = await Promise.all([startNetwork({ lndVersion: "0.17" }), startLnd()]);
 const alice = connect(network.node("alice"));
 const bob = connect(network.node("bob"));
 const master = connect(newest);
@@ -51,7 +51,7 @@ test("setting up a network uses nothing that differs between versions", () => {
 test("a node reports its version, and an unknown version is refused", async () => {
   assert.equal((await alice.call(methods.GetInfo, {})).version, "0.17.5-beta commit=v0.17.5-beta");
   assert.equal((await alice.call(versioner.methods.GetVersion, {})).app_minor, 17);
-  await assert.rejects(startLnd({ version: "0.16" }), /expected 0\.17 to 0\.2\d, or master/);
+  await assert.rejects(startLnd({ lndVersion: "0.16" }), /expected 0\.17 to 0\.2\d, or master/);
 });
 
 test("a version has only its own methods, routes and permissions", async () => {

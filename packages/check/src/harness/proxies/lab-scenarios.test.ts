@@ -29,7 +29,7 @@ async function play(name: LabScenarioName, nodes = 2) {
     runtime: "memory",
     seed: 1,
     nodes,
-    sessionTtlSeconds: 5,
+    ttl: 5,
     lndFlags: () => ["--healthcheck.leader.interval=2s", "--healthcheck.leader.timeout=10s"],
     hosts: () => ({ labEnvironment: { startsQuickly: () => true } }),
   });

@@ -12,7 +12,7 @@ async function cutOff(): Promise<Cluster> {
     runtime: "memory",
     seed: 5,
     nodes: 2,
-    sessionTtlSeconds: 5,
+    ttl: 5,
     lndFlags: () => ["--healthcheck.leader.interval=10s"],
   });
   await cluster.time.advance(2 * second);

@@ -11,7 +11,7 @@ async function start(options: Partial<MemoryClusterOptions> = {}, flags: readonl
   const cluster = await startMemoryCluster({
     seed: 1,
     nodes: 2,
-    sessionTtlSeconds: 12,
+    ttl: 12,
     network: { jitterMs: 0 },
     lndFlags: () => flags,
     ...options,
@@ -150,7 +150,7 @@ test("the leader check keeps to its grid, and still runs while the server stops"
 
 test("an idle node backs off during an outage, so a call soon after it waits", async () => {
   const flags = ["--healthcheck.leader.interval=10m"];
-  await using cluster = await start({ nodes: 1, sessionTtlSeconds: 300 }, flags);
+  await using cluster = await start({ nodes: 1, ttl: 300 }, flags);
   const outage = await cluster.fault({ kind: "etcdDown" });
   await cluster.time.advance(32_000);
   await outage.undo();

@@ -7,8 +7,8 @@ import type { FaultSpec } from "../../faults/fault-table.ts";
 const second = 1000;
 
 /** Three nodes of which the first serves, with its next health check nearly a minute away. */
-async function serving(sessionTtlSeconds = 5): Promise<Cluster> {
-  const cluster = await startCluster({ runtime: "memory", seed: 3, sessionTtlSeconds });
+async function serving(ttl = 5): Promise<Cluster> {
+  const cluster = await startCluster({ runtime: "memory", seed: 3, ttl });
   await cluster.time.advance(2 * second);
   return cluster;
 }
@@ -52,7 +52,7 @@ test("an etcd outage longer than the TTL makes a leader without a key, and then 
     runtime: "memory",
     seed: 3,
     nodes: 2,
-    sessionTtlSeconds: 5,
+    ttl: 5,
   });
   await cluster.time.advance(2 * second);
   const before = cluster.timeline.events.length;

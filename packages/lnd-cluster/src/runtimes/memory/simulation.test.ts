@@ -11,8 +11,7 @@ const storyOf = (cluster: Cluster, from = 0) =>
     .slice(from)
     .flatMap((event) => ("node" in event ? [`${event.node} ${event.kind}`] : []));
 
-const simulate = (seed = 1) =>
-  startCluster({ runtime: "memory", seed, nodes: 3, sessionTtlSeconds: 5 });
+const simulate = (seed = 1) => startCluster({ runtime: "memory", seed, nodes: 3, ttl: 5 });
 
 test("a simulated cluster starts unattended and fails over when its leader is killed", async () => {
   await using cluster = await simulate();

@@ -39,7 +39,7 @@ async function start(): Promise<void> {
     unixNow: () => machine.unixNow() + stoodStillMs,
   });
   const place = { random: createSystemRandom(), folder: mkdtempSync(join(folder, "lab-")) };
-  cluster = await startCluster({ clock, ...place, nodes: 2, sessionTtlSeconds: 3 });
+  cluster = await startCluster({ clock, ...place, nodes: 2, ttl: 3 });
   await happened((event) => event.kind === "state" && event.state === "SERVER_ACTIVE");
   await happened((event) => event.kind === "campaigning" && event.node === "lnd-2");
 }

@@ -122,7 +122,7 @@ test("a node can be held in LOCKED, and a hold in a state that it skips does not
 
 test("calls to deprecated and removed methods are flagged, and long messages are cut", async () => {
   const noticeOn = async (version: string) => {
-    await using node = await startLnd({ version });
+    await using node = await startLnd({ lndVersion: version });
     const request = { payment_request: "x".repeat(5000) };
     await callerOf(node)(methods.SendPaymentSync, request).catch(() => {});
     const [call] = await node.counterparty.calls();
@@ -139,7 +139,10 @@ test("calls to deprecated and removed methods are flagged, and long messages are
 });
 
 test("the list of calls hides seeds, passwords and flags", async () => {
-  await using node = await startLnd({ holdIn: "NON_EXISTING", flags: ["--db.etcd.pass=hunter2"] });
+  await using node = await startLnd({
+    holdIn: "NON_EXISTING",
+    lndFlags: ["--db.etcd.pass=hunter2"],
+  });
   const client = createRpcClient(node.rpcAddress, { ca: Buffer.from(node.cert) });
   await client.unary(lnd.walletUnlocker.methods.GenSeed, { aezeed_passphrase: Buffer.from("pw") });
   client.close();

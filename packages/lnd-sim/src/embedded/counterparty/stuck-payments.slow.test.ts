@@ -33,7 +33,7 @@ describe("a stuck payment over channels", () => {
     network = await startNetwork({
       nodes: ["app", "bob"],
       channels: [{ from: "app", to: "bob", capacity: 1_000_000 }],
-      flags: ["--accept-keysend"],
+      lndFlags: ["--accept-keysend"],
     });
   });
   after(() => network.stop());
