@@ -1,8 +1,7 @@
-import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { fileURLToPath } from "node:url";
 import { Worker } from "node:worker_threads";
 import type { FaultProfile, SimulationOptions, SimulationResult } from "@leaderlab/experiments";
+import type { SeedRequest } from "./seed-worker-entry.ts";
 
 /** A range of consecutive seeds to simulate. */
 export interface SeedSearch {
@@ -25,26 +24,19 @@ export interface SeedResult {
   readonly result: SimulationResult;
 }
 
-/** The bundled cluster module. Workers import it because they cannot load TypeScript sources. */
-const bundleUrl = new URL("../../../../dist/cluster.js", import.meta.url);
+const loadEntry = () => import("./seed-worker-entry.ts");
 
-/**
- * The worker's code. It simulates each seed it receives, and stops early once `stopFlag` is set.
- */
-const workerCode = `
+const bootstrap = `
 const { parentPort, workerData } = require("node:worker_threads");
-const loaded = import(workerData.bundleUrl);
-parentPort.on("message", async ({ simulation, profile }) => {
-  const { drawSchedule, simulate } = await loaded;
-  const schedule = drawSchedule({ ...simulation, profile });
-  const onProgress = () => Atomics.load(workerData.stopFlag, 0) === 0;
-  parentPort.postMessage(await simulate(simulation, schedule, { onProgress }));
-});
+import(workerData.url).then(({ serve }) => serve(parentPort, workerData.stopFlag));
 `;
 
-/** Returns true if seeds can be simulated in parallel on this machine. */
-export function canRunInParallel(): boolean {
-  return availableParallelism() > 1 && existsSync(bundleUrl);
+/**
+ * Returns true if seeds can be simulated in parallel. They cannot under a TypeScript loader, which
+ * worker threads do not inherit.
+ */
+export async function canRunInParallel(): Promise<boolean> {
+  return availableParallelism() > 1 && !(await loadEntry()).url.endsWith(".ts");
 }
 
 /**
@@ -53,6 +45,7 @@ export function canRunInParallel(): boolean {
  */
 export async function searchSeeds(search: SeedSearch): Promise<SeedResult> {
   const { firstSeed, runs, shared, profile, signal, onRun } = search;
+  const { url } = await loadEntry();
   const stopFlag = new Int32Array(new SharedArrayBuffer(4));
   const stop = () => void Atomics.store(stopFlag, 0, 1);
   if (signal.aborted) stop();
@@ -62,8 +55,7 @@ export async function searchSeeds(search: SeedSearch): Promise<SeedResult> {
   let nextSeed = firstSeed;
   let hasFailed = false;
   const runWorker = async () => {
-    const workerData = { bundleUrl: bundleUrl.href, stopFlag };
-    const worker = new Worker(workerCode, { eval: true, workerData });
+    const worker = new Worker(bootstrap, { eval: true, workerData: { url, stopFlag } });
     // An error between two runs must not end the process. `runOnWorker` reports all others.
     worker.on("error", () => {});
     try {
@@ -89,8 +81,7 @@ export async function searchSeeds(search: SeedSearch): Promise<SeedResult> {
   } finally {
     signal.removeEventListener("abort", stop);
   }
-  if (decisiveResult === undefined)
-    throw new Error(`${fileURLToPath(bundleUrl)} simulated nothing`);
+  if (decisiveResult === undefined) throw new Error("no seed was simulated");
   return decisiveResult;
 }
 
@@ -101,7 +92,7 @@ function takesPrecedence(candidate: SeedResult, current: SeedResult): boolean {
 }
 
 /** Runs one simulation on a worker. Rejects if the worker fails. */
-function runOnWorker(worker: Worker, request: object): Promise<SimulationResult> {
+function runOnWorker(worker: Worker, request: SeedRequest): Promise<SimulationResult> {
   return new Promise((resolve, reject) => {
     const onExit = (code: number) => reject(new Error(`a worker exited with code ${code}`));
     worker.once("error", reject).once("exit", onExit);

@@ -47,7 +47,7 @@ export async function runSimulations(
 ): Promise<SimOutcome> {
   const startMs = terminal.clock.now();
   const isPastDeadline = () => terminal.clock.now() - startMs > options.limitSeconds * 1000;
-  const isParallel = options.runs > 1 && canRunInParallel();
+  const isParallel = options.runs > 1 && (await canRunInParallel());
   const evidence = new SeedTotals();
   let writeError: string | undefined;
   const onWriteError = (error: Error) => {
