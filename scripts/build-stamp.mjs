@@ -12,7 +12,7 @@ import { dirname, join } from "node:path";
  */
 
 /** Matches the names in an input folder that do not affect the build. */
-const notInputs = /^(dist|node_modules|\.turbo|README\.md)$|\.test\.ts$/;
+const notInputs = /^(node_modules|\.turbo|README\.md)$|\.test\.ts$/;
 
 /**
  * Runs a step unless it is up to date.

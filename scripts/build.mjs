@@ -1,25 +1,21 @@
-// Builds the npm package `leaderlab` into dist/, and compiles every workspace package. Without the
-// development dependencies, it skips the declarations. A step that is up to date is skipped.
+// Builds the npm package `leaderlab` into dist/. Without the development dependencies, it skips the
+// declarations. A step that is up to date is skipped.
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { runIfChanged } from "./build-stamp.mjs";
 import { bundle } from "./bundle.mjs";
-import { copyToPackage, copyToWorkspaces } from "./declarations.mjs";
+import { copyToPackage } from "./declarations.mjs";
 import { emitDeclarations } from "./emit-declarations.mjs";
 import { ensureInstalled, hasDevDependencies, isInstalled, root } from "./install.mjs";
 import { linkSelf } from "./link-self.mjs";
 import { buildSite } from "./site.mjs";
-import { transpile } from "./transpile.mjs";
 
 const dist = join(root, "dist");
-const workspaceParents = ["packages", "apps"].map((name) => join(root, name));
-const sources = [
-  ...workspaceParents,
-  ...["scripts", "package.json", "package-lock.json", "node_modules/.package-lock.json"]
-    .concat(readdirSync(root).filter((name) => name.startsWith("tsconfig")))
-    .map((name) => join(root, name)),
-];
+const sources = ["packages", "apps", "scripts", "package.json", "package-lock.json"]
+  .concat("node_modules/.package-lock.json")
+  .concat(readdirSync(root).filter((name) => name.startsWith("tsconfig")))
+  .map((name) => join(root, name));
 
 // esbuild and the compiler are Go programs that run for seconds, so frequent garbage collection is
 // wasted work.
@@ -27,24 +23,19 @@ process.env["GOGC"] ??= "400";
 
 /** Builds everything. Exits the process if that fails. */
 export async function build() {
-  await runStep("workspaces", "compiling the workspaces and their types", {
+  if (hasDevDependencies()) await buildTypes();
+  await buildLab();
+}
+
+function buildTypes() {
+  return runStep("types", "writing the type declarations", {
     inputs: sources,
-    listOutputs: () => [
-      join(dist, "types"),
-      ...workspaceParents
-        .flatMap(listEntries)
-        .map((folder) => join(folder, "dist"))
-        .filter((folder) => existsSync(folder)),
-    ],
+    listOutputs: () => [join(dist, "types")],
     async run() {
-      await transpile();
-      if (!hasDevDependencies()) return;
       if (emitDeclarations() !== 0) throw new Error("the compiler has failed");
-      copyToWorkspaces();
       copyToPackage();
     },
   });
-  await buildLab();
 }
 
 /** Builds only what a lab needs: the bundle and the web UI. Exits the process if that fails. */

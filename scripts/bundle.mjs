@@ -50,7 +50,6 @@ export async function bundle() {
     format: "esm",
     platform: "node",
     target: "node20",
-    conditions: ["source"],
     mainFields: ["module", "main"],
     external: externals.flatMap((name) => [name, `${name}/*`]),
     // Nothing is minified, because Node prints the line that threw an uncaught error. This limit

@@ -1,10 +1,10 @@
-// Copies the declarations that emit-declarations.mjs wrote to where programs look for them.
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+// Copies the declarations that emit-declarations.mjs wrote into the npm package.
+import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
 import { declarationsFolder } from "./emit-declarations.mjs";
 import { root } from "./install.mjs";
 import { pruneDeclarations } from "./prune-declarations.mjs";
-import { replaceFiles, updateFiles } from "./replace-files.mjs";
+import { replaceFiles } from "./replace-files.mjs";
 
 const types = join(root, "dist", "types");
 const zod = join("node_modules", "zod");
@@ -12,19 +12,6 @@ const zod = join("node_modules", "zod");
 const nodeTypes = '/// <reference types="node" />\n';
 /** Matches the specifier in `from "…"`, `import "…"` and `import("…")`. */
 const specifiers = /(?<=\bfrom |\bimport |\bimport\()"([^"]+)"/g;
-
-/** Puts the declarations of each workspace package next to its compiled files. */
-export function copyToWorkspaces() {
-  const files = readdirSync(declarationsFolder, { recursive: true, encoding: "utf8" });
-  updateFiles(
-    files
-      .filter((file) => file.endsWith(".d.ts"))
-      .map((file) => ({
-        path: join(root, file.replace(/(?<=[\\/])src(?=[\\/])/, "dist")),
-        contents: readFileSync(join(declarationsFolder, file)),
-      })),
-  );
-}
 
 /**
  * Writes the declarations that the npm package's exports need to dist/types. Imports of
@@ -112,7 +99,7 @@ function resolveDeclaration(specifier, file) {
   const folder = join(existsSync(join(root, "apps", name)) ? "apps" : "packages", name);
   return join(
     folder,
-    readJson(folder, "package.json").exports[`.${subpath}`].source.replace(/\.ts$/, ".d.ts"),
+    readJson(folder, "package.json").exports[`.${subpath}`].replace(/\.ts$/, ".d.ts"),
   );
 }
 

@@ -4,26 +4,17 @@ import { dirname, join } from "node:path";
 /** @typedef {{ path: string, contents: string | Uint8Array }} OutputFile */
 
 /**
- * Writes the files whose contents have changed, and creates their folders. Rewriting thousands of
- * unchanged files would take most of a build's time.
+ * Replaces the files in a folder, and leaves subfolders alone unless `recursive` is set. Unchanged
+ * files are not rewritten, and obsolete ones are deleted last, so that a lab keeps working during a build.
+ * @param {string} folder
  * @param {OutputFile[]} files
  */
-export function updateFiles(files) {
+export function replaceFiles(folder, files, { recursive = false } = {}) {
   for (const { path, contents } of files) {
     if (existsSync(path) && readFileSync(path).equals(Buffer.from(contents))) continue;
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, contents);
   }
-}
-
-/**
- * Replaces the files in a folder, and leaves subfolders alone unless `recursive` is set. Obsolete
- * files are deleted last, so that a lab keeps working during a build.
- * @param {string} folder
- * @param {OutputFile[]} files
- */
-export function replaceFiles(folder, files, { recursive = false } = {}) {
-  updateFiles(files);
   const written = new Set(files.map(({ path }) => path));
   for (const entry of readdirSync(folder, { withFileTypes: true, recursive })) {
     const path = join(entry.parentPath, entry.name);

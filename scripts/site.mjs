@@ -29,7 +29,6 @@ export async function buildSite({
     absWorkingDir: page,
     bundle: true,
     format: "esm",
-    conditions: ["source"],
     jsx: "automatic",
     jsxImportSource: "preact",
   };

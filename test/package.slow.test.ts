@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { pglitePackages } from "@leaderlab/lnd-cluster";
@@ -154,22 +154,6 @@ test("the bundle has no long lines, because Node prints the line that threw an u
   const isLong = (line: string) => line.length > 1000 && !/^var \w+ = \/.*\/\w*;$/.test(line);
   assert.deepEqual(
     files.filter((path) => readFileSync(join(root, path), "utf8").split("\n").some(isLong)),
-    [],
-  );
-});
-
-test("the build writes the files that each workspace exports", () => {
-  const folders = ["packages", "apps"]
-    .flatMap((parent) => readdirSync(join(root, parent)).map((name) => `${parent}/${name}`))
-    .filter((folder) => existsSync(join(root, folder, "package.json")));
-  const listTargets = (exports: string | object): string[] =>
-    typeof exports === "string" ? [exports] : Object.values(exports).flatMap(listTargets);
-  const files = folders.flatMap((folder) =>
-    listTargets(manifestOf(folder).exports ?? {}).map((file) => join(folder, file)),
-  );
-  assert.ok(files.length > 100);
-  assert.deepEqual(
-    files.filter((file) => !existsSync(join(root, file))),
     [],
   );
 });

@@ -76,7 +76,6 @@ function createBuildOptions(files, folder, replaced) {
     platform: "node",
     target: "node20",
     format: "esm",
-    conditions: ["source"],
     sourcemap: "linked",
     sourcesContent: false,
     logLevel: "silent",

@@ -54,7 +54,7 @@ if (process.argv.includes("--lab")) {
   process.exit(0);
 }
 if (process.argv.includes("--simulation")) {
-  report(measureSimulation(isQuick));
+  report(await measureSimulation(isQuick));
   process.exit(0);
 }
 if (process.argv.includes("--everyday")) {
@@ -187,7 +187,7 @@ if (!isQuick && isRealThere) {
 }
 if (!process.argv.includes("--etcd")) {
   await reportLabs();
-  report(measureSimulation(isQuick));
+  report(await measureSimulation(isQuick));
   report(await measureEveryday(isQuick));
 }
 

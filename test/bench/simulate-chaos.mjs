@@ -1,4 +1,4 @@
-// Runs one simulation with random faults against the built package and prints one line of JSON.
+// Runs one simulation with random faults and prints one line of JSON.
 // Usage: node simulate-chaos.mjs NODES HOURS
 import { drawSchedule, simulate } from "@leaderlab/experiments";
 

@@ -1,4 +1,4 @@
-// Runs one simulation against the built package and prints one line of JSON. The leader is killed
+// Runs one simulation and prints one line of JSON. The leader is killed
 // every ten virtual minutes and restarts as a follower two minutes later.
 // Usage: node simulate-failovers.mjs NODES HOURS
 import { startCluster } from "@leaderlab/lnd-cluster";

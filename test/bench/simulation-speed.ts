@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { cpus } from "node:os";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
+import { compileTests } from "../../scripts/tests/compile-tests.mjs";
 import { measuredWith } from "./measured-with.ts";
 
 /** The result of one simulate-failovers.mjs run. */
@@ -35,8 +36,13 @@ interface StartCost {
   readonly cpuSeconds: number;
 }
 
-/** Benchmarks simulations and cluster startup, each in a separate process. Requires a build. */
-export function measureSimulation(isQuick: boolean): string {
+/** Benchmarks simulations and cluster startup, each in a separate process. */
+export async function measureSimulation(isQuick: boolean): Promise<string> {
+  const run = await bundleScripts([
+    "simulate-failovers.mjs",
+    "simulate-chaos.mjs",
+    "start-nodes.mjs",
+  ]);
   const hours = isQuick ? 1 : 24;
   const simulations = [10, 100, 1000].map((nodes) => {
     const cost = run<SimulationCost>("simulate-failovers.mjs", nodes, hours);
@@ -59,10 +65,14 @@ export function measureSimulation(isQuick: boolean): string {
   return renderPage(simulations, chaos, starts);
 }
 
-function run<T>(script: string, ...args: readonly number[]): T {
-  const path = fileURLToPath(new URL(script, import.meta.url));
-  const text = execFileSync(process.execPath, [path, ...args.map(String)], { encoding: "utf8" });
-  return JSON.parse(text) as T;
+/** Bundles scripts of this folder, and returns a function that runs one and parses its output. */
+async function bundleScripts(scripts: readonly string[]) {
+  const { folder, problems } = await compileTests(scripts.map((name) => `test/bench/${name}`));
+  for (const [file, problem] of problems) throw new Error(`${file} ${problem}`);
+  return <T>(script: string, ...args: readonly number[]): T => {
+    const argv = [join(folder, "test", "bench", script), ...args.map(String)];
+    return JSON.parse(execFileSync(process.execPath, argv, { encoding: "utf8" })) as T;
+  };
 }
 
 function renderPage(

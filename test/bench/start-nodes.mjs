@@ -1,5 +1,4 @@
-// Times the startup of a cluster on real sockets, using the built package, and prints one line of
-// JSON.
+// Times the startup of a cluster on real sockets, and prints one line of JSON.
 // Usage: node start-nodes.mjs NODES
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

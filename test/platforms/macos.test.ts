@@ -46,16 +46,14 @@ test("HAProxy runs in front of nodes that all have 127.0.0.1", needs(parts.hapro
   const project = new Project(t, runNode);
   const text = await project.succeed("generate", "haproxy");
   const script = `
-    import { checkProxy } from "@leaderlab/check/proxy-contract";
-    import { createSystemRandom } from "@leaderlab/clock";
-    import { createRealClock } from "@leaderlab/clock/real";
-    const proxy = { kind: "config", engine: "haproxy", source: { file: "haproxy.cfg", text: process.argv[1] } };
-    const options = { clock: createRealClock(), random: createSystemRandom(), scenarios: ["steady"] };
-    const verdicts = await checkProxy({ ...options, proxy, subject: "haproxy.cfg" });
-    console.log(verdicts.flatMap(({ demands }) => demands.map(({ holds }) => holds)).join());`;
-  const { output } = await runNode(
+    import { proxyContract } from "leaderlab/contract";
+    const [steady] = proxyContract({ scenarios: ["steady"] }).cases;
+    const config = { file: "haproxy.cfg", text: process.argv[1] };
+    await steady.run({ config }, { diagnostic: console.log });`;
+  const { code, output } = await runNode(
     ["--input-type=module", "-e", script, "--", `${text}\n`],
     project.folder,
   );
-  assert.match(output, /^true(,true)+$/);
+  assert.equal(code, 0, output);
+  assert.doesNotMatch(output, /not met:/);
 });

@@ -18,7 +18,6 @@ async function bundleForBrowsers(entry: string) {
     format: "cjs",
     platform: "browser",
     target: "es2023",
-    conditions: ["source"],
     external: ["buffer", "node:*"],
     logLevel: "silent",
   });

@@ -1,6 +1,6 @@
 /**
  * Simulates a cluster with a seeded mix of random faults. When run as a script, it prints the hash
- * of the timeline: `node --import tsx --conditions=source test/simulation/chaotic-run.ts SEED`.
+ * of the timeline: `node --import tsx test/simulation/chaotic-run.ts SEED`.
  */
 import { createHash } from "node:crypto";
 import { fileURLToPath } from "node:url";

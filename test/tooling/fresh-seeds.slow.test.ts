@@ -33,7 +33,7 @@ const sound = writeTest(
 );
 writeTest("constant", "", "");
 
-const command = [process.execPath, "scripts/fresh-seeds.mjs"] as const;
+const command = [process.execPath, "--import", "tsx", "scripts/fresh-seeds.mjs"] as const;
 const options = { cwd: root, env: { NODE_TEST_CONTEXT: "" } };
 
 test("randomized files are found by how they get their seeds", async () => {

@@ -122,7 +122,7 @@ test("messages are encoded and decoded where no code may be generated at run tim
     console.log(decodeResponse(encodeResponse({ state: "LOCKED" })).state);
   `;
   const flags = ["--disallow-code-generation-from-strings", "--import", "tsx"];
-  const args = [...flags, "--conditions=source", "--input-type=module", "--eval", script];
+  const args = [...flags, "--input-type=module", "--eval", script];
   const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
   assert.equal(stdout, "LOCKED\n", stderr);
 });
