@@ -15,7 +15,6 @@ export {
 export { type ProxyEngineName, proxyEngines } from "./formats/proxies/proxy-formats.ts";
 export { type LabScenarioName, labScenarioNames } from "./harness/proxies/lab-scenarios.ts";
 export type { ProxyEndpoint, ProxyEndpoints } from "./harness/proxies/proxy-endpoints.ts";
-export type { ProxyEngine } from "./harness/proxies/proxy-engine.ts";
+export type { NodeAddresses, ProxyEngine } from "./harness/proxies/proxy-engine.ts";
 export { ProxyError } from "./harness/proxies/proxy-error.ts";
-export type { NodeAddresses } from "./harness/proxies/proxy-lab.ts";
 export { rewriteForLab } from "./harness/proxies/rewrite-for-lab.ts";

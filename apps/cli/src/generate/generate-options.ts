@@ -1,4 +1,5 @@
 import {
+  allProxyFormats,
   bitcoinNetworks,
   type GenerateOptions,
   type GeneratorName,
@@ -28,6 +29,11 @@ export interface GenerateRequest {
 const nodeForm = "[NAME=]HOST[:GRPC[:REST[:PEER]]]";
 const listenForm = "[HOST:]GRPC[:REST[:PEER]]";
 
+const listProxies = (findsLeader: boolean) =>
+  new Intl.ListFormat("en-GB").format(
+    allProxyFormats.filter((format) => format.findsLeader === findsLeader).map(({ name }) => name),
+  );
+
 const flags = {
   node: repeatedFlag({
     placeholder: nodeForm,
@@ -36,14 +42,14 @@ const flags = {
   }),
   listen: flag({
     placeholder: listenForm,
-    help: "Where clients and peers connect. Not for kubernetes. PEER is for haproxy and envoy, and defaults to 9735 unless the proxy may share a machine with a node.",
+    help: `Where clients and peers connect. Not for kubernetes. PEER is for ${listProxies(true)}, and defaults to 9735 unless the proxy may share a machine with a node.`,
     initial: ":10009:8080",
     read: (text, name) => readAddress(text, name, listenForm),
   }),
   "proxy-address": flag({
     aliases: ["proxy"],
     placeholder: "HOST:GRPC:REST",
-    help: "The address of `leaderlab proxy`, for nginx, caddy and traefik.",
+    help: `The address of \`leaderlab proxy\`, for ${listProxies(false)}.`,
     initial: "127.0.0.1:11009:8090",
     read(text, name) {
       const address = readAddress(text, name, "[HOST:]GRPC[:REST]");
@@ -53,7 +59,7 @@ const flags = {
   }),
   "proxy-admin": flag({
     placeholder: "PORT",
-    help: "The admin port of `leaderlab proxy`, for nginx, caddy and traefik.",
+    help: `The admin port of \`leaderlab proxy\`, for ${listProxies(false)}.`,
     initial: "9110",
     read: (text, name) => parsePort(name, text),
   }),

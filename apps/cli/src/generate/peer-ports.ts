@@ -1,4 +1,5 @@
 import {
+  allProxyFormats,
   choosePeerListenPort,
   type GenerateOptions,
   type GeneratorName,
@@ -8,9 +9,10 @@ import { UsageError } from "../command-line/usage-error.ts";
 
 /** Returns a warning if a proxy unexpectedly routes no peers. Throws a UsageError if a peer port is taken. */
 export function checkPeerPorts(target: GeneratorName, options: GenerateOptions): readonly string[] {
-  if (target === "kubernetes") return [];
+  const format = allProxyFormats.find(({ name }) => name === target);
+  if (format === undefined) return [];
   const addresses = [{ name: "the proxy", ...options.listen }, ...options.nodes];
-  if (target !== "haproxy" && target !== "envoy") {
+  if (!format.findsLeader) {
     const warning = `the peer port in --listen is ignored for ${target}, because \`leaderlab proxy\` forwards only gRPC and REST. Announce the nodes as the file describes, or generate haproxy.`;
     return options.listen.peerPort === undefined ? [] : [warning];
   }

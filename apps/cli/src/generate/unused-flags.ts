@@ -1,4 +1,8 @@
-import type { GenerateOptions, GeneratorName } from "@leaderlab/check/generate";
+import {
+  allProxyFormats,
+  type GenerateOptions,
+  type GeneratorName,
+} from "@leaderlab/check/generate";
 import type { GivenFlags } from "../command-line/command-line.ts";
 
 /**
@@ -11,6 +15,7 @@ export function describeUnusedFlags(
   given: GivenFlags,
 ): readonly string[] {
   const warnings: string[] = [];
+  const format = allProxyFormats.find(({ name }) => name === target);
   const isKubernetes = target === "kubernetes";
   if (isKubernetes && given.has("node"))
     warnings.push(
@@ -20,7 +25,7 @@ export function describeUnusedFlags(
     warnings.push(
       "--listen is ignored for kubernetes, where clients connect to the Service lnd on the nodes' ports. Set those with --node HOST:GRPC:REST:PEER, or edit the Service.",
     );
-  if (isKubernetes || target === "haproxy" || target === "envoy") {
+  if (isKubernetes || format?.findsLeader) {
     for (const name of ["proxy-address", "proxy-admin"].filter((flag) => given.has(flag)))
       warnings.push(
         `--${name} is ignored for ${target}, which finds the leader without \`leaderlab proxy\`. Leave it out.`,
@@ -32,9 +37,9 @@ export function describeUnusedFlags(
     warnings.push(
       `--${name} is ignored for ${target}, which does not configure lnd. Leave it out.`,
     );
-  if (target === "envoy" && contract !== "serving")
+  if (format?.matchesOneState && contract !== "serving")
     warnings.push(
-      `--contract ${contract} is ignored for envoy, which can match only one state, so a locked leader gets no traffic. Generate haproxy instead if it must.`,
+      `--contract ${contract} is ignored for ${target}, which can match only one state, so a locked leader gets no traffic. Generate haproxy instead if it must.`,
     );
   return warnings;
 }

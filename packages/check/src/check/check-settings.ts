@@ -7,7 +7,7 @@ import {
   quoteInput,
   type WithDurations,
 } from "@leaderlab/options";
-import type { NodeAddresses } from "../harness/proxies/proxy-lab.ts";
+import type { NodeAddresses } from "../harness/proxies/proxy-engine.ts";
 import type { RunSettings } from "../harness/run/run-settings.ts";
 import type { CheckContract } from "../model/check-report.ts";
 import type { JointFacts } from "../model/cluster/evaluated-cluster.ts";

@@ -8,9 +8,9 @@ import { measureStalls, type Stalls } from "../harness/proxies/lab-health.ts";
 import { defaultRestartMs, type LabScenario } from "../harness/proxies/lab-scenarios.ts";
 import { playScenario, waitForLeaderRouting } from "../harness/proxies/play-scenario.ts";
 import type { ProxyEndpoints } from "../harness/proxies/proxy-endpoints.ts";
+import type { NodeAddresses } from "../harness/proxies/proxy-engine.ts";
 import { ProxyError } from "../harness/proxies/proxy-error.ts";
 import {
-  type NodeAddresses,
   type ProxyLab,
   type ProxyLabOptions,
   startProxyLab,

@@ -6,8 +6,8 @@ import { findLabFailure } from "../harness/proxies/lab-health.ts";
 import { trafficScenarioNames } from "../harness/proxies/lab-scenarios.ts";
 import { isInstalled } from "../harness/proxies/program.ts";
 import { detectTls, type ProxyEndpoint } from "../harness/proxies/proxy-endpoints.ts";
+import type { NodeAddresses } from "../harness/proxies/proxy-engine.ts";
 import { ProxyError, RejectedConfigError } from "../harness/proxies/proxy-error.ts";
-import type { NodeAddresses } from "../harness/proxies/proxy-lab.ts";
 import {
   explainOnlyRead,
   listAssumptions,

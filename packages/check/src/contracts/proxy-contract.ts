@@ -16,7 +16,7 @@ import {
   validateScenarios,
 } from "../harness/proxies/lab-scenarios.ts";
 import type { ProxyEndpoints } from "../harness/proxies/proxy-endpoints.ts";
-import type { NodeAddresses } from "../harness/proxies/proxy-lab.ts";
+import type { NodeAddresses } from "../harness/proxies/proxy-engine.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import type { Finding } from "../model/finding.ts";
 import type { Requirement } from "../model/requirement.ts";

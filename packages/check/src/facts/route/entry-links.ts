@@ -150,13 +150,6 @@ function resolveFrontLink(entry: Entry, { nodes }: EntryContext): ResolvedLink |
   return createEntryLink({ status: "unknown", text: "no Service", advice, position }, defects);
 }
 
-const proxyNames: { readonly [kind: string]: string } = {
-  haproxy: "HAProxy",
-  envoy: "Envoy",
-  caddy: "Caddy",
-  traefik: "Traefik",
-};
-
 async function resolveProxyLink(
   { pools, backendDefects }: Entry,
   context: EntryContext,
@@ -164,8 +157,8 @@ async function resolveProxyLink(
   const traced = [...pools.keys()];
   const position = traced[0]?.pool.position;
   if (position === undefined) return undefined;
-  const hops = traced.flatMap(({ proxy: { kind }, servers }) => [
-    proxyNames[kind] ?? kind,
+  const hops = traced.flatMap(({ proxy, servers }) => [
+    proxy.traits.title,
     ...(new Set(servers.map(({ service }) => service)).size === 1
       ? [servers[0]?.service?.name]
       : []),
@@ -213,12 +206,13 @@ async function resolveProxyLink(
 function resolveUnreadProxy({ hosts }: EntryContext): ResolvedLink | undefined {
   const findUnread = ({ proxies }: Host) => proxies.filter(({ unread }) => unread !== undefined);
   const host = hosts.find((item) => findUnread(item).length > 0);
-  const { kind = "", unread } = (host && findUnread(host)[0]) ?? {};
-  if (host === undefined || unread === undefined) return undefined;
+  const proxy = host && findUnread(host)[0];
+  if (host === undefined || proxy?.unread === undefined) return undefined;
+  const { unread } = proxy;
   return {
     kind: "entry",
     status: "unknown",
-    text: proxyNames[kind] ?? kind,
+    text: proxy.traits.title,
     position: unread.position ?? host.position,
     advice: unread.isInvalid
       ? `Correct its configuration: ${unread.message}.`

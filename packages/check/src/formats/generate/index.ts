@@ -1,3 +1,4 @@
+export { allProxyFormats } from "../proxies/proxy-formats.ts";
 export {
   bitcoinNetworks,
   type GenerateOptions,

@@ -23,7 +23,7 @@ export interface ContainerSpec extends Pick<ProcessSpec, "volumes" | "paths" | "
   listFolder?(path: string): readonly string[];
 }
 
-const defaultFileNames = ["haproxy.cfg", "envoy.yaml", "nginx.conf", "default.conf", "Caddyfile"];
+const defaultFileNames = allProxyFormats.flatMap((format) => format.defaultFileNames);
 const maxFiles = 50;
 
 /** Returns the proxy that a container runs, if any, with its mounted configuration. */
@@ -49,12 +49,15 @@ export function readDeployedProxy(container: ContainerSpec): DeployedProxy | und
       ? (read(readCandidates(listMountedPaths(container), files)) ?? configured)
       : configured;
   if (proxy !== undefined) return proxy;
-  // Only HAProxy and Envoy are certainly proxies. The others may be plain web servers, or need no file.
-  const kind = /(?:^|\/)(haproxy|envoy)[\w-]*$/.exec(program)?.[1];
-  if (kind === undefined) return undefined;
+  const imageName = /(?:^|\/)([\w-]+)$/.exec(program)?.[1];
+  const format = formats.find(
+    ({ name, isAlwaysProxy }) => isAlwaysProxy && imageName?.startsWith(name),
+  );
+  if (format === undefined) return undefined;
   const message = "its configuration is not among the checked files";
   return {
-    kind,
+    kind: format.name,
+    traits: format,
     pools: [],
     files: [],
     notices: [],
@@ -133,7 +136,7 @@ function readProxy(
 type NamedConfig = ExpandedConfig & { readonly name: string };
 
 function readConfigs(format: ProxyFormat, expanded: readonly NamedConfig[]): DeployedProxy {
-  const kind = format.name;
+  const identity = { kind: format.name, traits: format };
   const files = expanded.flatMap(({ main, included }) => [main, ...included].map(getFilePosition));
   const configs: ProxyConfig[] = [];
   for (const { name, ...config } of expanded) {
@@ -143,12 +146,12 @@ function readConfigs(format: ProxyFormat, expanded: readonly NamedConfig[]): Dep
       if (!(error instanceof SourceError)) throw error;
       const position = error.position ?? config.main.position([0, 0]);
       const unread = { message: `${name}: ${error.message}`, position, isInvalid: true };
-      return { kind, pools: [], files, expanded, notices: [], unread };
+      return { ...identity, pools: [], files, expanded, notices: [], unread };
     }
   }
   const listeners = configs.flatMap((config) => config.listeners ?? []);
   return {
-    kind,
+    ...identity,
     mainFiles: expanded.map(({ name, main }) => ({ name, position: getFilePosition(main) })),
     pools: configs.flatMap(({ pools }) => pools),
     listeners: listeners.length === 0 ? undefined : listeners,

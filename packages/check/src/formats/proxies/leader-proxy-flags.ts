@@ -86,6 +86,7 @@ export function readLeaderProxy(
   });
   return {
     kind: "leaderlab proxy",
+    traits: { title: "leaderlab proxy" },
     pools: frontends.map(({ pool }) => pool),
     listeners: frontends.map(({ listener }) => listener),
     files: [],

@@ -1,4 +1,5 @@
 import type { ProxyEngine } from "../../harness/proxies/proxy-engine.ts";
+import type { ProxyTraits } from "../../model/deployment/host.ts";
 import type { ProxiedPool, ProxyListener } from "../../model/deployment/proxied-pool.ts";
 import type { FileKind } from "../../model/file-kind.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
@@ -17,7 +18,11 @@ export interface ProxyConfig {
  * Defines how one proxy's configuration is recognised, parsed, run and generated. To support
  * another proxy, implement this in a new folder and list it in `proxy-formats.ts`.
  */
-export interface ProxyFormat extends Omit<FileKind, "read"> {
+export interface ProxyFormat extends Omit<FileKind, "read">, ProxyTraits {
+  /** The names under which a container finds its configuration in a mounted folder. */
+  readonly defaultFileNames: readonly string[];
+  /** Whether its image is certainly a proxy, and not a plain web server or one that needs no file. */
+  readonly isAlwaysProxy: boolean;
   /** Matches file names that always belong to this proxy, whatever their content. */
   readonly fileNames?: RegExp;
   /** The general-purpose formats that it uses. Omitted if it has its own syntax. */
@@ -25,6 +30,15 @@ export interface ProxyFormat extends Omit<FileKind, "read"> {
   read(source: SourceText): ProxyConfig;
   /** Its include syntax. Included files are inlined before `read` is called. Default: no includes. */
   readonly includes?: IncludeSyntax;
+  /** Returns the text of its reference configuration. */
   generate(options: GenerateOptions): string;
+  /**
+   * Whether that configuration checks the nodes itself, and routes peers too. If not, it forwards to
+   * `leaderlab proxy`.
+   */
+  readonly findsLeader: boolean;
+  /** Whether its health check can match only one state of lnd. Default: false. */
+  readonly matchesOneState?: boolean;
+  /** How to run it in front of a simulated cluster. Without it, its files are only read. */
   readonly engine?: ProxyEngine;
 }

@@ -1,6 +1,6 @@
 import { connect, type Socket } from "node:net";
 import { listenOn } from "../lab/silent-port.ts";
-import type { NodeAddresses } from "./proxy-lab.ts";
+import type { NodeAddresses } from "./proxy-engine.ts";
 
 /** Ports that forward to a node, and record how a proxy's connections to it begin. */
 export interface NodeTap extends AsyncDisposable {

@@ -30,9 +30,9 @@ test("a configuration check that fails is reported with its output", posixOnly, 
 
 test("a refusal is reduced to its first cause, without the log's details or the copy's path", () => {
   const logs = [
-    '2027/01/04 10:00:00 [emerg] 7#7: unknown directive "brotli" in /tmp/a/nginx.conf:4\nnginx: test failed',
-    "[NOTICE]   (7) : haproxy version is 2.6\n[ALERT]    (7) : config : parsing [/tmp/a/haproxy.cfg:3] : unknown keyword 'x'.\n[ALERT] more",
-    '{"level":"info"}\nError: adapting config using caddyfile: /tmp/a/Caddyfile:9: unrecognized directive: x',
+    '2027/01/04 10:00:00 [emerg] 7#7: unknown directive "brotli" in /tmp/leaderlab-proxy-a/nginx.conf:4\nnginx: test failed',
+    "[NOTICE]   (7) : haproxy version is 2.6\n[ALERT]    (7) : config : parsing [/tmp/leaderlab-proxy-a/haproxy.cfg:3] : unknown keyword 'x'.\n[ALERT] more",
+    '{"level":"info"}\nError: adapting config using caddyfile: /tmp/leaderlab-proxy-a/Caddyfile:9: unrecognized directive: x',
     '[emerg] 7#7: cannot load "/tmp/leaderlab-proxy-a/nginx/stand-in-1" (SSL: error:0480006C)',
   ];
   assert.deepEqual(logs.map(summarizeRefusal), [

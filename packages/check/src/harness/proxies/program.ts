@@ -3,12 +3,8 @@ import { delimiter, join } from "node:path";
 import { type Clock, formatSeconds } from "@leaderlab/clock";
 import { getInstallHint } from "@leaderlab/files/system";
 import { ProcessGroup } from "@leaderlab/lnd-cluster/processes";
+import type { Program } from "./proxy-engine.ts";
 import { ProxyError, RejectedConfigError } from "./proxy-error.ts";
-
-/** A proxy executable on this machine. */
-export interface Program {
-  readonly name: string;
-}
 
 export interface ProgramOptions {
   readonly args: readonly string[];
@@ -123,7 +119,7 @@ const logDetails = [
   /^.*?\[(?:emerg|ALERT)\]\s*(?:\(\d+\) : |\d+#\d+: )?(?:config : )?/,
   /^Error: (?:adapting config using caddyfile: )?/,
   /(?:parsing )?\[\/[^\]]*:\d+\] ?: /g,
-  /(?:,? (?:in|at) )?\S*\/(?:nginx\.conf|haproxy\.cfg|Caddyfile):\d+(?: - Error during parsing)?:? ?/g,
+  /(?:,? (?:in|at) )?\S*\/leaderlab-proxy-[^\s:]*:\d+(?: - Error during parsing)?:? ?/g,
   /\/[^\s"'(]*\/leaderlab-proxy-[^\s"')]*\//g,
   / \(SSL: .*/,
   /[.\s]+$/,

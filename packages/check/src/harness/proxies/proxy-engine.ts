@@ -2,16 +2,28 @@ import type { ProxiedPool } from "../../model/deployment/proxied-pool.ts";
 import type { Replacement } from "../../model/files/replace-ranges.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import type { Protocol } from "../../model/requirement.ts";
-import type { Program } from "./program.ts";
-import type { NodeAddresses } from "./proxy-lab.ts";
+
+/** A proxy executable on this machine. */
+export interface Program {
+  readonly name: string;
+}
 
 /** A proxy that can be started with a copy of a user's configuration. */
 export interface ProxyEngine {
   readonly program: Program;
   readonly fileName: string;
-  /** The file beside the copy that loads nginx's installed modules. It is written if the copy names it. */
-  readonly modulesFile?: string;
+  /** A file beside the copy that loads the installed modules. It is written if the copy names it. */
+  readonly modulesFile?: {
+    readonly name: string;
+    /** Returns its text, given what the program prints for `-V`. */
+    createText(version: string): string;
+  };
   readonly runsPrograms?: RegExp;
+  /**
+   * Captures the settings that use an address or a file which the lab's copy does not replace.
+   * Removing one would change what the proxy does, so such a configuration is not run.
+   */
+  readonly outsideAccess?: RegExp;
   /** Matches configurations that can be linted but not run. `reason` follows the file's name. */
   readonly onlyRead?: {
     readonly pattern: RegExp;
@@ -67,6 +79,12 @@ export interface LabPool extends ProxiedPool {
     /** Returns the replacements that point this server at `address`, which belongs to `target`. */
     replace(address: string, target: BackendTarget | undefined): readonly Replacement[];
   }[];
+}
+
+export interface NodeAddresses {
+  readonly host: string;
+  readonly grpcPort: number;
+  readonly restPort: number;
 }
 
 /** The addresses of a node, or of `leaderlab proxy`, which also has an admin port. */

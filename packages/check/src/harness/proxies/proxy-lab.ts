@@ -12,14 +12,9 @@ import {
 import { findFreePort } from "@leaderlab/rpc/ports";
 import { hookCalls, type SeenCalls } from "./call-hooks.ts";
 import type { ProxyEndpoint } from "./proxy-endpoints.ts";
+import type { NodeAddresses } from "./proxy-engine.ts";
 import { ProxyError } from "./proxy-error.ts";
 import { labColor } from "./requests.ts";
-
-export interface NodeAddresses {
-  readonly host: string;
-  readonly grpcPort: number;
-  readonly restPort: number;
-}
 
 /** A cluster on real sockets to put a proxy in front of. `lnd-1` is the first leader. */
 export interface ProxyLab extends AsyncDisposable {

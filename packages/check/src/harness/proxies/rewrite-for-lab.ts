@@ -7,9 +7,13 @@ import {
 import { type Replacement, replaceRanges } from "../../model/files/replace-ranges.ts";
 import { SourcePositions } from "../../model/files/source-positions.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
-import type { ProxyEngine, RewriteTargets, RewrittenConfig } from "./proxy-engine.ts";
+import type {
+  NodeAddresses,
+  ProxyEngine,
+  RewriteTargets,
+  RewrittenConfig,
+} from "./proxy-engine.ts";
 import { ProxyError } from "./proxy-error.ts";
-import type { NodeAddresses } from "./proxy-lab.ts";
 import { placeStandIns, planStandIns } from "./stand-ins.ts";
 
 /** A shorter timeout would also cut the calls that are not idle. */

@@ -6,7 +6,6 @@ import type { SourceText } from "../../model/files/source-text.ts";
 import type { Requirement } from "../../model/requirement.ts";
 import { explainNoRoute, type MissingRoute } from "./explain-no-route.ts";
 import { findRoute } from "./find-route.ts";
-import { listModuleDirectives } from "./nginx-modules.ts";
 import { tapNode } from "./node-tap.ts";
 import { RunningProgram, summarizeRefusal, validate } from "./program.ts";
 import {
@@ -115,9 +114,9 @@ export async function writeValidatedCopy(
   const env = engine.env?.(folder) ?? {};
   const { program, modulesFile } = engine;
   const context = { file: source.file, clock };
-  if (modulesFile !== undefined && rewritten.text.includes(modulesFile)) {
+  if (modulesFile !== undefined && rewritten.text.includes(modulesFile.name)) {
     const version = await validate(program, { args: ["-V"], folder, env }, context);
-    writeText(join(folder, modulesFile), listModuleDirectives(version));
+    writeText(join(folder, modulesFile.name), modulesFile.createText(version));
   }
   await validate(program, { args: engine.validateArgs(path, folder), folder, env }, context);
   return { rewritten, path, env };

@@ -1,11 +1,12 @@
 import type { ExpandedConfig } from "../files/expanded-config.ts";
 import type { Notice, Position } from "../finding.ts";
-import type { ProxiedPool, ProxyListener } from "./proxied-pool.ts";
+import type { PooledServer, ProxiedPool, ProxyListener } from "./proxied-pool.ts";
 
 /** A proxy that a container runs. Its positions point into the checked files. */
 export interface DeployedProxy {
   /** The name of its file kind, such as `haproxy`, or `leaderlab proxy`. */
   readonly kind: string;
+  readonly traits: ProxyTraits;
   /** The configuration files that no other includes, by their names in the container. */
   readonly mainFiles?: readonly { readonly name: string; readonly position: Position }[];
   readonly pools: readonly ProxiedPool[];
@@ -71,4 +72,12 @@ export function isLoopback(host: string): boolean {
 /** Returns whether a host is an IPv4 or IPv6 address rather than a name. */
 export function isIpAddress(host: string): boolean {
   return /^[\d.]+$/.test(host) || /^[\da-f]*:[\da-f:.]*$/i.test(host);
+}
+
+/** What reports say about one kind of proxy. */
+export interface ProxyTraits {
+  /** Its name in a sentence, such as `HAProxy`. */
+  readonly title: string;
+  /** Says how to make a backend use all `count` addresses of its DNS name. Omitted if it cannot. */
+  adviseUsingAllAddresses?(server: PooledServer, count: number): string;
 }

@@ -190,15 +190,12 @@ function explainMissed(
       position: repeated?.server.position ?? pool.position,
     };
   }
-  const { host, position, takes } = shared.server;
-  const advice: { readonly [kind: string]: string } = {
-    haproxy: `Use \`server-template lnd ${total} ${host}:PORT\`${takes === "unused" ? "" : " with `resolvers`"}.`,
-    envoy: "Set `type: STRICT_DNS` on the cluster.",
-    caddy: `Use \`dynamic a ${host} PORT\`.`,
-  };
+  const { host, position } = shared.server;
   return {
     message: `${host} resolves to ${total} nodes, and the proxy uses only ${total - missed.length} of them: ${consequence}`,
-    advice: advice[proxy.kind] ?? "List each node by its own name.",
+    advice:
+      proxy.traits.adviseUsingAllAddresses?.(shared.server, total) ??
+      "List each node by its own name.",
     position,
   };
 }

@@ -11,6 +11,9 @@ import { caddyEngine } from "./run-caddy.ts";
 /** The proxy format for Caddyfiles and Caddy's JSON. JSON gets no automatic fixes. */
 export const caddy = {
   name: "caddy",
+  title: "Caddy",
+  defaultFileNames: ["Caddyfile"],
+  isAlwaysProxy: false,
   fileNames: /(^|\/)[^/]*caddyfile[^/]*$/i,
   extensions: ["json"],
   recognises: ({ text }) =>
@@ -25,7 +28,9 @@ export const caddy = {
     };
   },
   includes: caddyImports,
+  adviseUsingAllAddresses: ({ host }) => `Use \`dynamic a ${host} PORT\`.`,
   generate: generateCaddy,
+  findsLeader: false,
   engine: caddyEngine,
 } as const satisfies ProxyFormat;
 

@@ -24,6 +24,7 @@ const requestDirectives =
 export const caddyEngine: ProxyEngine = {
   program: { name: "caddy" },
   fileName: "Caddyfile",
+  outsideAccess: /^\s*(health_upstream|forward_proxy_url|network_proxy)\s|^[^#]*(\{file\.)/,
   onlyRead: {
     pattern: /^\s*\{\s*"/,
     reason: "is Caddy's JSON, so it is only read: check the Caddyfile",

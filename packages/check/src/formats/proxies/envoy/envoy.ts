@@ -14,6 +14,9 @@ import { generateEnvoy } from "./generate-envoy.ts";
 /** The proxy format for Envoy's bootstrap files and xDS resource files, in YAML or JSON. */
 export const envoy = {
   name: "envoy",
+  title: "Envoy",
+  defaultFileNames: ["envoy.yaml"],
+  isAlwaysProxy: true,
   extensions: ["yaml", "json"],
   recognises: (source) =>
     /(static|dynamic)(_r|R)esources|envoy\.config\./.test(source.text) &&
@@ -25,7 +28,10 @@ export const envoy = {
     const roots = readYaml(source).map(({ root }) => toBootstrap(root));
     return { pools: roots.flatMap(envoyPools), listeners: roots.flatMap(envoyListeners) };
   },
+  adviseUsingAllAddresses: () => "Set `type: STRICT_DNS` on the cluster.",
   generate: generateEnvoy,
+  findsLeader: true,
+  matchesOneState: true,
 } as const satisfies ProxyFormat;
 
 /** Converts keys to snake_case, and moves a list of xDS resources under `static_resources`. */

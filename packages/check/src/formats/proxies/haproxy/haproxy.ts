@@ -14,6 +14,9 @@ const sectionHeader =
 /** The proxy format for HAProxy. */
 export const haproxy = {
   name: "haproxy",
+  title: "HAProxy",
+  defaultFileNames: ["haproxy.cfg"],
+  isAlwaysProxy: true,
   fileNames: /(^|\/)haproxy[^/]*\.(cfg|conf)$/,
   recognises: ({ text }) =>
     hasLine(text, sectionHeader) && hasLine(text, /^\s+(server|bind|mode)\s/),
@@ -22,6 +25,9 @@ export const haproxy = {
     const file = readHaproxy(source);
     return { pools: haproxyPools(file, notices), listeners: haproxyListeners(file), notices };
   },
+  adviseUsingAllAddresses: ({ host, takes }, count) =>
+    `Use \`server-template lnd ${count} ${host}:PORT\`${takes === "unused" ? "" : " with `resolvers`"}.`,
   generate: generateHaproxy,
+  findsLeader: true,
   engine: haproxyEngine,
 } as const satisfies ProxyFormat;

@@ -41,6 +41,8 @@ export const haproxyEngine: ProxyEngine = {
   program: { name: "haproxy" },
   fileName: "haproxy.cfg",
   runsPrograms: /^\s*(external-check\s+command|lua-load(-per-thread)?)\s/,
+  outsideAccess:
+    /^\s*(dispatch|option transparent)\b|^\s*(?:default-)?server[^#]*\s(agent-check|socks4)\b/,
   needsSharedPorts: (source) => checksTwoPorts(readHaproxy(source)),
   listArguments(source) {
     const file = readHaproxy(source);

@@ -19,6 +19,9 @@ const commonDirective =
 /** nginx support, for complete configurations and for site files. */
 export const nginx = {
   name: "nginx",
+  title: "nginx",
+  defaultFileNames: ["nginx.conf", "default.conf"],
+  isAlwaysProxy: false,
   fileNames: /(^|\/)nginx[^/]*\.conf$/,
   recognises: ({ text }) => hasLine(text, blockStart) && hasLine(text, commonDirective),
   read(source) {
@@ -35,5 +38,6 @@ export const nginx = {
   },
   includes: nginxIncludes,
   generate: generateNginx,
+  findsLeader: false,
   engine: nginxEngine,
 } as const satisfies ProxyFormat;

@@ -11,6 +11,9 @@ import { traefikPools } from "./traefik-pools.ts";
 /** The proxy format for Traefik's dynamic configuration, in YAML or TOML. */
 export const traefik = {
   name: "traefik",
+  title: "Traefik",
+  defaultFileNames: [],
+  isAlwaysProxy: false,
   extensions: ["yaml", "json", "toml"],
   recognises: (source) =>
     isToml(source)
@@ -29,6 +32,7 @@ export const traefik = {
     return { pools: roots.flatMap(traefikPools) };
   },
   generate: generateTraefik,
+  findsLeader: false,
 } as const satisfies ProxyFormat;
 
 const canonicalKeys = new Map(
