@@ -157,9 +157,7 @@ test("each restricted npm package is imported only where allowed", () => {
 });
 
 test("there are no import cycles, including type imports and test helpers", () => {
-  // A package's deprecated.ts only re-exports symbols from its folders under their former names.
-  const files = workspaceSources().filter(({ path }) => !path.endsWith("/deprecated.ts"));
-  none(importCycles(files).map((cycle) => cycle.join(" -> ")));
+  none(importCycles(workspaceSources()).map((cycle) => cycle.join(" -> ")));
 });
 
 test("every dependency is pinned to one version", () => {

@@ -145,9 +145,9 @@ function faultRows(): readonly (readonly string[])[] {
         ? formatField(field, schema)
         : `${formatField(field, schema)}: ${toMarkdown(description)}`,
     );
-    const { summary, fabrics, on } = faultKinds[name];
-    const place = fabrics.includes("sockets") ? "on sockets" : "in memory";
-    const runtimeNote = fabrics.length === 1 ? ` (${place} only)` : "";
+    const { summary, runtimes, on } = faultKinds[name];
+    const place = runtimes.includes("sockets") ? "on sockets" : "in memory";
+    const runtimeNote = runtimes.length === 1 ? ` (${place} only)` : "";
     return [
       `\`${preferredFaultName(name)}\``,
       `${toMarkdown(summary)}${on === "postgres" ? " (in scenarios only)" : runtimeNote}`,

@@ -264,7 +264,7 @@ const library: readonly (readonly [(options: never) => Promise<unknown>, string[
   [startNetwork, ["nodes", "channels", "lndFlags", "lndVersion"]],
   [startCluster, ["lndFlags", "lndVersion", "etcd", "db", "postgres", "runtime", "peers"]],
   [startEtcd, ["host", "port", "listen", "flags", "members"]],
-  [startRace, ["backend", "ttlMs", "faults"]],
+  [startRace, ["backend", "ttl", "faults"]],
   [
     startLeaderProxy,
     ["backends", "grpcListen", "restListen"],

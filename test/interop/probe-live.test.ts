@@ -121,8 +121,8 @@ async function ask(probe: Probe, node: ClusterNode, sandbox: ExecSandbox) {
     state: "SERVER_ACTIVE" as const,
     ports,
     guises: [],
-    lndDir: dirname(node.tlsCertPath),
-    certificatePath: node.tlsCertPath,
+    lndDir: dirname(node.certPath),
+    certificatePath: node.certPath,
     macaroonPath: node.macaroonPath,
   };
   const options = { node: held, ports, limitMs: timings.timeoutMs, variant };

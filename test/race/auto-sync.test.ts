@@ -18,7 +18,7 @@ test("a Go client with AutoSyncInterval stays on its link, so a partition depose
   assert.equal(synced, `http://${configured}`);
   await first.awaitLine("working=true");
   const second = await race.run(program);
-  await first.cut();
+  await first.partition();
   await second.awaitLine("tick");
   // A busy machine makes the overlap inconclusive, and that message names both copies too.
   assert.throws(() => race.neverTwo(), /copy-1 and copy-2 both work/);

@@ -1,10 +1,10 @@
 import { createRealClock } from "@leaderlab/clock/real";
-import { type Moment, type RaceFaultKind, runRace, usualLines } from "@leaderlab/race/run";
+import { defaultMarkers, type RaceFaultKind, runRace, type Violation } from "@leaderlab/race/run";
 
 /** The outcome of a race with one seed. */
 export interface RaceAttempt {
   /** The first violation, and when it was detected. */
-  readonly found: { readonly moment: Moment; readonly afterMs: number } | undefined;
+  readonly found: { readonly moment: Violation; readonly afterMs: number } | undefined;
   /** Why the race could not run or was inconclusive. */
   readonly error: string | undefined;
   /** The faults that were injected, with their times in seconds, to explain an unexpected pass. */
@@ -46,7 +46,7 @@ export async function tryProgram(
   const clock = createRealClock();
   const startMs = clock.now();
   let found: RaceAttempt["found"];
-  const onMoment = (moment: Moment) => {
+  const onMoment = (moment: Violation) => {
     found ??= { moment, afterMs: clock.now() - startMs };
     return false;
   };
@@ -54,7 +54,7 @@ export async function tryProgram(
     program: { command },
     copies: 3,
     etcdMembers: 1,
-    sign: { lines: usualLines },
+    sign: { lines: defaultMarkers },
     seed,
   };
   try {

@@ -23,7 +23,7 @@ export async function chaoticTimeline(seed: number): Promise<string> {
   const { nodes, clock, time } = cluster;
   const probes = startReadinessProbes({ nodes, clock });
   const readiness: string[] = [];
-  probes.onTurn((change) => readiness.push(JSON.stringify(change)));
+  probes.onChange((change) => readiness.push(JSON.stringify(change)));
   const workload = startInvoiceWorkload({
     clock,
     target: () => nodes.find(({ name }) => probes.isReady(name)),

@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeededRandom } from "@leaderlab/clock";
 import { getSeeds } from "@leaderlab/clock/testing";
-import { simulateTimings } from "@leaderlab/experiments";
 import { ScenarioRun } from "@leaderlab/experiments/memory";
 import { scenarioSchema } from "@leaderlab/experiments/scenarios";
+import { searchTimings } from "@leaderlab/experiments/worst-case";
 import {
   computeTimings,
   defaultProbe,
@@ -60,6 +60,6 @@ test("partitions at random moments, which the search did not choose, stay within
 });
 
 test("the same settings and seeds give the same distribution", async () => {
-  const simulate = () => simulateTimings(settings, { seeds: 1 });
+  const simulate = () => searchTimings(settings, { seeds: 1 });
   assert.deepEqual(await simulate(), await simulate());
 });

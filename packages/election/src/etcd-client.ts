@@ -228,6 +228,4 @@ export interface KeepAliveStream extends AsyncIterable<KeepAlive> {
   readonly isOpen?: boolean | undefined;
   /** Sends a keep-alive; has no effect on a closed stream. */
   send(): void;
-  /** @deprecated This method is no longer called. Use `EtcdClient.openKeepAlive`. */
-  hear?(onAnswer: (answer: KeepAlive) => unknown): Promise<never>;
 }

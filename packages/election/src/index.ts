@@ -12,7 +12,6 @@
  */
 export { type Bytes, equalBytes, joinBytes, prefixEnd, toBytes } from "./bytes.ts";
 export { contenderKey, contenderPrefix } from "./contender.ts";
-export type { LeaderNews } from "./deprecated.ts";
 export { DialBackoff, longestReconnectMs } from "./dial-backoff.ts";
 export { type CampaignOptions, Election, type ResumedLeader } from "./election.ts";
 export {

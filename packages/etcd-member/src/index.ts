@@ -22,7 +22,6 @@ export { ConnectionPool } from "./network/connection-pool.ts";
 export { type PeerLink, PeerNetwork } from "./network/peer-network.ts";
 export type { DialEvents, Packet, PeerHost, PeerTransport } from "./network/transport.ts";
 export type {
-  Envelope as Letter,
   MemberNetwork,
   MemberPeers,
   MemberProcess,

@@ -1,13 +1,11 @@
 /** Entry point for an etcd cluster of several members in one process. */
 export type {
   ClusterMember,
-  ClusterMemberHandle,
   MemberStartOptions,
 } from "./server/members/cluster-member.ts";
 export {
   type ClusterHooks,
   type EtcdCluster,
-  type EtcdClusterHandle,
   type EtcdClusterOptions,
   startEtcdCluster,
 } from "./server/members/etcd-cluster.ts";

@@ -26,7 +26,6 @@ export {
 export type { ControlledProcess } from "./command/start-from-config.ts";
 export { type Log, type LogLevel, silentLog } from "./common/log.ts";
 export { version as etcdVersion } from "./common/version.ts";
-export type { EtcdEnding } from "./deprecated.ts";
 export * from "./etcd-cluster.ts";
 export type { Control } from "./server/control/control.ts";
 export type { Fault } from "./server/control/fault.ts";

@@ -7,7 +7,6 @@
  */
 
 export { ScenarioNetwork } from "@leaderlab/lnd-cluster/memory";
-export * from "./deprecated.ts";
 export * from "./memory.ts";
 export * from "./scenarios/index.ts";
 export type { ScenarioEvidence, ScenarioOutcome } from "./scenarios/judge-scenario.ts";
@@ -23,6 +22,5 @@ export {
   type SimulatedTimings,
   type SimulateTimingsOptions,
   simulatedTimings,
-  simulateTimings,
   type TimingDistribution,
 } from "./timing/simulate-timings.ts";

@@ -10,4 +10,4 @@ export {
 } from "./scenarios/scenario-run.ts";
 export { drawSchedule } from "./simulation/chaos.ts";
 export { type SimulationOptions, type SimulationResult, simulate } from "./simulation/simulate.ts";
-export { type PlayedPhase, playPhase } from "./timing/worst-case-search.ts";
+export type { PlayedPhase } from "./timing/worst-case-search.ts";

@@ -102,17 +102,6 @@ function formatDecimal(value: bigint, unit: bigint): string {
   return trimmed === "" ? `${value / unit}` : `${value / unit}.${trimmed}`;
 }
 
-/**
- * Converts milliseconds or a Go duration such as `90s` to milliseconds. Throws if it is invalid,
- * negative or infinite.
- * @deprecated Use `toMilliseconds` from `@leaderlab/clock`.
- */
-export function durationMs(duration: number | string): number {
-  const ms = typeof duration === "number" ? duration : toMs(parseGoDuration(duration));
-  if (ms >= 0 && Number.isFinite(ms)) return ms;
-  throw new RangeError(`${duration} is not a duration`);
-}
-
 /** Converts nanoseconds to fractional milliseconds. */
 export function toMs(nanoseconds: bigint): number {
   return Number(nanoseconds) / 1e6;

@@ -6,7 +6,7 @@
  * @module
  */
 export { type GoBase64Alphabet, parseGoBase64 } from "./go-base64.ts";
-export { durationMs, formatGoDuration, formatGoMs, parseGoDuration, toMs } from "./go-duration.ts";
+export { formatGoDuration, formatGoMs, parseGoDuration, toMs } from "./go-duration.ts";
 export { parseGoHex } from "./go-hex.ts";
 export { splitGoHostPort } from "./go-host-port.ts";
 export {

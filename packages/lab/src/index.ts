@@ -7,10 +7,15 @@
  * @module
  */
 
-export * from "./deprecated.ts";
 export { launchLabWith } from "./launch-lab.ts";
 export { LabError } from "./messages/lab-error.ts";
-export type { ClosedChannel, LabStatus, NodeDetails, RemovedPeer } from "./nodes/lab-status.ts";
+export type {
+  ClosedChannel,
+  CloseOptions,
+  LabStatus,
+  NodeDetails,
+  RemovedPeer,
+} from "./nodes/lab-status.ts";
 export { LogFile } from "./nodes/log-file.ts";
 export type { LabOptions } from "./options/lab-options.ts";
 export { isSetByLab } from "./options/lnd-flags.ts";

@@ -11,7 +11,6 @@
  * @module
  */
 export { getsTraffic, type TrafficContract, trafficContracts } from "@leaderlab/lnd-timing";
-export type { Choice, ElectionSight, LeaderTurn, Standing, Turn } from "./deprecated.ts";
 export { type LeaderProxy, startLeaderProxy } from "./leader-proxy.ts";
 export type { LeaderProxyOptions } from "./proxy-options.ts";
 export { parseBundle, verifyServer } from "./sockets/certificate-bundle.ts";

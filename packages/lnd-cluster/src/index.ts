@@ -13,7 +13,7 @@ export {
   type BackendLinksOptions,
   createBackendLinks,
 } from "./cluster/backend-links.ts";
-export { type ClusterOptions, type LabCluster, startCluster } from "./cluster/cluster.ts";
+export { type ClusterOptions, startCluster } from "./cluster/cluster.ts";
 export { createClusterCounterparty, toCounterpartyDeps } from "./cluster/cluster-counterparty.ts";
 export type { SocketsClusterOptions } from "./cluster/cluster-options.ts";
 export type { ClusterProcess } from "./cluster/cluster-process.ts";
@@ -32,7 +32,6 @@ export {
 } from "./cluster/snapshot.ts";
 export { walletPassword } from "./cluster/start-cluster.ts";
 export type { PostgresOptions } from "./database/start-database.ts";
-export * from "./deprecated.ts";
 export * from "./faults/index.ts";
 export { selectsLink } from "./faults/link-name.ts";
 export type {
@@ -41,7 +40,6 @@ export type {
   ReportedViolation,
   WindowSummary,
 } from "./invariants/invariant-report.ts";
-export { type LabPeer, type Peer, type PeerOptions, startPeer } from "./lightning/peer.ts";
 export { watchPayments } from "./lightning/watch-payments.ts";
 export { isFromForeignSite } from "./links/foreign-site.ts";
 export * from "./memory.ts";

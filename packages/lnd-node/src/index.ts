@@ -41,7 +41,6 @@ export {
 } from "./config/lnd-config.ts";
 export {
   formatRelease,
-  isOlder,
   type LndRelease,
   masterRelease,
   parseLndRelease,
@@ -51,7 +50,6 @@ export {
 export { loadLndConfig } from "./config/load-lnd-config.ts";
 export type { Network } from "./config/network.ts";
 export {
-  noOverrides,
   OverrideError,
   type OverrideSettings,
   parseOverrides,
@@ -93,7 +91,6 @@ export type {
   HostEnvironment,
   OpenPorts,
   OpenPortsOptions,
-  Surroundings,
 } from "./host/host-environment.ts";
 export { ListenError } from "./host/listeners.ts";
 export { makeFolder } from "./host/make-folder.ts";

@@ -65,7 +65,6 @@ export {
   maxFolderBytes,
   type NodeEvent,
   type NodeExit,
-  noOverrides,
   type OpenPorts,
   type OpenPortsOptions,
   type OverrideChanges,
@@ -78,7 +77,6 @@ export {
   readLeaderSettings,
   SimulationOverrides,
   type StateHub,
-  type Surroundings,
   scratchMachine,
   setupCallKey,
   silentLog,
@@ -86,16 +84,6 @@ export {
   type WalletState,
   walletStates,
 } from "@leaderlab/lnd-node";
-export {
-  createMadeUpEnvironment,
-  KnobError,
-  type KnobSettings,
-  Knobs,
-  type LabNode,
-  parseKnobChanges,
-  plainKnobs,
-  type StretchSecret,
-} from "./deprecated.ts";
 export type { EndedCall, LabCall } from "./embedded/call-log.ts";
 export {
   type CallRecorder,
@@ -133,9 +121,8 @@ export {
 } from "./embedded/lab-network.ts";
 export type { LndHistory } from "./embedded/lnd-history.ts";
 export { nodeOptionTable } from "./embedded/option-tables.ts";
-export { type LabLnd, type Lnd, type LndOptions, startLnd } from "./embedded/start-lnd.ts";
+export { type Lnd, type LndOptions, startLnd } from "./embedded/start-lnd.ts";
 export {
-  type LabLndNetwork,
   type Network,
   type NetworkOptions,
   startNetwork,

@@ -2,7 +2,6 @@ export { readUsage, reportingCounters, usageVariable } from "@leaderlab/lnd-ligh
 export {
   formatRelease,
   hasChange,
-  isOlder,
   isSince,
   type LndRelease,
   masterRelease,

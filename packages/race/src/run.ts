@@ -18,11 +18,7 @@ export {
 export { getServerNames } from "./model/server-names.ts";
 export {
   defaultMarkers,
-  /** @deprecated Use `defaultMarkers`. */
-  defaultMarkers as usualLines,
   type WorkMarkers,
-  /** @deprecated Use `WorkMarkers`. */
-  type WorkMarkers as LineSign,
 } from "./model/work-lines.ts";
 export { createProgramMasker } from "./recording/program-masker.ts";
 export { RaceRecorder, type RaceSummary } from "./recording/race-recorder.ts";
@@ -34,4 +30,4 @@ export { type Advice, findAdvice } from "./verdict/advice.ts";
 export { causeOf, describeMoment, describeViolation } from "./verdict/describe-violation.ts";
 export { type ExplainedViolation, explainViolations } from "./verdict/explain-violations.ts";
 export type { RaceEvidence, RaceVerdict } from "./verdict/judge-race.ts";
-export type { Violation as Moment } from "./verdict/violations.ts";
+export type { Violation } from "./verdict/violations.ts";

@@ -32,7 +32,7 @@ test("neverTwo passes a handover and reports an overlap", async () => {
     () => race.neverTwo("leading"),
     /inconclusive: no copy has ever worked: none printed leading/,
   );
-  await second.cut();
+  await second.partition();
   assert.match(getFailure(race), /^inconclusive: copy-2 never used its link/);
   await first.start();
   await first.awaitLine("working=true");

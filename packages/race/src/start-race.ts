@@ -56,18 +56,12 @@ export interface RaceCopy {
   awaitLine(pattern: string | RegExp, options?: WithDurations<AwaitLineOptions>): Promise<string>;
   /** Partitions the copy from the server. Its connections stay open, but nothing gets through. */
   partition(): Promise<void>;
-  /** @deprecated Use `partition`. */
-  cut(): Promise<void>;
   /** Ends the partition, and resets the connections that `halfOpen` has left. */
   heal(): Promise<void>;
   /** Pauses the process with SIGSTOP. */
   pause(): void;
-  /** @deprecated Use `pause`. */
-  freeze(): void;
   /** Resumes the process with SIGCONT. */
   resume(): void;
-  /** @deprecated Use `resume`. */
-  wake(): void;
   /** Sends SIGKILL and waits for the exit. */
   kill(): Promise<void>;
   /** Sends SIGTERM and waits for the exit. After 30 s it sends SIGKILL. */
@@ -82,9 +76,6 @@ export interface RaceCopy {
   /** Its link, for other faults such as `link.latency({ latencyMs: 200 })`. */
   readonly link: ClusterLink;
 }
-
-/** @deprecated Use `RaceCopy`. */
-export type LinkedRaceCopy = RaceCopy;
 
 /** Copies of programs that elect a leader through the built-in etcd or a backend. */
 export interface Race extends AsyncDisposable {
@@ -111,9 +102,6 @@ export interface Race extends AsyncDisposable {
   /** Kills every copy, then stops etcd. Rejects with a RaceError if a postponed `neverTwo` fails. */
   stop(): Promise<void>;
 }
-
-/** @deprecated Use `Race`. */
-export type RunningRace = Race;
 
 const optionTable: OptionTable<StartRaceOptions> = {
   etcdMembers: is.number,
@@ -287,7 +275,6 @@ function createRaceCopy(
         search();
       }),
     partition: () => copy.cut(),
-    cut: () => copy.cut(),
     async halfOpen() {
       await undoHalfOpen();
       if (backend !== undefined) record.add(copy.name, { kind: "deposed" });
@@ -296,8 +283,6 @@ function createRaceCopy(
     heal: async () => void (await Promise.all([copy.heal(), undoHalfOpen()])),
     pause: () => copy.freeze(),
     resume: () => copy.wake(),
-    freeze: () => copy.freeze(),
-    wake: () => copy.wake(),
     kill: () => copy.kill(),
     terminate: () => copy.terminate(),
     start: () => copy.start(),

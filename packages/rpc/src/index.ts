@@ -7,7 +7,6 @@
  * await using mux = await startPortMux({ host: "127.0.0.1", grpc: createGrpcListener(router).accept });
  * @module
  */
-export type { Gate, OpenTap, Passage, Tap } from "./deprecated.ts";
 export type { GatewayHandler, GatewayRequest, GatewayResponse } from "./gateway/http-exchange.ts";
 export {
   createHttpListener,

@@ -12,7 +12,7 @@ export class HeldLink implements MemberLink {
     this.#clock = clock;
   }
 
-  cut(): void {
+  partition(): void {
     this.#healed ??= new Promise((resolve) => {
       this.#heal = resolve;
     });

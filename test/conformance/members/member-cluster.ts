@@ -52,7 +52,7 @@ export interface SpareMember extends Member {
 /** Injects faults into the link between two members. */
 export interface MemberLink {
   /** Holds back all traffic. Connections stay open. */
-  cut(): void;
+  partition(): void;
   /** Delays traffic in each direction. */
   delay(delayMs: number): void;
   /** Delivers the held traffic and removes any delay. */

@@ -157,7 +157,8 @@ export class Scene implements Disposable {
 
   /** Partitions a member from all others. */
   isolate(member: Member): void {
-    for (const other of this.#others(member)) this.cluster.link(member.number, other.number).cut();
+    for (const other of this.#others(member))
+      this.cluster.link(member.number, other.number).partition();
   }
 
   /** Heals all links. */

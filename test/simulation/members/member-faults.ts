@@ -20,12 +20,12 @@ const peerLinks = ({ members, network }: SimulatedCluster, { id }: SimulatedMemb
 export const memberFaults: Readonly<Record<string, Fault>> = {
   cutLink(cluster, draws) {
     const link = draws.pick(peerLinks(cluster, victim(cluster, draws)));
-    link.cut();
+    link.partition();
     return () => link.heal();
   },
   isolate(cluster, draws) {
     const links = peerLinks(cluster, victim(cluster, draws));
-    for (const link of links) link.cut();
+    for (const link of links) link.partition();
     return () => {
       for (const link of links) link.heal();
     };

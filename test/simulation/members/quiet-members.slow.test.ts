@@ -32,7 +32,7 @@ test("a member that was partitioned, frozen or killed rejoins without an electio
     const terms = termsOf(cluster);
     const [back, other] = followers as [(typeof followers)[0], (typeof followers)[0]];
     const links = cluster.members.filter((member) => member !== back);
-    for (const { id } of links) cluster.network.link(back.id, id).cut();
+    for (const { id } of links) cluster.network.link(back.id, id).partition();
     await cluster.clock.advance(5000 + (seed % 128) * 97);
     for (const { id } of links) cluster.network.link(back.id, id).heal();
     other.freeze();

@@ -21,7 +21,7 @@ type Fault = (cluster: ReplicaCluster, target: Replica, draws: Draws) => () => v
 const faults: readonly Fault[] = [
   function isolate(cluster, target) {
     const links = cluster.peerLinks(target);
-    for (const link of links) link.cut();
+    for (const link of links) link.partition();
     return () => {
       for (const link of links) link.heal();
     };

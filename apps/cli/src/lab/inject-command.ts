@@ -61,14 +61,14 @@ function fieldFlags(): FieldFlags {
 function formatKinds(): string {
   return faultNames
     .map((name) => {
-      const { summary, fabrics, on } = faultKind(name);
+      const { summary, runtimes, on } = faultKind(name);
       const flags = fieldsOfFault(name)
         .map(({ name: field, isRequired }) => {
           const flag = `--${toFlagName(field)} …`;
           return isRequired ? flag : `[${flag}]`;
         })
         .join(" ");
-      const simulationNote = fabrics.includes("sockets") ? "" : " (in simulations only)";
+      const simulationNote = runtimes.includes("sockets") ? "" : " (in simulations only)";
       const note = on === "postgres" ? " (in scenarios only)" : simulationNote;
       return `  ${`${preferredFaultName(name)} ${flags}`.trim()}\n      ${summary}${note}\n`;
     })

@@ -51,7 +51,7 @@ function serves(node: ClusterNode): Promise<void> {
   });
 }
 
-const lndDir = (node: ClusterNode) => dirname(node.tlsCertPath);
+const lndDir = (node: ClusterNode) => dirname(node.certPath);
 
 function lncli(node: ClusterNode, argv: readonly string[], options: FakeTerminalOptions = {}) {
   const flags = [`--lnddir=${lndDir(node)}`, `--rpcserver=${node.rpcAddress}`];

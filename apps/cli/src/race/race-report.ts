@@ -7,9 +7,9 @@ import {
   type ExplainedViolation,
   explainViolations,
   getServerNames,
-  type Moment,
   type RaceResult,
   type SmallestRace,
+  type Violation,
 } from "@leaderlab/race/run";
 import { secretPlaceholder } from "@leaderlab/secrets";
 import { formatFaultNames } from "./fault-names.ts";
@@ -250,7 +250,7 @@ function renderNotes({ result, backend }: FinishedRace): readonly string[] {
   ].filter((line) => typeof line === "string");
 }
 
-function describeAccepted(overlap: Moment, backend: string | undefined): string {
+function describeAccepted(overlap: Violation, backend: string | undefined): string {
   const { kind, copies, fromMs, toMs } = overlap;
   return kind === "oldToken"
     ? `${copies[0]} was fenced off by ${copies[1]}'s newer token at ${formatSeconds(fromMs, 1)}, and stopped`

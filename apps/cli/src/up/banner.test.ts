@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Peer } from "@leaderlab/lnd-cluster";
+import type { ClusterNode } from "@leaderlab/lnd-cluster";
 import { startMemoryCluster } from "@leaderlab/lnd-cluster/memory";
 import { createChainNetwork, createLightningNetwork } from "@leaderlab/lnd-sim";
 import { createStyle } from "../terminal/style.ts";
@@ -37,8 +37,8 @@ test("the banner mentions a feature only when the lab has it", async () => {
     name: "bob",
     restAddress: "bob:1",
     rpcAddress: "bob:2",
-    tlsCertPath: "/bob/tls.cert",
-  } as Peer;
+    certPath: "/bob/tls.cert",
+  } as ClusterNode;
   const lightning = { ...(await createChainNetwork(cluster.clock)), requiresChannels: true };
   const features: readonly (readonly [Partial<BannerInfo>, RegExp])[] = [
     [{ peers: [bob] }, /: outside the cluster/],

@@ -22,10 +22,7 @@ export interface BannerInfo {
   /** The URL of bitcoind's JSON-RPC, if it is served. */
   readonly bitcoindUrl?: string | undefined;
   /** Nodes outside the cluster. */
-  readonly peers: readonly Pick<
-    ClusterNode,
-    "name" | "rpcAddress" | "tlsCertPath" | "macaroonPath"
-  >[];
+  readonly peers: readonly Pick<ClusterNode, "name" | "rpcAddress" | "certPath" | "macaroonPath">[];
   /** The nodes, then the peers. */
   readonly nodes: readonly Pick<NodeDetails, "name" | "version" | "restUrl">[];
   readonly logsFolder: string;
@@ -257,20 +254,21 @@ function nodeTable(info: BannerInfo, style: Style, columns = Infinity): string[]
     peers,
     stored,
   } = info;
-  const [first] = [...nodes, ...peers];
+  const all = [...nodes.map((node) => ({ ...node, certPath: node.tlsCertPath })), ...peers];
+  const [first] = all;
   if (first === undefined)
     return [`  No nodes: this ${stored ? "bitcoind" : "etcd"} is for your own programs.`];
-  const rows = [...nodes, ...peers].map((node, index) => [
+  const rows = all.map((node, index) => [
     node.name,
     info.nodes[index]?.restUrl ?? "",
     toGrpcHost(node.rpcAddress),
-    dirname(node.tlsCertPath),
+    dirname(node.certPath),
   ]);
   const head = ["node", "REST", "gRPC", "tls.cert, tls.key"];
   const [heading = "", ...body] = formatTable(head, rows, columns - 2).map((row) => `  ${row}`);
   const table = [style.dim(heading), ...body];
   if (stored !== undefined || nodes.length === 0 || !info.isVerbose) return table;
-  const macaroons = dirname(first.macaroonPath).slice(dirname(first.tlsCertPath).length + 1);
+  const macaroons = dirname(first.macaroonPath).slice(dirname(first.certPath).length + 1);
   return [
     ...table,
     `  ${style.dim(`A node that has led has macaroons in its subfolder ${macaroons}.`)}`,

@@ -207,7 +207,7 @@ function describePeer({
   rpcAddress,
   restAddress,
   restUrl,
-  tlsCertPath,
+  certPath: tlsCertPath,
   macaroonPath,
 }: ClusterNode) {
   return {

@@ -130,7 +130,7 @@ test("a member that was cut off while it was removed learns it from the others",
   const links = [leader, followers[1] as typeof leader].map(({ id }) =>
     cluster.network.link(removed.id, id),
   );
-  for (const link of links) link.cut();
+  for (const link of links) link.partition();
   const removal = leader.process.changes.remove(removed.id);
   assert.equal((await cluster.outcome(removal, 1000)).result, "undefined");
   await cluster.clock.advance(8000);
@@ -155,7 +155,7 @@ test("a write that is canceled while it waits for a leader is not applied after 
   const { leader, followers } = await cluster.elect();
   const { process, id } = followers[0] ?? assert.fail();
   const link = cluster.network.link(leader.id, id);
-  link.cut();
+  link.partition();
   await cluster.clock.advance(3000);
   const client = new AbortController();
   const abandoned = process.propose(put("abandoned"), 0, client).catch((error) => error.reason);

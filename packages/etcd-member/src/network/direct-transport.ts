@@ -8,8 +8,6 @@ import type { DialEvents, Packet, PeerHost, PeerTransport } from "./transport.ts
 export interface PeerLink {
   /** Holds back all traffic, like a firewall that drops packets. */
   partition(): void;
-  /** @deprecated Use `partition`. */
-  cut(): void;
   /**
    * Releases the held traffic. If the partition lasted 5 seconds or more, the connections have timed out
    * and that traffic is lost.
@@ -65,7 +63,6 @@ export class DirectTransport implements PeerTransport {
     };
     return {
       partition: () => setPartitioned(true),
-      cut: () => setPartitioned(true),
       heal: () => setPartitioned(false),
       delay: (latency) => {
         link.delayMs = toMilliseconds(latency, "delay");

@@ -68,8 +68,8 @@ test("messages stay in order when the delay changes", async () => {
 
 test("a cut of under 5 s only delays messages", async () => {
   const { link, send, eventsAfter, since } = setUp();
-  link.cut();
-  link.cut();
+  link.partition();
+  link.partition();
   send("a");
   assert.deepEqual(await eventsAfter(4999), []);
   link.heal();
@@ -79,7 +79,7 @@ test("a cut of under 5 s only delays messages", async () => {
 
 test("a longer cut breaks the connection, which is established again at the heal", async () => {
   const { network, link, send, eventsAfter, since } = setUp();
-  link.cut();
+  link.partition();
   send("a");
   assert.deepEqual(await eventsAfter(5000), ["a lost"]);
   assert.deepEqual([since(), network.peersOf(2n).connectedSince(1n)], [undefined, undefined]);
@@ -91,13 +91,13 @@ test("a longer cut breaks the connection, which is established again at the heal
 
 test("a forwarded request survives one reconnect, but not two", async () => {
   const { link, send, eventsAfter } = setUp();
-  link.cut();
+  link.partition();
   send("a", true);
   assert.deepEqual(await eventsAfter(6000), []);
   send("b");
   link.heal();
   assert.deepEqual(await eventsAfter(0), ["a at 6000", "b at 6000"]);
-  link.cut();
+  link.partition();
   send("c", true);
   await eventsAfter(10_000);
   send("d");
@@ -106,7 +106,7 @@ test("a forwarded request survives one reconnect, but not two", async () => {
 
 test("a process that starts behind a cut is not connected until the heal", async () => {
   const { network, link, receiver, join, send, eventsAfter, since } = setUp();
-  link.cut();
+  link.partition();
   network.leave(receiver.process);
   join(2n);
   send("a");
@@ -133,7 +133,7 @@ test("a member that exits loses what it had in transit, and sends nothing more",
   const { network, link, sender, send, eventsAfter, since, clock } = setUp();
   link.delay(100);
   send("a", true);
-  link.cut();
+  link.partition();
   network.leave(sender.process);
   send("b");
   assert.equal(clock.pending, 0);

@@ -20,7 +20,7 @@ async function setUp(options?: EtcdOptions) {
     (...args) =>
       cluster.run(replica.call(...args));
   const isolate = async (replica: Replica) => {
-    for (const link of cluster.peerLinks(replica)) link.cut();
+    for (const link of cluster.peerLinks(replica)) link.partition();
     await cluster.clock.advance(3000);
   };
   const heal = async (replica: Replica) => {

@@ -105,7 +105,7 @@ function checkStep(step: ScenarioStep, scenario: Scenario): readonly string[] {
 }
 
 function explainRefusedFault(kind: string): string | undefined {
-  if (faultKind(kind).fabrics.includes("sockets")) return refusedFaults[kind];
+  if (faultKind(kind).runtimes.includes("sockets")) return refusedFaults[kind];
   return "TCP hides it from real programs; use latency on the link";
 }
 

@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { EventBody } from "@leaderlab/lnd-cluster/state";
-import { parseSpan } from "@leaderlab/lnd-cluster/time";
 import {
   describeExpectation,
   judgeExpectation,
@@ -150,11 +149,6 @@ test("the invariants hold until a violation, whose message is the problem", () =
   const violation = { kind: "violation", invariant: "leaseKept", message: "too early" } as const;
   assert.equal(judgeInvariants(record.events).problem, undefined);
   assert.equal(judgeInvariants(recordOf([0, violation]).events).problem, "too early");
-});
-
-test("a duration is a sum of numbers with the units ms, s, m and h", () => {
-  assert.deepEqual(["5ms", "1.5s", "1h2m3s4ms", "0s"].map(parseSpan), [5, 1500, 3_723_004, 0]);
-  for (const text of ["", "5", "s", "-1s", "1d", "1s "]) assert.equal(parseSpan(text), undefined);
 });
 
 test("noInvoice judges the longest outage, and cannot pass without invoices", () => {

@@ -41,7 +41,7 @@ function explainFault({ inject }: ScenarioStep, runtime: RuntimeKind): string | 
   if (inject.kind === "tableLock" && runtime === "sockets") {
     return "tableLock does not work on sockets, where Postgres has only one session; run it in memory or with --real";
   }
-  if (faultKind(inject.kind).fabrics.includes(runtime)) return undefined;
+  if (faultKind(inject.kind).runtimes.includes(runtime)) return undefined;
   return `${inject.kind} only works ${runtime === "memory" ? "on real sockets" : "in a simulation"}`;
 }
 

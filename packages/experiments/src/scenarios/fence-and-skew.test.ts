@@ -30,7 +30,7 @@ test("a node whose clock is ahead dates its invoices ahead, also after a restart
   const minutesAhead = async () => {
     await cluster.clock.sleep(2000);
     const client = node.connect();
-    const settings = { metadata: { macaroon: node.adminMacaroon } };
+    const settings = { metadata: { macaroon: node.macaroon } };
     const { AddInvoice, LookupInvoice } = lnd.lightning.methods;
     const { r_hash } = await client.unary(AddInvoice, { value: 1 }, settings);
     const { creation_date } = await client.unary(LookupInvoice, { r_hash }, settings);

@@ -13,7 +13,7 @@ export {
   readYaml,
   ScenarioError,
 } from "@leaderlab/lnd-cluster/formats";
-export { parseSpan, shortestPeriodMs, spanSchema } from "@leaderlab/lnd-cluster/time";
+export { shortestPeriodMs, spanSchema } from "@leaderlab/lnd-cluster/time";
 export { explainUnsupported, type ScenarioEnvironment } from "./explain-unsupported.ts";
 export {
   type ExpectationResult,

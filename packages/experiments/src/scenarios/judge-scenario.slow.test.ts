@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startMemoryCluster } from "@leaderlab/lnd-cluster/memory";
-import { playPhase } from "../timing/worst-case-search.ts";
+import { WorstCaseSearch } from "../timing/worst-case-search.ts";
 import { runScenario, scenarioCluster } from "./run-scenario.ts";
 import type { Scenario } from "./scenario.ts";
 import { ScenarioRun } from "./scenario-run.ts";
@@ -251,7 +251,7 @@ test("a run with steps left cannot pass", async () => {
 
 test("a phase follows the same rule", async () => {
   const verdictWith = async (...steps: object[]) =>
-    (await playPhase({ scenario: buildScenario({ steps, expect: noExit }), seed: 1 }, 0, 1))
+    (await new WorstCaseSearch({ scenario: buildScenario({ steps, expect: noExit }) }).play(0, 1))
       .verdict;
   assert.equal(await verdictWith(cut), "inconclusive");
   assert.equal(await verdictWith(cut, wait), "pass");

@@ -62,7 +62,7 @@ async function accounts(cluster: Cluster, name: string) {
   );
   assert.ok(node !== undefined, name);
   const client = node.connect();
-  const settings = { metadata: { macaroon: node.adminMacaroon } };
+  const settings = { metadata: { macaroon: node.macaroon } };
   const { ListPayments, ListInvoices } = lnd.lightning.methods;
   const request = { include_incomplete: true };
   const { payments } = await client.unary(ListPayments, request, settings);

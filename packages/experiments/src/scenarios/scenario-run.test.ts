@@ -10,7 +10,7 @@ import {
   startMemoryCluster,
 } from "@leaderlab/lnd-cluster/memory";
 import { RpcError } from "@leaderlab/rpc";
-import { playPhase } from "../timing/worst-case-search.ts";
+import { WorstCaseSearch } from "../timing/worst-case-search.ts";
 import { runScenario, scenarioCluster } from "./run-scenario.ts";
 import { scenarioSchema } from "./scenario.ts";
 import { buildScenario, filterEvents, runUntil, withoutLnd } from "./testing/run-until.ts";
@@ -124,7 +124,7 @@ async function harmOf(step: object, more: object = {}) {
     expect: [],
     ...more,
   });
-  return (await playPhase({ scenario, seed: 1 }, 1, 4)).harm;
+  return (await new WorstCaseSearch({ scenario }).play(1, 1)).harm;
 }
 
 test("dry runs find the same outage as real invoices", async () => {
@@ -238,7 +238,7 @@ test("an invoice is missing only where a node does not find it, and every connec
       open += 1;
       return { unary, close: () => open-- };
     };
-    return { name: "a", adminMacaroon: "", connect } as unknown as ClusterNode;
+    return { name: "a", macaroon: "", connect } as unknown as ClusterNode;
   };
   const healthy = nodeThat(async () => ({ r_hash: Buffer.of(7) }));
   const clock = createVirtualClock();

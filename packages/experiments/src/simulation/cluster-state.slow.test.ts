@@ -8,7 +8,6 @@ import {
   initialState,
   nextState,
   StateHistory,
-  stateAt,
 } from "@leaderlab/lnd-cluster/state";
 import { createTimeline } from "@leaderlab/lnd-cluster/testing";
 import fc from "fast-check";
@@ -81,7 +80,7 @@ test("every moment of a long timeline is the sum of the events up to it", async 
     assert.deepEqual(history.after(index + 1), state);
     if (event.atMs !== events[index + 1]?.atMs) {
       assert.deepEqual(history.at(event.atMs), state);
-      if (index % 100 === 0) assert.deepEqual(stateAt(events, event.atMs + 0.01), state);
+      if (index % 100 === 0) assert.deepEqual(history.at(event.atMs + 0.01), state);
     }
   }
 });

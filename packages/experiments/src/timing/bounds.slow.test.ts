@@ -9,7 +9,7 @@ import {
   type TimingSettings,
   timingOf,
 } from "@leaderlab/lnd-timing";
-import { simulatedTimings, simulateTimings } from "./simulate-timings.ts";
+import { searchTimings, simulatedTimings } from "./simulate-timings.ts";
 
 const isThorough = process.env["LEADERLAB_THOROUGH"] === "1";
 const seeds = getSeeds(isThorough ? 3 : 2);
@@ -37,7 +37,7 @@ function drawSettings(seed: number): TimingSettings {
 }
 
 async function assertTight(settings: TimingSettings, runs: number): Promise<void> {
-  const { distributions } = await simulateTimings(settings, { seeds: runs });
+  const { distributions } = await searchTimings(settings, { seeds: runs });
   assert.deepEqual(
     distributions.map(({ name, count }) => [name, count]),
     simulatedTimings.map((name) => [name, runs]),

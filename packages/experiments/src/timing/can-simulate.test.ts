@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defaultProbe, defaultTakeover, leaderDefaults } from "@leaderlab/lnd-timing";
-import { canSimulate, simulateTimings } from "./simulate-timings.ts";
+import { canSimulate, searchTimings } from "./simulate-timings.ts";
 
 const checkedEvery = (intervalMs: number, attempts = 1) => ({
   ...leaderDefaults,
@@ -11,8 +11,8 @@ const checkedEvery = (intervalMs: number, attempts = 1) => ({
 });
 
 test("a leader that checks every millisecond is calculated, but not simulated", async () => {
-  const simulated = await simulateTimings(checkedEvery(1), { seeds: 1 });
-  assert.deepEqual(simulated, { seeds: 0, distributions: [] });
+  const simulated = await searchTimings(checkedEvery(1), { seeds: 1 });
+  assert.deepEqual(simulated, { seeds: 0, distributions: [], worst: {} });
   assert.ok(canSimulate(checkedEvery(20), "leaseEnd"));
   assert.ok(canSimulate(checkedEvery(1, 0), "leaseEnd"), "without attempts there are no checks");
 });

@@ -9,7 +9,7 @@ import {
   timingOf,
 } from "@leaderlab/lnd-timing";
 import { simulateSuggestion } from "./simulate-suggestion.ts";
-import { searchTimings, simulateTimings } from "./simulate-timings.ts";
+import { searchTimings } from "./simulate-timings.ts";
 
 const present = { ...leaderDefaults, probe: defaultProbe, takeover: defaultTakeover };
 
@@ -50,7 +50,7 @@ const quick = {
 };
 
 test("each seed measures every time once, within its formula; the median of two is the smaller one", async () => {
-  const { seeds, distributions } = await simulateTimings(quick, { seeds: 2 });
+  const { seeds, distributions } = await searchTimings(quick, { seeds: 2 });
   assert.deepEqual([seeds, distributions.length], [2, 7]);
   for (const { name, count, minMs, p50Ms, p99Ms, maxMs } of distributions) {
     const formula = timingOf(computeTimings(quick), name);
@@ -62,12 +62,12 @@ test("each seed measures every time once, within its formula; the median of two 
 
 test("times that can last for hours are not simulated, and a limit ends the simulation after one seed", async () => {
   const blind = { ...quick, leaderCheck: { ...quick.leaderCheck, attempts: 0 } };
-  const { seeds, distributions } = await simulateTimings(blind, { seeds: 9, isOver: () => true });
+  const { seeds, distributions } = await searchTimings(blind, { seeds: 9, isOver: () => true });
   assert.deepEqual(
     [seeds, ...distributions.map(({ name }) => name)],
     [1, "leaseEnd", "outageAfterStop", "outageAfterCrash"],
   );
-  const nothing = { seeds: 0, distributions: [] };
-  assert.deepEqual(await simulateTimings(quick, { seeds: 0 }), nothing);
-  assert.deepEqual(await simulateTimings({ ...blind, ttlSeconds: 86_400 }, { seeds: 1 }), nothing);
+  const nothing = { seeds: 0, distributions: [], worst: {} };
+  assert.deepEqual(await searchTimings(quick, { seeds: 0 }), nothing);
+  assert.deepEqual(await searchTimings({ ...blind, ttlSeconds: 86_400 }, { seeds: 1 }), nothing);
 });

@@ -46,7 +46,7 @@ export interface SimulatedTimings {
   readonly distributions: readonly TimingDistribution[];
 }
 
-/** Options for `simulateTimings`. */
+/** Options for `searchTimings`. */
 export interface SimulateTimingsOptions {
   /** The maximum number of seeds. */
   readonly seeds: number;
@@ -175,17 +175,8 @@ export interface SearchedTimings extends SimulatedTimings {
  * Measures failover timings with the search for the worst case. The leader crashes, stops behind a
  * stopped standby, loses its lease, is paused and is partitioned. With the watchdog, it loses its
  * machine. Each seed adds one run of each incident, and the first is aimed at the worst moment. The
- * results are deterministic for the same settings and seeds.
+ * results are deterministic for the same settings and seeds. `names` limits the search to some timings.
  */
-export async function simulateTimings(
-  settings: TimingSettings,
-  options: SimulateTimingsOptions,
-): Promise<SimulatedTimings> {
-  const { seeds, distributions } = await searchTimings(settings, options);
-  return { seeds, distributions };
-}
-
-/** Like `simulateTimings`, but also returns the worst runs, and can be limited to some timings. */
 export async function searchTimings(
   settings: TimingSettings,
   { seeds, isOver = () => false }: SimulateTimingsOptions,

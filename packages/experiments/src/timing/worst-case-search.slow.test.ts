@@ -6,7 +6,7 @@ import { scenarioSchema } from "../scenarios/scenario.ts";
 import { ScenarioRun } from "../scenarios/scenario-run.ts";
 import { readElectionSettings } from "./fault-timing.ts";
 import { longestWindowMs } from "./longest-window.ts";
-import { playPhase, WorstCaseSearch } from "./worst-case-search.ts";
+import { WorstCaseSearch } from "./worst-case-search.ts";
 import { formatRunFile } from "./worst-run-file.ts";
 
 const serves = (node: string) => ({ kind: "state", node, state: "SERVER_ACTIVE" });
@@ -94,9 +94,9 @@ test("a short partition makes the leader exit as often as the formula says", asy
 
 test("errors name the steps of the user's file, and a scenario needs a fault", async () => {
   const scenario = build([{ stop: "lnd-1" }, { undo: "x" }], { ttl: "3s" });
-  const { verdicts } = await playPhase({ scenario, seed: 1 }, 0, 1);
+  const { verdicts } = await new WorstCaseSearch({ scenario }).play(0, 1);
   assert.equal(verdicts[0]?.problem, "step 3: undo: there is no fault named x");
-  await assert.rejects(playPhase({ scenario: build([]), seed: 1 }, 0, 1), /breaks something/);
+  assert.throws(() => new WorstCaseSearch({ scenario: build([]) }), /breaks something/);
 });
 
 test("the search's own steps neither move, answer nor count as the user's", async () => {

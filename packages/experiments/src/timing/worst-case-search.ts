@@ -359,16 +359,3 @@ export class WorstCaseSearch {
 
 /** Returns false for what clients do, which goes on regardless of the cluster's state. */
 const isChange = ({ kind }: TimelineEvent) => !/^(invoice|call)/.test(kind);
-
-/**
- * Plays run number `index` (zero-based) of the search for a scenario's worst case. The runs do not
- * depend on how many there are, so `_count` has no effect. Rejects with a ScenarioError if no step
- * causes a fault.
- */
-export async function playPhase(
-  { seed, ...options }: Pick<ScenarioRunOptions, "scenario" | "seed" | "probes">,
-  index: number,
-  _count?: number,
-): Promise<PlayedPhase> {
-  return new WorstCaseSearch(options).play(index, seed);
-}

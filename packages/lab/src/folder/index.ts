@@ -2,7 +2,6 @@
  * Finds and reads a lab's folder, without the code that runs a lab.
  * @module
  */
-export { quote } from "./deprecated.ts";
 export { formatEnvFile } from "./env-file.ts";
 export { readExitReason } from "./exit-reason.ts";
 export { toFolderError } from "./folder-problem.ts";

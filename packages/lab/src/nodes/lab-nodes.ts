@@ -232,7 +232,7 @@ export class LabNodes {
 
   #describe(node: ClusterNode, role: NodeDetails["role"], index: number): NodeDetails {
     const { options, layout, logs } = this.deps;
-    const { name, state = null, tlsCertPath, macaroonPath } = node;
+    const { name, state = null, certPath, macaroonPath } = node;
     const settings = layout.getSettings(name);
     const { rpcPort, restPort } = layout.getPorts(name, index);
     const atPort = (address: string, port: number) =>
@@ -247,8 +247,8 @@ export class LabNodes {
       flags: new SecretMasker().maskCommand(settings.flags ?? []),
       grpcHost: toGrpcHost(atPort(node.rpcAddress, rpcPort)),
       restUrl: atPort(node.restUrl, restPort),
-      lndDir: dirname(tlsCertPath),
-      certPath: tlsCertPath,
+      lndDir: dirname(certPath),
+      certPath,
       macaroonPath,
       logPath: logs.getPath(name),
     };
@@ -258,7 +258,7 @@ export class LabNodes {
 async function readPubkey(node: CallableNode): Promise<string> {
   const client = node.connect();
   try {
-    const metadata = { macaroon: node.adminMacaroon, [setupCallKey]: "true" };
+    const metadata = { macaroon: node.macaroon, [setupCallKey]: "true" };
     return (await client.unary(lnd.lightning.methods.GetInfo, {}, { metadata })).identity_pubkey;
   } finally {
     client.close();

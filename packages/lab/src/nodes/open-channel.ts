@@ -1,9 +1,8 @@
-import { createRealClock } from "@leaderlab/clock/real";
 import type { Cluster } from "@leaderlab/lnd-cluster";
 import { type ChannelOrder, clusterName, isLabRefusal, type LabNetwork } from "@leaderlab/lnd-sim";
 import { conflict, invalid, unavailable } from "../messages/refusals.ts";
 import { findProblem, namesCluster, needNodes } from "./availability.ts";
-import { LabLifecycle } from "./lab-lifecycle.ts";
+import type { LabLifecycle } from "./lab-lifecycle.ts";
 
 /** How to open a channel. */
 export interface OpenChannelOptions {
@@ -17,13 +16,12 @@ export interface OpenChannelOptions {
 interface OpenChannelDeps {
   readonly cluster: Cluster;
   readonly network?: LabNetwork | undefined;
-  /** Default: a new instance for this call. */
-  readonly lifecycle?: LabLifecycle;
+  readonly lifecycle: LabLifecycle;
 }
 
 /** Funds `order.from`, and has it open a channel. Rejects with a CounterpartyError. */
 export function openChannel(
-  { cluster, network, lifecycle = new LabLifecycle(cluster, createRealClock()) }: OpenChannelDeps,
+  { cluster, network, lifecycle }: OpenChannelDeps,
   order: ChannelOrder,
   { private: isPrivate, confirmed }: OpenChannelOptions,
 ) {

@@ -2,9 +2,7 @@ import { type ClusterNode, isServing } from "@leaderlab/lnd-cluster";
 
 /** Whether a node serves and is not shutting down. lnd reports SERVER_ACTIVE until it exits. */
 export function takesCalls(
-  node:
-    | (Pick<ClusterNode, "state"> & Partial<Pick<ClusterNode, "isPaused" | "status">>)
-    | undefined,
+  node: Pick<ClusterNode, "state" | "isPaused" | "status"> | undefined,
 ): boolean {
   return isServing(node) && node?.status !== "stopping";
 }

@@ -47,7 +47,7 @@ export class BackendWatch {
     const isUp = this.#session?.phase === "responsive";
     const state = isUp ? String(this.#state) : undefined;
     const activation = isUp ? this.#activation : undefined;
-    return { backend, isHeard: this.#isChecked, state, activation, turn: activation };
+    return { backend, isHeard: this.#isChecked, state, activation };
   }
 
   /** Runs until `stop` is called. Never rejects. */

@@ -16,9 +16,7 @@ export interface BackendStatus {
   /** The name of its last state, or undefined while it is unreachable. */
   readonly state: string | undefined;
   /** When it became ready for traffic. Undefined while it is unreachable or not ready. */
-  readonly activation?: ActivationWindow | undefined;
-  /** @deprecated Use `activation`. */
-  readonly turn: ActivationWindow | undefined;
+  readonly activation: ActivationWindow | undefined;
 }
 
 /** The proxy's view of the election in etcd. */

@@ -116,26 +116,6 @@ export class LeaderTracker {
     return this.#changeCount;
   }
 
-  /** @deprecated Use `statuses`. */
-  get standings(): readonly BackendStatus[] {
-    return this.statuses;
-  }
-
-  /** @deprecated Use `changes`. */
-  get turns(): number {
-    return this.changes;
-  }
-
-  /** @deprecated Use `onChange`. */
-  onTurn(listener: (change: LeaderChange) => void): () => void {
-    return this.onChange(listener);
-  }
-
-  /** @deprecated Use `onObservation`. */
-  onNews(listener: () => void): () => void {
-    return this.onObservation(listener);
-  }
-
   start(): void {
     const watches = [
       ...this.#watches,

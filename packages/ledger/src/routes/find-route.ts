@@ -20,8 +20,6 @@ export interface RouteOrder extends GraphScope {
   readonly lastHop?: string | undefined;
   /** Channel directions to avoid, in the format of `directionOf`. */
   readonly excluded?: ReadonlySet<string>;
-  /** @deprecated Use `buildRoute`. The nodes of the route, the payer first. */
-  readonly through?: readonly string[];
   /** Defaults to 1 for every edge. Edges with probability 0 are not used. */
   readonly probability?: EdgeProbability | undefined;
   /** Routes with a lower success probability are not used. Default: 0. */
@@ -87,9 +85,8 @@ function lacksBalance(graph: RouteGraph, order: RouteOrder): boolean {
   return totalMsat < order.amountMsat;
 }
 
-function isAllowed({ channelId, from, to }: RouteEdge, { excluded, through }: RouteOrder): boolean {
-  if (excluded?.has(directionOf(channelId, from))) return false;
-  return through === undefined || through[through.lastIndexOf(to) - 1] === from;
+function isAllowed({ channelId, from }: RouteEdge, { excluded }: RouteOrder): boolean {
+  return !excluded?.has(directionOf(channelId, from));
 }
 
 /** Extends a candidate by one edge, or returns undefined if that would violate a limit. */

@@ -164,12 +164,11 @@ test("a route has at most 20 hops", () => {
   assert.deepEqual([found("u"), found("v")], [ids.slice(0, 20).join(" "), "noRoute"]);
 });
 
-test("an order can choose the first channel, the last hop or all nodes, and exclude a direction", () => {
+test("an order can choose the first channel or the last hop, and exclude a direction", () => {
   const { found } = graphOf(diamond);
   for (const order of [
     { firstChannels: ["ac"] },
     { lastHop: "c" },
-    { through: ["a", "c", "d"] },
     { excluded: new Set([directionOf("bd", "b")]) },
   ]) {
     assert.equal(found("d", order), "ac cd");

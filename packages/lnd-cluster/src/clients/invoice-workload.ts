@@ -30,7 +30,7 @@ export interface InvoiceWorkloadParts {
 }
 
 /** A node or proxy that accepts AddInvoice calls. */
-export type InvoiceTarget = Pick<ClusterNode, "name" | "adminMacaroon" | "connect">;
+export type InvoiceTarget = Pick<ClusterNode, "name" | "macaroon" | "connect">;
 
 /** An invoice that a node acknowledged. It must survive every later failover. */
 export interface AcknowledgedInvoice {
@@ -120,7 +120,7 @@ class PeriodicInvoices implements InvoiceWorkload {
     try {
       for (const invoice of this.acknowledged) {
         const r_hash = Buffer.from(invoice.hash, "hex");
-        const metadata = { macaroon: node.adminMacaroon, [labClientKey]: "invoices" };
+        const metadata = { macaroon: node.macaroon, [labClientKey]: "invoices" };
         if (!(await hasInvoice(client, r_hash, { metadata }))) missing.push(invoice);
       }
     } finally {
@@ -142,7 +142,7 @@ class PeriodicInvoices implements InvoiceWorkload {
     let client: RpcClient | undefined;
     try {
       client = node.connect();
-      const metadata = { macaroon: node.adminMacaroon, [labClientKey]: "invoices" };
+      const metadata = { macaroon: node.macaroon, [labClientKey]: "invoices" };
       const callOptions = { metadata, signal: timeout.signal };
       if (this.#dryRun) {
         // Changes to one invoice wait for each other, so each attempt has its own hash.

@@ -119,7 +119,7 @@ export class NodeCalls {
   #findMacaroon(name: string): string {
     for (const node of [this.#cluster.node(name), ...this.#cluster.nodes]) {
       try {
-        return node.adminMacaroon;
+        return node.macaroon;
       } catch {
         // This node has not written its macaroons.
       }

@@ -29,8 +29,6 @@ export interface ReadinessProbes {
   readonly ready: readonly string[];
   /** Calls `listener` when a node's readiness changes. Returns a function that unsubscribes. */
   onChange(listener: (change: ReadinessChange) => void): () => void;
-  /** @deprecated Use `onChange`. */
-  onTurn(listener: (change: ReadinessChange) => void): () => void;
   /** Stops the probes and their pending calls. */
   stop(): void;
 }
@@ -74,7 +72,6 @@ export function startReadinessProbes(options: ReadinessProbesParts): ReadinessPr
       return [...kubelets.keys()].filter(isReady);
     },
     onChange,
-    onTurn: onChange,
     stop() {
       for (const kubelet of kubelets.values()) kubelet.stop();
       stopping.abort();

@@ -11,7 +11,7 @@ import type { Cluster } from "./cluster-api.ts";
 /** Links from programs to a server that the lab does not control. Each is named `NAME:backend`. */
 export type BackendLinks = Pick<
   Cluster,
-  "timeline" | "fault" | "inject" | "link" | "openProgramLink" | "stop"
+  "timeline" | "fault" | "link" | "openProgramLink" | "stop"
 >;
 
 /** Options of `createBackendLinks`. */
@@ -37,7 +37,6 @@ export function createBackendLinks({ address, clock, random }: BackendLinksOptio
   return {
     timeline,
     fault: faults.inject,
-    inject: faults.inject,
     link: (from, to) => createLinkShorthand(from, to, faults.inject),
     openProgramLink: (name) => programLinks.open(name, [{ address, isTls: false }]),
     async stop() {

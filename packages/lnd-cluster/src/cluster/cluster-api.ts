@@ -92,8 +92,6 @@ export interface Cluster extends AsyncDisposable {
     spec: WithDurations<FaultInput>,
     options?: WithDurations<InjectOptions>,
   ): Promise<ActiveFault>;
-  /** @deprecated Use `fault`. */
-  inject(...args: Parameters<Cluster["fault"]>): Promise<ActiveFault>;
   /**
    * Returns a link with a method for each kind of link fault.
    *

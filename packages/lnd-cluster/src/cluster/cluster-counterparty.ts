@@ -39,13 +39,13 @@ export function toCounterpartyDeps(cluster: Cluster, chain?: LabNetwork): Counte
     network: () => nodes[0]?.network ?? "regtest",
     nodes: () => [
       ...asOneNode(cluster),
-      ...peers.all.map((peer) => ({
+      ...peers.nodes.map((peer) => ({
         name: peer.name,
         key: peer,
         isPeer: true,
         isServing: isServing(peer),
-        get adminMacaroon() {
-          return peer.adminMacaroon;
+        get macaroon() {
+          return peer.macaroon;
         },
         connect: toLabNode(peer).connect,
         control: {
@@ -55,7 +55,7 @@ export function toCounterpartyDeps(cluster: Cluster, chain?: LabNetwork): Counte
       })),
     ],
     addPeer: (name) => cluster.finish(peers.start(name)),
-    calls: () => [...nodes, ...peers.all].flatMap(({ calls }) => calls),
+    calls: () => [...nodes, ...peers.nodes].flatMap(({ calls }) => calls),
     ...(isSimulated && { finish: (work) => cluster.finish(work) }),
   };
 }
@@ -74,8 +74,8 @@ function asOneNode(cluster: Cluster): readonly CounterpartyNode[] {
       aliases: nodes.map(({ name }) => name),
       isPeer: false,
       isServing: isServing(leader),
-      get adminMacaroon() {
-        return node.adminMacaroon;
+      get macaroon() {
+        return node.macaroon;
       },
       connect: toLabNode(node).connect,
       waitUntilStarted: (signal) =>

@@ -20,7 +20,7 @@ test("a cluster with a proxy needs no clock, randomness or folder, and removes i
       (event) => event.kind === "proxyTurned" && event.to === "lnd-1",
     );
     assert.equal(cluster.time.mode, "real");
-    certPath = cluster.node("lnd-1").tlsCertPath;
+    certPath = cluster.node("lnd-1").certPath;
     assert.ok(existsSync(certPath));
   }
   assert.equal(existsSync(certPath), false);

@@ -99,7 +99,7 @@ export class ClusterNode extends ConnectableNode {
     return this.#deps.member;
   }
 
-  /** @deprecated Use `grpcHost`. */
+  /** @internal The gRPC address as `IP:PORT`, from which `grpcHost` is derived. */
   get rpcAddress(): string {
     return toConnectAddress(this.#flags.rpcAddress);
   }

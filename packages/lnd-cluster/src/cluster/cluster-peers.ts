@@ -19,49 +19,20 @@ export interface PeerSettings {
   readonly host?: HostOptions;
 }
 
-/** What a cluster needs to know about a peer, whether it started the peer or adopted it. */
-export interface KnownPeer
-  extends Pick<
-    ClusterNode,
-    | "name"
-    | "state"
-    | "rpcAddress"
-    | "restAddress"
-    | "restUrl"
-    | "tlsCertPath"
-    | "macaroonPath"
-    | "adminMacaroon"
-    | "cert"
-    | "network"
-    | "version"
-    | "calls"
-    | "connect"
-  > {
-  readonly isPaused?: boolean;
-  start(): Promise<unknown>;
-  stop(): Promise<unknown>;
-}
-
 /** Lightning nodes outside the cluster. They share its payment network and stop with it. */
 export class ClusterPeers {
   readonly #deps: ClusterPeersDeps;
   readonly #nodes: ClusterNode[] = [];
-  #adopted: KnownPeer[] = [];
-  readonly #timelines = new Map<KnownPeer, Timeline>();
+  readonly #timelines = new Map<ClusterNode, Timeline>();
   readonly #stopping = new AbortController();
 
   constructor(deps: ClusterPeersDeps) {
     this.#deps = deps;
   }
 
-  /** The peers that `start` has created. */
+  /** The peers, in the order in which they were added. */
   get nodes(): readonly ClusterNode[] {
     return this.#nodes;
-  }
-
-  /** All peers, including adopted ones. */
-  get all(): readonly KnownPeer[] {
-    return [...this.#adopted, ...this.#nodes];
   }
 
   /** Aborts when the cluster begins to stop. */
@@ -102,27 +73,14 @@ export class ClusterPeers {
     await this.#deps.removeHost(node.name);
   }
 
-  /**
-   * Adds a peer from the function `startPeer` to the cluster's snapshot and counterparty. The caller
-   * still has to stop it. It takes the place of an adopted peer of the same name.
-   */
-  adopt(peer: KnownPeer): void {
-    const index = this.#adopted.findIndex(({ name }) => name === peer.name);
-    this.#adopted[index < 0 ? this.#adopted.length : index] = peer;
-  }
-
-  /** Undoes `adopt`. */
-  release(peer: KnownPeer): void {
-    this.#adopted = this.#adopted.filter((other) => other !== peer);
-  }
-
   /** Starts a peer unless it is running, and waits until it is serving. */
-  async startPeer(peer: KnownPeer): Promise<void> {
+  async startPeer(peer: ClusterNode): Promise<void> {
     if (peer.state !== undefined) return;
     const timeline = this.#timelines.get(peer);
-    const afterSeq = timeline?.events.at(-1)?.seq ?? 0;
+    if (timeline === undefined)
+      throw new NodeStateError(`${peer.name} is not a peer of this cluster`);
+    const afterSeq = timeline.events.at(-1)?.seq ?? 0;
     await peer.start();
-    if (timeline === undefined) return;
     const event = await awaitEvent(timeline, (event) => {
       if (event.seq <= afterSeq) return false;
       const isServing = event.kind === "state" && event.state === "SERVER_ACTIVE";
@@ -136,7 +94,7 @@ export class ClusterPeers {
   }
 
   /** Stops a peer if it is running. */
-  async stopPeer(peer: KnownPeer): Promise<void> {
+  async stopPeer(peer: ClusterNode): Promise<void> {
     if (peer.state !== undefined) await peer.stop();
   }
 

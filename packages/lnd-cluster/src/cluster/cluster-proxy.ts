@@ -100,12 +100,16 @@ export class ClusterProxy {
 
   /** The cluster's admin macaroon in hex. Throws if no node has created one yet. */
   get macaroon(): string {
-    return this.adminMacaroon;
-  }
-
-  /** @deprecated Use `grpcHost`. */
-  get grpcAddress(): string | null {
-    return this.#proxy.grpcAddress;
+    for (const node of this.#nodes) {
+      try {
+        return node.macaroon;
+      } catch {
+        // This node has not been the leader yet.
+      }
+    }
+    throw new Error(
+      "no node has an admin macaroon yet, because no leader has finished starting. Wait for one with awaitEvent, or advance a virtual clock.",
+    );
   }
 
   get restAddress(): string | null {
@@ -121,20 +125,6 @@ export class ClusterProxy {
     const { why } = tracker.leadership;
     const looksIntoEtcd = tracker.election !== undefined;
     return { leader: this.leader, why, looksIntoEtcd, grpcAddress, restAddress, adminAddress };
-  }
-
-  /** @deprecated Use `macaroon`. */
-  get adminMacaroon(): string {
-    for (const node of this.#nodes) {
-      try {
-        return node.adminMacaroon;
-      } catch {
-        // This node has not been the leader yet.
-      }
-    }
-    throw new Error(
-      "no node has an admin macaroon yet, because no leader has finished starting. Wait for one with awaitEvent, or advance a virtual clock.",
-    );
   }
 
   /**

@@ -24,9 +24,6 @@ import { startCheckedMemoryCluster } from "./start-memory-cluster.ts";
 
 export type ClusterOptions = SocketsClusterOptions | MemoryClusterOptions;
 
-/** @deprecated Use `Cluster`. */
-export type LabCluster = Cluster;
-
 /**
  * Starts etcd and then the nodes, in order, so that `lnd-1` becomes the leader. If a port is in
  * use, rejects with Node's error (such as EADDRINUSE) or a ListenError, and leaves nothing running.

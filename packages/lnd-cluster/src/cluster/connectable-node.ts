@@ -12,6 +12,7 @@ import { toGrpcHost } from "@leaderlab/rpc";
 /** The members that a cluster's node has in common with the node that `startLnd` returns. */
 export abstract class ConnectableNode {
   abstract readonly name: string;
+  /** @internal */
   abstract readonly rpcAddress: string;
   abstract readonly overrides: OverrideSettings;
   abstract override(changes: OverrideChanges): void;
@@ -32,21 +33,6 @@ export abstract class ConnectableNode {
     this.override({ holdIn: null });
   }
 
-  /** @deprecated Use `override`. */
-  update(changes: Partial<OverrideSettings>): void {
-    this.override(changes);
-  }
-
-  /** @deprecated Use `override`. */
-  turn(changes: Partial<OverrideSettings>): void {
-    this.override(changes);
-  }
-
-  /** @deprecated Use `overrides`. */
-  get knobs(): OverrideSettings {
-    return this.overrides;
-  }
-
   /** The gRPC address, such as `localhost:10009`. */
   get grpcHost(): string {
     return toGrpcHost(this.rpcAddress);
@@ -59,11 +45,6 @@ export abstract class ConnectableNode {
 
   get certPath(): string {
     return this.config.tls.certPath;
-  }
-
-  /** @deprecated Use `certPath`. */
-  get tlsCertPath(): string {
-    return this.certPath;
   }
 
   get macaroonPath(): string {
@@ -87,11 +68,6 @@ export abstract class ConnectableNode {
     const problem =
       "has no admin macaroon yet: lnd writes it only once it leads and has unlocked its wallet. Use the leader's macaroon, which every node accepts, or wait until this node serves";
     return this.#readCredential(this.macaroonPath, problem, this.lastMacaroon).toString("hex");
-  }
-
-  /** @deprecated Use `macaroon`. */
-  get adminMacaroon(): string {
-    return this.macaroon;
   }
 
   /** The requests and responses of clients, across restarts, with secrets redacted. */

@@ -2,13 +2,13 @@ import type { ClusterNodeDeps } from "./cluster-node-deps.ts";
 
 /** Creates the wallet on a node that found none, so that a cluster comes up unattended. Never rejects. */
 export async function createFirstWallet(
-  node: { readonly name: string; readonly rpcAddress: string; readonly tlsCertPath: string },
+  node: { readonly name: string; readonly rpcAddress: string; readonly certPath: string },
   { host, password, timeline, createsWallet }: ClusterNodeDeps,
 ): Promise<void> {
   if (createsWallet?.() === false) return;
-  const { name, rpcAddress, tlsCertPath } = node;
+  const { name, rpcAddress, certPath } = node;
   try {
-    await host.createWallet({ rpcAddress, tlsCertPath, password });
+    await host.createWallet({ rpcAddress, certPath, password });
     timeline.append({ kind: "walletCreated", node: name });
   } catch {
     // The node exited in the meantime. The timeline records why.

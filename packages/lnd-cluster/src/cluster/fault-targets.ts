@@ -21,7 +21,7 @@ export function createFaultTargets(deps: FaultTargetsDeps): FaultTargets {
   const { runtime, etcd, process, postgres } = deps;
   return {
     ...(postgres && { lockTable: postgres.lockTable }),
-    fabric: runtime.kind,
+    runtime: runtime.kind,
     addToxic: (applied) => runtime.addToxic(applied),
     async pauseNode(name) {
       const member = process.members.find((candidate) => candidate.name === name);

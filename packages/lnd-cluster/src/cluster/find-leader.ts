@@ -3,7 +3,7 @@ import { ClusterNode } from "./cluster-node.ts";
 
 /** Whether a node answers calls: it is SERVER_ACTIVE, and not paused. */
 export function isServing(
-  node: { readonly state: ClusterNode["state"] | null; readonly isPaused?: boolean } | undefined,
+  node: { readonly state: ClusterNode["state"] | null; readonly isPaused: boolean } | undefined,
 ): boolean {
   return node?.state === "SERVER_ACTIVE" && !node.isPaused;
 }
@@ -27,8 +27,8 @@ export function findLeader<
 export function toLabNode(node: CallableNode, name = node.name): CallableNode {
   return {
     name,
-    get adminMacaroon() {
-      return node.adminMacaroon;
+    get macaroon() {
+      return node.macaroon;
     },
     connect: () => (node instanceof ClusterNode ? node.connectLocally() : node.connect()),
   };

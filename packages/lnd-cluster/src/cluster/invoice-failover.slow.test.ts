@@ -11,7 +11,6 @@ import { createLightningNetwork } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
 import { networkOf } from "../lightning/network-of.ts";
-import { startPeer } from "../lightning/peer.ts";
 import { watchPayments } from "../lightning/watch-payments.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
 import { startCluster } from "./cluster.ts";
@@ -49,7 +48,7 @@ async function startLab(name: string, ledger?: Ledger) {
     cluster.timeline,
     (event) => event.kind === "state" && event.state === "SERVER_ACTIVE",
   );
-  const peer = await startPeer({ clock, random, folder: `${folder}/${name}`, lightning });
+  const peer = await cluster.peers.start("alice");
   if (ledger !== undefined) {
     await networkOf(ledger, cluster, [peer]).openChannels([
       { from: "lnd", to: "alice", capacity: 100_000 },
@@ -73,7 +72,6 @@ async function startLab(name: string, ledger?: Ledger) {
     },
     async [Symbol.asyncDispose]() {
       for (const { client } of Object.values(callers)) client.close();
-      await peer.stop();
       await cluster.stop();
     },
   };

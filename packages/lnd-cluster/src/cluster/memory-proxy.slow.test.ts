@@ -26,7 +26,7 @@ async function askThrough(cluster: Cluster): Promise<string> {
   const { proxy } = cluster;
   assert.ok(proxy);
   const client = proxy.connect();
-  const metadata = { macaroon: proxy.adminMacaroon };
+  const metadata = { macaroon: proxy.macaroon };
   try {
     const asked = client.unary(lnd.lightning.methods.GetInfo, {}, { metadata });
     const { alias } = await cluster.finish(asked);

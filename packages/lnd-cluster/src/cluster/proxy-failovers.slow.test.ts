@@ -48,7 +48,7 @@ before(async () => {
     lndFlags: (index) => [`--alias=lnd-${index + 1}`],
   });
   cluster.time.setSpeed(2);
-  ca = readFileSync(cluster.node("lnd-1").tlsCertPath);
+  ca = readFileSync(cluster.node("lnd-1").certPath);
 });
 after(async () => {
   await cluster?.stop();
@@ -234,7 +234,7 @@ class Load {
     assert.ok(proxy);
     const client = proxy.connect();
     try {
-      const metadata = { macaroon: proxy.adminMacaroon };
+      const metadata = { macaroon: proxy.macaroon };
       return (await client.unary(lnd.lightning.methods.GetInfo, {}, { metadata })).alias;
     } finally {
       client.close();
@@ -244,7 +244,7 @@ class Load {
   #rest(agent: Agent): Promise<string> {
     const { proxy } = this.#cluster;
     assert.ok(proxy);
-    const headers = { "Grpc-Metadata-macaroon": proxy.adminMacaroon };
+    const headers = { "Grpc-Metadata-macaroon": proxy.macaroon };
     const url = `https://${proxy.restAddress}/v1/getinfo`;
     return new Promise((resolve, reject) => {
       const sent = request(url, { agent, headers, ca }, (response) => {

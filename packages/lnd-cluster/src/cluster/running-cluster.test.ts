@@ -110,8 +110,8 @@ test("overrides are recorded and survive a restart, and so does a clock's drift 
     [0, undefined, false],
   );
   const before = node.overrides;
-  node.update(before);
-  node.turn({});
+  node.override(before);
+  node.override({});
   assert.deepEqual(kindsOf(cluster, /^knobs/).length, 2);
   node.drift(5);
   const fault = await cluster.fault({ kind: "clockDrift", node: "lnd-1", partsPerMillion: 900 });

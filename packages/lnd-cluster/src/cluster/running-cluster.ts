@@ -175,7 +175,7 @@ export class RunningCluster implements Cluster {
   }
 
   get leader(): ClusterNode | undefined {
-    // This differs from `findLeader` in a split brain, because earlier releases documented it so.
+    // In a split brain this is the documented choice, which differs from that of `findLeader`.
     return this.nodes.find((node) => node.isElected);
   }
 
@@ -233,10 +233,6 @@ export class RunningCluster implements Cluster {
     if (endpoint === undefined) throw new FaultError("this cluster has no etcd");
     return this.#runtime.connectClient(client, endpoint, options);
   };
-
-  inject(...args: Parameters<Cluster["fault"]>): Promise<ActiveFault> {
-    return this.fault(...args);
-  }
 
   fault(
     spec: WithDurations<FaultInput>,
@@ -317,7 +313,7 @@ export class RunningCluster implements Cluster {
       timeline,
       nodes,
       etcdEndpoints,
-      peers: this.peers.all,
+      peers: this.peers.nodes,
       postgres: this.#postgresDsn,
       sessionTtlSeconds,
       unixMs: this.#runtime.clock.unixNow(),

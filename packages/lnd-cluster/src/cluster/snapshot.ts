@@ -7,7 +7,6 @@ import type { NodeStatus } from "../timeline/node-status.ts";
 import type { MemberState } from "../timeline/state/member-state.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { ClusterNode } from "./cluster-node.ts";
-import type { KnownPeer } from "./cluster-peers.ts";
 import type { ProxySnapshot } from "./cluster-proxy.ts";
 import type { ElectionKey } from "./election-queue.ts";
 import { findLeader } from "./find-leader.ts";
@@ -140,7 +139,7 @@ export interface SnapshotSources {
   readonly electionPrefix: string;
   readonly timeline: Timeline;
   readonly nodes: readonly ClusterNode[];
-  readonly peers: readonly KnownPeer[];
+  readonly peers: readonly ClusterNode[];
   readonly etcdEndpoints: readonly string[];
   readonly postgres: string | null;
   readonly sessionTtlSeconds: number;
@@ -238,7 +237,7 @@ function describeNode(node: ClusterNode, remainingMs: LeaseLookup): NodeSnapshot
     rpcAddress: node.rpcAddress,
     restAddress: node.restAddress,
     restUrl: node.restUrl,
-    tlsCertPath: node.tlsCertPath,
+    tlsCertPath: node.certPath,
     macaroonPath: node.macaroonPath,
     isPaused: node.isPaused,
     member: node.member ?? null,
@@ -246,20 +245,17 @@ function describeNode(node: ClusterNode, remainingMs: LeaseLookup): NodeSnapshot
   };
 }
 
-function describePeer(peer: KnownPeer): PeerSnapshot {
-  const { name, state = null, rpcAddress, restAddress, tlsCertPath, macaroonPath } = peer;
-  const status = state === null ? "stopped" : "running";
-  const { isPaused = false, restUrl } = peer;
+function describePeer(peer: ClusterNode): PeerSnapshot {
   return {
-    name,
-    status,
-    state,
-    isPaused,
-    rpcAddress,
-    restAddress,
-    restUrl,
-    tlsCertPath,
-    macaroonPath,
+    name: peer.name,
+    status: peer.state === undefined ? "stopped" : "running",
+    state: peer.state ?? null,
+    isPaused: peer.isPaused,
+    rpcAddress: peer.rpcAddress,
+    restAddress: peer.restAddress,
+    restUrl: peer.restUrl,
+    tlsCertPath: peer.certPath,
+    macaroonPath: peer.macaroonPath,
   };
 }
 

@@ -41,7 +41,7 @@ for (const [method, flags, result, isUp] of [
     await using cluster = await startLocked(flags);
     const node = cluster.node("lnd-1");
     const client = node.connect();
-    const options = { metadata: { macaroon: node.adminMacaroon } };
+    const options = { metadata: { macaroon: node.macaroon } };
     const code = client
       .unary(
         lnd.lightning.methods[method] as MethodDefinition<MethodTypes & { kind: "unary" }>,
@@ -63,7 +63,7 @@ test("a macaroon check that times out shuts the node down, like any other read",
   await using cluster = await startLocked([], "macaroondb_kv");
   const node = cluster.node("lnd-1");
   const client = node.connect();
-  const options = { metadata: { macaroon: node.adminMacaroon } };
+  const options = { metadata: { macaroon: node.macaroon } };
   await assert.rejects(cluster.finish(client.unary(lnd.lightning.methods.ListPeers, {}, options)));
   client.close();
   await cluster.finish(cluster.clock.sleep(1000));
@@ -74,7 +74,7 @@ test("invoices are added one at a time, so each waits out its own timeout", asyn
   await using cluster = await startLocked();
   const node = cluster.node("lnd-1");
   const client = node.connect();
-  const options = { metadata: { macaroon: node.adminMacaroon } };
+  const options = { metadata: { macaroon: node.macaroon } };
   const startMs = cluster.clock.now();
   const add = () =>
     client

@@ -1,13 +1,7 @@
 import type { Clock } from "@leaderlab/clock";
 import { checkOptions, convertDurations, type WithDurations } from "@leaderlab/options";
 import type { ActiveFault, InjectOptions } from "./active-fault.ts";
-import {
-  type AppliedToxic,
-  FaultError,
-  type FaultTargets,
-  type RuntimeKind,
-  type Undo,
-} from "./fault-kind.ts";
+import { FaultError, type FaultTargets, type RuntimeKind, type Undo } from "./fault-kind.ts";
 import { FaultMeter } from "./fault-meter.ts";
 import { type FaultInput, type FaultSpec, faultKind } from "./fault-table.ts";
 import { parseFaultSpec } from "./parse-fault.ts";
@@ -50,29 +44,13 @@ export interface FaultBoardOptions {
   readonly countsHits?: boolean;
 }
 
-/** The option names that `createFaultBoard` accepted in earlier releases. */
-interface LegacyFaultBoardOptions {
-  readonly targets: FaultTargets | LegacyFaultTargets;
-  /** @deprecated Use `onChange`. */
-  readonly tell: (change: FaultChange) => void;
-}
-
-/** @deprecated Use `FaultTargets`. */
-interface LegacyFaultTargets extends Omit<FaultTargets, "addToxic"> {
-  poison(applied: AppliedToxic): Undo | Promise<Undo>;
-}
-
 function readOptions(options: unknown): InjectOptions {
   return convertDurations(checkOptions<InjectOptions>("inject", options, { forMs: true }));
 }
 
 /** Creates an empty fault registry. */
-export function createFaultBoard(
-  options: FaultBoardOptions | (LegacyFaultBoardOptions & Pick<FaultBoardOptions, "clock">),
-): FaultBoard {
-  const { clock } = options;
-  const onChange = "tell" in options ? options.tell : options.onChange;
-  const targets = upgradeTargets(options.targets);
+export function createFaultBoard(options: FaultBoardOptions): FaultBoard {
+  const { targets, clock, onChange, countsHits = false } = options;
   const activeFaults = new Map<string, ActiveFault>();
   let injectedCount = 0;
   const track = (spec: FaultSpec, undo: Undo, forMs?: number, meter?: FaultMeter): ActiveFault => {
@@ -118,12 +96,11 @@ export function createFaultBoard(
     async inject(input, given) {
       const { forMs } = readOptions(given);
       const spec = parseFaultSpec(convertDurations<object>(input));
-      checkInjection(spec, forMs, targets.fabric);
+      checkInjection(spec, forMs, targets.runtime);
       if (activeFaults.size >= maxFaults) {
         throw new FaultError(`${maxFaults} faults are already active; undo some first`);
       }
-      const meter =
-        "countsHits" in options && options.countsHits ? new FaultMeter(spec, clock) : undefined;
+      const meter = countsHits ? new FaultMeter(spec, clock) : undefined;
       const undo = await faultKind(spec.kind).start(spec, meter?.wrap(targets) ?? targets);
       return track(spec, undo, forMs, meter);
     },
@@ -144,18 +121,11 @@ function checkInjection(spec: FaultSpec, forMs: unknown, runtime: RuntimeKind): 
       `forMs is ${typeof forMs === "number" ? forMs : JSON.stringify(forMs)}; expected more than 0 and at most ${maxForMs}`,
     );
   }
-  if (!faultKind(spec.kind).fabrics.includes(runtime)) {
+  if (!faultKind(spec.kind).runtimes.includes(runtime)) {
     const reason =
       runtime === "sockets"
         ? "only works in a simulation: on sockets TCP hides it from applications"
         : "only works on real sockets: a simulation passes messages, not bytes";
     throw new FaultError(`${spec.kind} ${reason}`);
   }
-}
-
-/** Adapts targets that still use `poison`, the old name of `addToxic`. */
-function upgradeTargets(input: FaultTargets | LegacyFaultTargets): FaultTargets {
-  if (!("poison" in input)) return input;
-  const addToxic: FaultTargets["addToxic"] = (applied) => input.poison(applied);
-  return Object.assign(Object.create(input), { addToxic });
 }

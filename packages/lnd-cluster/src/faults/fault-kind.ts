@@ -37,8 +37,7 @@ export interface AppliedToxic {
  * FaultError if the cluster lacks the target or does not support the operation.
  */
 export interface FaultTargets {
-  /** The cluster's runtime. The old name stays, because programs implement this interface. */
-  readonly fabric: RuntimeKind;
+  readonly runtime: RuntimeKind;
   /** Adds a toxic to every matching link, including open connections. */
   addToxic(applied: AppliedToxic): Undo | Promise<Undo>;
   /** Pauses a node, like SIGSTOP. */
@@ -71,8 +70,8 @@ export interface FaultKind<Schema extends z.ZodType = z.ZodType> {
   readonly schema: Schema;
   /** The type of target. */
   readonly on: "link" | "node" | "etcd" | "postgres";
-  /** The runtimes that support this kind of fault. ("Fabric" is the former name for a runtime.) */
-  readonly fabrics: readonly RuntimeKind[];
+  /** The runtimes that support this kind of fault. */
+  readonly runtimes: readonly RuntimeKind[];
   /** A one-sentence summary without a trailing period, for help texts and menus. */
   readonly summary: string;
   /** Describes one instance of the fault in a line. */

@@ -31,7 +31,7 @@ export class FaultMeter {
       ...(lockTable && {
         lockTable: (table) => this.#countHitAfterTimeAdvances(lockTable(table)),
       }),
-      fabric: targets.fabric,
+      runtime: targets.runtime,
       addToxic: (applied) =>
         targets.addToxic({ ...applied, toxic: this.#wrapToxic(applied.toxic) }),
       pauseNode: (node) => this.#countHitAfterTimeAdvances(targets.pauseNode(node)),

@@ -125,7 +125,7 @@ test("every kind is in the union, has a description and fields with a JSON schem
 });
 
 /** Targets that record their calls. */
-function recordingTargets(fabric: FaultTargets["fabric"] = "sockets") {
+function recordingTargets(runtime: FaultTargets["runtime"] = "sockets") {
   const asked: unknown[] = [];
   const record =
     (verb: string) =>
@@ -134,7 +134,7 @@ function recordingTargets(fabric: FaultTargets["fabric"] = "sockets") {
       return () => void asked.push([`${verb} undone`]);
     };
   const targets: FaultTargets = {
-    fabric,
+    runtime,
     addToxic: record("addToxic"),
     pauseNode: record("pauseNode"),
     driftClock: record("driftClock"),

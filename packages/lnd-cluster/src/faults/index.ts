@@ -1,5 +1,4 @@
 export type { ActiveFault, InjectOptions } from "./active-fault.ts";
-export type { FabricKind, FaultNews, Piece, PieceContent, Poisoning } from "./deprecated.ts";
 export { createFaultBoard, type FaultBoard, type FaultChange } from "./fault-board.ts";
 export { type FaultField, fieldsOfFault } from "./fault-fields.ts";
 export {

@@ -46,7 +46,7 @@ export function defineLinkFault<const Kind extends string, Fields extends z.ZodR
   const fault: LinkFaultKind<typeof schema, OwnFields> = {
     schema,
     on: "link",
-    fabrics: definition.runtimes ?? allRuntimes,
+    runtimes: definition.runtimes ?? allRuntimes,
     summary: definition.summary,
     toxic: (spec) => definition.toxic(spec),
     describe(input) {

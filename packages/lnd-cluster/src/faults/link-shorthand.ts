@@ -16,7 +16,7 @@ export type LinkFaultFields<Name extends LinkFaultName> = Omit<SpecForKind<Name>
 
 /**
  * Injects one kind of fault on the link. The argument is optional if the kind has no required
- * fields. Rejects like `inject`.
+ * fields. Rejects like `Cluster.fault`.
  */
 export type InjectLinkFault<Name extends LinkFaultName> =
   Record<never, never> extends LinkFaultFields<Name>

@@ -10,7 +10,7 @@ export async function callNode<T>(
 ): Promise<T> {
   const client = node.connect();
   try {
-    const metadata = { macaroon: node.adminMacaroon, [setupCallKey]: "probe" };
+    const metadata = { macaroon: node.macaroon, [setupCallKey]: "probe" };
     return await request(client, { metadata });
   } finally {
     client.close();

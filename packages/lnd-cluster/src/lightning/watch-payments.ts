@@ -1,10 +1,6 @@
-import { clusterName, setupCallKey } from "@leaderlab/lnd-sim";
+import { type CallableNode, clusterName, setupCallKey } from "@leaderlab/lnd-sim";
 import { lightning, router } from "@leaderlab/proto/lnd";
 import type { Timeline } from "../timeline/timeline.ts";
-import type { Peer } from "./peer.ts";
-
-/** What the watcher needs of a peer. One that cannot restart has no `onRestart`. */
-type WatchedPeer = Pick<Peer, "name" | "adminMacaroon" | "connect"> & Partial<Peer>;
 
 /**
  * Records the peers' outgoing payments on the timeline until the peers stop. Payments that start
@@ -14,13 +10,13 @@ type WatchedPeer = Pick<Peer, "name" | "adminMacaroon" | "connect"> & Partial<Pe
  */
 export async function watchPayments(
   timeline: Timeline,
-  peers: readonly WatchedPeer[],
+  peers: readonly CallableNode[],
   shouldRecord = () => true,
   names = new Map<string, string>(),
 ): Promise<void> {
-  const watch = async (peer: WatchedPeer) => {
+  const watch = async (peer: CallableNode) => {
     const client = peer.connect();
-    const settings = { metadata: { macaroon: peer.adminMacaroon, [setupCallKey]: "true" } };
+    const settings = { metadata: { macaroon: peer.macaroon, [setupCallKey]: "true" } };
     const inFlightPayments = new Set<string>();
     try {
       const { identity_pubkey } = await client.unary(lightning.methods.GetInfo, {}, settings);
@@ -46,6 +42,5 @@ export async function watchPayments(
       client.close();
     }
   };
-  for (const peer of peers) peer.onRestart?.(() => void watch(peer));
   await Promise.all(peers.map(watch));
 }

@@ -50,8 +50,6 @@ export interface Relay extends AsyncDisposable {
    * the relay cannot.
    */
   addToxic(directed: DirectedToxic): Undo;
-  /** @deprecated Use `addToxic`. */
-  poison(directed: DirectedToxic): Undo;
   /** Throws a FaultError if the relay cannot parse its traffic. */
   requireReadable(): void;
   /** Closes the listener, so that new connections are refused. Open connections are not affected. */
@@ -122,10 +120,6 @@ class SocketRelay implements Relay {
   addToxic(directed: DirectedToxic): Undo {
     if (directed.toxic.readsContent === true) this.requireReadable();
     return this.#toxics.add(directed);
-  }
-
-  poison(directed: DirectedToxic): Undo {
-    return this.addToxic(directed);
   }
 
   requireReadable(): void {

@@ -92,7 +92,7 @@ export function createLinkOnlyTargets(links: LinkRegistry): FaultTargets {
     );
   };
   return {
-    fabric: "sockets",
+    runtime: "sockets",
     addToxic: (applied) => links.addToxic(applied),
     pauseNode: unsupported,
     driftClock: unsupported,

@@ -1,5 +1,5 @@
 export { SpawnError } from "./explain-spawn-error.ts";
-export { allocatePort, findFreePort } from "./ports.ts";
+export { allocatePort } from "./ports.ts";
 export {
   type ExitStatus,
   killAllGroups,

@@ -155,7 +155,7 @@ export interface Host {
   /** Reads one of the node's files. Throws the same errors as node:fs. */
   readFile(path: string): Buffer;
   /** Creates a gRPC client for the node, over the link `client:NAME`. It connects lazily. */
-  connect(node: Pick<CreateWalletOptions, "rpcAddress" | "tlsCertPath">): RpcClient;
+  connect(node: Pick<CreateWalletOptions, "rpcAddress" | "certPath">): RpcClient;
   /** Creates a client that calls the node in this process, without a socket. */
   connectLocally?(): RpcClient;
   /** Creates a wallet, like `lncli create`. Rejects if the node refuses or is down. */
@@ -165,7 +165,7 @@ export interface Host {
 /** The node to create a wallet on, and the wallet's password. */
 export interface CreateWalletOptions {
   readonly rpcAddress: string;
-  readonly tlsCertPath: string;
+  readonly certPath: string;
   readonly password: string;
 }
 

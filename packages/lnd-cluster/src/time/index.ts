@@ -1,3 +1,2 @@
-export { parseSpan } from "./parse-span.ts";
 export { durationRangeSchema, periodSchema, shortestPeriodMs, spanSchema } from "./span-schema.ts";
 export type { TimeControl } from "./time-control.ts";

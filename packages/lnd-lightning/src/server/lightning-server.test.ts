@@ -59,7 +59,7 @@ test("a migration delays the start, and a node without peers for neutrino never 
     alias: "ann",
     graph_cache_status: "GRAPH_CACHE_STATUS_LOADING",
   });
-  node.process.overrides.turn({ blockHeight: 7, syncedToChain: true });
+  node.process.overrides.update({ blockHeight: 7, syncedToChain: true });
   assertHas(await node.call(ln.GetInfo), { block_height: 7, synced_to_chain: true });
   await node.assertRejects(ln.ConnectPeer, {}, [[{}, "still in the process of starting"]]);
   await node.assertRejects(ln.DisconnectPeer, {}, [[{}, "still in the process of starting"]]);

@@ -83,7 +83,7 @@ export interface LndConfig {
   readonly release?: LndRelease;
   readonly middleware?: MiddlewareConfig;
   /**
-   * The initial values of the `--sim.*` overrides ("knobs" is their former name). They can be
+   * The initial values of the `--sim.*` overrides. They can be
    * changed while the node runs.
    */
   readonly knobs: OverrideSettings;

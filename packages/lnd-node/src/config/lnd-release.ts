@@ -46,11 +46,6 @@ export function parseLndRelease(text: string): LndRelease | undefined {
   return describeBuild(release).version === lndBuild.version ? masterRelease : release;
 }
 
-/** Returns whether `version` is older than `other`. Both must be in `lndVersions`. */
-export function isOlder(version: string, other: string): boolean {
-  return lndVersions.indexOf(version) < lndVersions.indexOf(other);
-}
-
 /** Formats a release as `0.18.2` or `master`. */
 export function formatRelease({ api, patch }: LndRelease): string {
   return api === "master" ? api : `${api}.${patch}`;

@@ -30,11 +30,6 @@ export const overrideNames = Object.fromEntries(
   definitions.map(([name]) => [name, true]),
 ) as OptionTable<OverrideSettings>;
 
-/** The defaults, with which a node behaves like lnd. */
-export const noOverrides = Object.fromEntries(
-  definitions.map(([name, { defaultValue }]) => [name, defaultValue]),
-) as unknown as OverrideSettings;
-
 /** Reads the `--sim.*` flags. Throws a `ConfigError` that lists the allowed values. */
 export function readOverrides(values: FlagValues): OverrideSettings {
   const entries = definitions.map(([name, { flag, defaultValue, fromFlag }]) => {

@@ -5,7 +5,6 @@ import { lightningErrors } from "./lightning-errors.ts";
 import { macaroonErrors } from "./macaroon-errors.ts";
 import { middlewareErrors } from "./middleware-errors.ts";
 import { paymentRequestErrors } from "./payment-request-errors.ts";
-import { retiredErrors } from "./retired-errors.ts";
 import { routingErrors } from "./routing-errors.ts";
 import { rpcErrors } from "./rpc-errors.ts";
 import { seedErrors } from "./seed-errors.ts";
@@ -33,7 +32,6 @@ export const lndErrors = {
   ...routingErrors,
   ...paymentRequestErrors,
   ...lightningErrors,
-  ...retiredErrors,
 } as const;
 
 /** A key of `lndErrors`. */

@@ -163,9 +163,3 @@ export interface EtcdConnection extends EtcdClient {
   /** Closes the connections. Pending and later calls fail with CANCELLED. */
   close(): void;
 }
-
-/** @deprecated Use `HostEnvironment`. */
-export interface Surroundings extends Omit<HostEnvironment, "deriveKey"> {
-  /** @deprecated Use `deriveKey`. */
-  readonly stretchSecret: DeriveKey;
-}

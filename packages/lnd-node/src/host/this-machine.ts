@@ -5,7 +5,7 @@ import { openLocalStore } from "../db/open-local-store.ts";
 import { scratchDisk } from "../db/store-disk.ts";
 import { diskFiles } from "./disk-files.ts";
 import { connectEtcd } from "./etcd-connection.ts";
-import type { HostEnvironment, Surroundings } from "./host-environment.ts";
+import type { HostEnvironment } from "./host-environment.ts";
 import { isKeyPairError, startListeners } from "./listeners.ts";
 import { type CreateCertificate, loadTlsFiles } from "./tls-files.ts";
 
@@ -17,10 +17,9 @@ const createValidCertificate: CreateCertificate = (request) =>
   });
 
 /** The real machine. The TLS certificate is loaded or generated before any port opens. */
-export const thisMachine: HostEnvironment & Surroundings = {
+export const thisMachine: HostEnvironment = {
   files: diskFiles,
   deriveKey: scryptKey,
-  stretchSecret: scryptKey,
   connectEtcd,
   openLocalStore,
   async openPorts(

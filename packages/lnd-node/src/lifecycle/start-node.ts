@@ -43,8 +43,6 @@ export interface LndNode extends AsyncDisposable {
   readonly state: WalletState;
   /** The node's lease and key. Undefined before the campaign, or if leader election is off. */
   readonly candidacy: Candidacy | undefined;
-  /** @deprecated Use `candidacy`. */
-  readonly standing: Candidacy | undefined;
   /** The gRPC addresses, such as `127.0.0.1:10009`, in the order of the flags. */
   readonly rpcAddresses: readonly string[];
   readonly restAddresses: readonly string[];
@@ -57,8 +55,6 @@ export interface LndNode extends AsyncDisposable {
   stop(signal?: "interrupt" | "terminated"): Promise<NodeExit>;
   /** The `--sim.*` settings, which can be changed while the node runs. */
   readonly overrides: SimulationOverrides;
-  /** @deprecated Use `overrides`. */
-  readonly knobs: SimulationOverrides;
   /** Stops the node immediately, like `kill -9`: it neither resigns nor logs anything. */
   kill(): Promise<NodeExit>;
   /** @internal Ends the open streams as a graceful shutdown would, but keeps serving. */
@@ -185,9 +181,6 @@ function runNode(
     get state() {
       return lifecycle.hub.state;
     },
-    get standing() {
-      return lifecycle.candidacy;
-    },
     get candidacy() {
       return lifecycle.candidacy;
     },
@@ -200,7 +193,6 @@ function runNode(
     stop,
     endStreams: server.endStreams,
     overrides: lifecycle.overrides,
-    knobs: lifecycle.overrides,
     kill: () => {
       lifecycle.kill();
       return exited;

@@ -5,7 +5,6 @@ import { lightning } from "@leaderlab/proto/lnd";
 import type { Call } from "@leaderlab/rpc";
 import { parseLndConfig } from "../config/config.ts";
 import {
-  noOverrides,
   OverrideError,
   type OverrideSettings,
   parseOverrides,
@@ -13,6 +12,10 @@ import {
 import { SimulationOverrides } from "./simulation-overrides.ts";
 
 const { signal } = new AbortController();
+
+const plainNode = parseLndConfig(["--bitcoin.regtest"]);
+assert.ok(plainNode.outcome === "config");
+const noOverrides = plainNode.config.knobs;
 
 function knobsWith(settings: Partial<OverrideSettings>) {
   const clock = createVirtualClock();

@@ -33,11 +33,6 @@ export class SimulationOverrides {
     for (const listener of [...this.#listeners]) listener();
   }
 
-  /** @deprecated Use `update`. */
-  turn(changes: Partial<OverrideSettings>): void {
-    this.update(changes);
-  }
-
   /**
    * Called before the node leaves a state. Waits for `stateDelayMs`, and then for as long as
    * `holdIn` names the state. Calls `onHeld` once if the node is held. `released` ends the hold

@@ -100,7 +100,7 @@ function toCounterpartyNode(
     name,
     isPeer,
     isServing: node.isRunning && node.process.state === "SERVER_ACTIVE",
-    get adminMacaroon() {
+    get macaroon() {
       return node.config.macaroons.isEnabled ? readMacaroon() : "";
     },
     connect: () => createRpcClient(node.ports.rpc, { ca: Buffer.from(cert) }),

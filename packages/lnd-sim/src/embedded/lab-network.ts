@@ -9,7 +9,7 @@ import type { RpcClient } from "@leaderlab/rpc/client";
 export interface CallableNode {
   readonly name: string;
   /** The admin macaroon in hex. */
-  readonly adminMacaroon: string;
+  readonly macaroon: string;
   /** Creates a client that connects on its first call. The caller must close it. */
   connect(): RpcClient;
 }
@@ -258,7 +258,7 @@ export class LabNetwork {
         if (node === undefined) throw this.#unknownNode(name);
         const client = clients.get(name) ?? node.connect();
         clients.set(name, client);
-        const metadata = { macaroon: node.adminMacaroon, [setupCallKey]: "true" };
+        const metadata = { macaroon: node.macaroon, [setupCallKey]: "true" };
         return request(client, metadata);
       });
     } finally {

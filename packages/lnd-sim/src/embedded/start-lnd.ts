@@ -75,7 +75,7 @@ export interface Lnd extends ClockControl, AsyncDisposable {
   readonly name: string;
   /** The gRPC address, `localhost:PORT`. */
   readonly grpcHost: string;
-  /** @deprecated Use `grpcHost`. This is the same port on 127.0.0.1. */
+  /** @internal The port of `grpcHost` on 127.0.0.1. */
   readonly rpcAddress: string;
   /** The REST URL, `https://127.0.0.1:PORT`, or `http://…` with `--no-rest-tls`. */
   readonly restUrl: string;
@@ -122,9 +122,6 @@ export interface Lnd extends ClockControl, AsyncDisposable {
   /** Acts as the other party: pays and creates invoices, mines, and lists your app's calls. */
   readonly counterparty: Counterparty;
 }
-
-/** @deprecated Use `Lnd`. */
-export type LabLnd = Lnd;
 
 /**
  * Starts a simulated lnd with a new wallet on free ports, without leader election. Resolves when it

@@ -69,9 +69,6 @@ export interface Network extends ClockControl, AsyncDisposable {
   readonly counterparty: Counterparty;
 }
 
-/** @deprecated Use `Network`. */
-export type LabLndNetwork = Network;
-
 const defaultCapacity = 1_000_000;
 
 /**

@@ -8,19 +8,15 @@ import {
   type LndConfig,
   type LndNode,
   openLocalStore,
-  type Surroundings,
   thisMachine,
 } from "@leaderlab/lnd-node";
 import { protectRealFiles } from "@leaderlab/lnd-node/real-files";
-import { fromSurroundings } from "./from-surroundings.ts";
 import { type HostedNodeParts, startHostedNode } from "./start-hosted-node.ts";
 
 /** Options of `startLndNode`. */
 export interface LndNodeParts extends Omit<HostedNodeParts, "machine" | "lightning"> {
   /** The node's files, ports and connections. Default: `thisMachine`. */
   readonly machine?: HostEnvironment;
-  /** @deprecated Use `machine`. */
-  readonly surroundings?: HostEnvironment | Surroundings;
   /**
    * The network for payments. Default: the network that `--sim.lightning-network` selects, if any.
    */
@@ -40,8 +36,8 @@ export interface LndNodeParts extends Omit<HostedNodeParts, "machine" | "lightni
  * }
  */
 export async function startLndNode(config: LndConfig, options: LndNodeParts): Promise<LndNode> {
-  const { surroundings, lightning, ...rest } = options;
-  const unprotected = options.machine ?? fromSurroundings(surroundings) ?? thisMachine;
+  const { lightning, ...rest } = options;
+  const unprotected = options.machine ?? thisMachine;
   // On the real disk, the node's folder may belong to a real lnd.
   const usesDisk = unprotected.files === thisMachine.files;
   const machine = usesDisk

@@ -4,7 +4,6 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import { findFreePort } from "@leaderlab/lnd-cluster/processes";
 import { RaceRecord } from "../schedule/race-record.ts";
 import { type Row, toEvents } from "../testing/events.ts";
 import { followOnTimeline } from "./follow-on-timeline.ts";
@@ -71,7 +70,6 @@ test("only a 200 from the copy itself means that it works", async (t) => {
   const { port } = server.address() as AddressInfo;
   const probe = (status: number) => probeHttp(`http://127.0.0.1:${port}/${status}`, 60_000);
   assert.deepEqual(await Promise.all([200, 204, 307, 503].map(probe)), [true, false, false, false]);
-  await assert.rejects(findFreePort(port), { code: "EADDRINUSE" });
 });
 
 test("polling records work and its end, and ignores failed probes", async () => {

@@ -91,16 +91,6 @@ export class ProgramCopy implements Copy {
     this.name = options.name;
   }
 
-  /** @deprecated Use `stopRequested`. */
-  get wasAsked(): boolean {
-    return this.stopRequested;
-  }
-
-  /** @deprecated Use `lastExit`. */
-  get lastEnd(): ExitStatus | undefined {
-    return this.lastExit;
-  }
-
   /** The copy's value of PORT and `{port}`, or 0 before its first start. */
   get port(): number {
     return this.#ports.get("port") ?? 0;

@@ -75,7 +75,7 @@ test("a daemon whose parent has exited is frozen and killed with its copy", {
   };
   // A process has no environment while it executes another program, so it could not be found.
   while (!readFileSync(`/proc/${pid}/stat`, "utf8").includes("(sleep) S")) await clock.sleep(5);
-  copy.freeze();
+  copy.pause();
   while (readState() !== "T") await clock.sleep(5);
   await copy.kill();
   while (readState() !== "Z") await clock.sleep(5);

@@ -25,10 +25,6 @@ export interface RouterOptions {
   readonly guards?: readonly Guard[];
   /** Interceptors, outermost first. They all wrap the guards. */
   readonly interceptors?: readonly CreateInterceptor[];
-  /** @deprecated Use `guards`. */
-  readonly gates?: readonly Guard[];
-  /** @deprecated Use `interceptors`. */
-  readonly taps?: readonly CreateInterceptor[];
   /** Called with unexpected errors. The client only sees INTERNAL. */
   readonly onFault: (error: unknown, call: Call) => void;
 }
@@ -77,8 +73,7 @@ type PrepareHandler<T> = (
 
 /** Creates a router. Each service and method path may appear only once. */
 export function createRouter(options: RouterOptions): Router {
-  const { implementations, gates = [], taps = [] } = options;
-  const { guards = gates, interceptors: factories = taps } = options;
+  const { implementations, guards = [], interceptors: factories = [] } = options;
   const endpoints = implementations.flatMap((implementation) => implementation.endpoints);
   const services = new Set(implementations.map((implementation) => implementation.service));
   const { single, stream, refusalOf, admit, guard } = createPipeline({

@@ -21,7 +21,7 @@ export const lateElection: Incident = {
     const [one, other] = followers;
     const { ID = 0 } = await scene.answerOf(one, grant({ TTL: 60 }));
     const watching = await scene.watch(one);
-    scene.cluster.link(one.number, other.number).cut();
+    scene.cluster.link(one.number, other.number).partition();
     await scene.kill(leader);
     await Promise.all([one, other].map((member) => scene.untilLeaderless(member)));
 

@@ -14,7 +14,7 @@ export const oneLinkCut: Incident = {
     const { ID = 0 } = await scene.answerOf(leader, grant({ TTL: 60 }));
     const before = await scene.answerOf(leader, status);
     const same = { leader: idOf(before), raftTerm: before["raftTerm"] ?? 0 };
-    scene.cluster.link(leader.number, cutOff.number).cut();
+    scene.cluster.link(leader.number, cutOff.number).partition();
     const writes = sendWrites(scene, cutOff);
     checkLostWrites(scene, writes);
     for (const ask of [keepAlive({ ID }), timeToLive({ ID })]) {

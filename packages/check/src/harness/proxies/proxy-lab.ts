@@ -96,7 +96,7 @@ export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab>
     if (serving === undefined || first === undefined) {
       throw new ProxyError("no node of the lab reached SERVER_ACTIVE within a minute");
     }
-    const certificates = cluster.nodes.map((node) => readFileSync(node.tlsCertPath, "utf8"));
+    const certificates = cluster.nodes.map((node) => readFileSync(node.certPath, "utf8"));
     return {
       cluster,
       clock,
@@ -159,7 +159,7 @@ async function pickHosts(random: Random, count: number): Promise<readonly NodeAd
   return hosts.map((host) => ({ host, grpcPort, restPort }));
 }
 
-function copyCertificate({ tlsCertPath: cert }: { readonly tlsCertPath: string }, folder: string) {
+function copyCertificate({ certPath: cert }: { readonly certPath: string }, folder: string) {
   const key = join(dirname(cert), "tls.key");
   const both = `${readFileSync(cert, "utf8")}${readFileSync(key, "utf8")}`;
   return { cert, key, both: writeText(join(folder, "proxy.pem"), both) };

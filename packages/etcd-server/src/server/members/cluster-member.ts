@@ -64,6 +64,3 @@ export interface ClusterMember {
    */
   wipe(): Promise<void>;
 }
-
-/** @deprecated Use `ClusterMember`. */
-export type ClusterMemberHandle = ClusterMember;

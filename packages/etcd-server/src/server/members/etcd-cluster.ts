@@ -74,9 +74,6 @@ export interface EtcdCluster extends AsyncDisposable {
   load(text: string): Promise<void>;
 }
 
-/** @deprecated Use `EtcdCluster`. */
-export type EtcdClusterHandle = EtcdCluster;
-
 /** Lets a lab observe the members and replace the network between them. */
 export interface ClusterHooks
   extends Partial<Pick<MemberHostOptions, "network" | "onOperation" | "onChange">>,

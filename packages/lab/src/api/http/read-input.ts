@@ -11,8 +11,8 @@ export interface InputSpec<Schema extends z.ZodObject = z.ZodObject> {
   /** The query parameters, which a client may also send in a JSON body. */
   readonly query?: Schema;
   /**
-   * What to do with unknown fields in the body, instead of refusing them. `warn` is for the routes
-   * that accepted them in an earlier release. With `pass`, the handler validates them.
+   * What to do with unknown fields in the body, instead of refusing them. With `warn`, only one that
+   * looks misspelled is refused. With `pass`, the handler validates them.
    */
   readonly unknownFields?: "warn" | "pass";
   /** Whether null is invalid. By default, a field that is null counts as missing. */

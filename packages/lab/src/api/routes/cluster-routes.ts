@@ -1,5 +1,5 @@
 import { type Cluster, type ClusterNode, writeTimeline } from "@leaderlab/lnd-cluster";
-import { type Counterparty, parseOverrides } from "@leaderlab/lnd-sim";
+import { parseOverrides } from "@leaderlab/lnd-sim";
 import { formatInput } from "@leaderlab/options";
 import * as z from "zod";
 import { conflict, notFound } from "../../messages/refusals.ts";
@@ -93,16 +93,13 @@ export const clusterRoutes = [
     actions: [...new Set([...nodeActions, ...Object.keys(memberActions)])],
     reply: ref("Snapshot"),
     errors: [404, 409],
-    async handle({ cluster, lifecycle, counterparty, lab, params: { name, action } }) {
+    async handle({ cluster, lifecycle, lab, params: { name, action } }) {
       const node = findNode(cluster, name);
       if (lab && node === undefined && name === bitcoindName) {
         await lab.controlBitcoind(toNodeAction(action));
         return { ...cluster.snapshot(), node: name };
       }
-      const isAdopted = node === undefined && cluster.peers.all.some((peer) => peer.name === name);
-      await (isAdopted
-        ? runPeerAction(counterparty, name, action)
-        : runNodeAction(lifecycle, node ?? name, action));
+      await runNodeAction(lifecycle, node ?? name, action);
       return { ...cluster.snapshot(), node: node?.name ?? name };
     },
   }),
@@ -119,15 +116,6 @@ export const clusterRoutes = [
     },
   }),
 ];
-
-/** Applies the action of `POST /nodes/NAME/ACTION` to a peer from the deprecated `startPeer`. */
-async function runPeerAction(counterparty: Counterparty, name: string, action: string) {
-  if (!["kill", "stop", "start", "restart"].includes(action)) {
-    throw notFound(`${name} is a peer, which can only stop, start and restart`);
-  }
-  if (action !== "start") await counterparty.stopPeer(name);
-  if (action.endsWith("start")) await counterparty.startPeer(name);
-}
 
 /** Applies an action to a node or peer, or to the etcd member with this name. */
 async function runNodeAction(lifecycle: LabLifecycle, target: ClusterNode | string, verb: string) {
@@ -161,6 +149,6 @@ function findNodeWithKnobs(cluster: Cluster, name: string): ClusterNode {
 function requireMember({ nodes, peers, etcd }: Cluster, name: string): EtcdMember {
   const member = etcd.members.find((candidate) => candidate.name === name);
   if (member !== undefined) return member;
-  const names = [...nodes, ...peers.all, ...etcd.members].map((target) => target.name).join(", ");
+  const names = [...nodes, ...peers.nodes, ...etcd.members].map((target) => target.name).join(", ");
   throw notFound(`unknown node ${formatInput(name)}; there are ${names}`);
 }

@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { type Cluster, findLeader } from "@leaderlab/lnd-cluster";
-import { toGrpcHost } from "@leaderlab/rpc";
+import { type Cluster, type ClusterNode, findLeader } from "@leaderlab/lnd-cluster";
 import type { BitcoindInfo } from "../../folder/lab-info.ts";
 import { usesBitcoind } from "../../nodes/lab-bitcoind.ts";
 import type { RunningLab } from "../../running/running-lab.ts";
@@ -18,19 +17,6 @@ export interface ConnectionOptions {
   readonly bitcoind?: BitcoindInfo | null | undefined;
 }
 
-type Node = Pick<
-  Cluster["nodes"][number],
-  | "name"
-  | "state"
-  | "rpcAddress"
-  | "restAddress"
-  | "restUrl"
-  | "tlsCertPath"
-  | "macaroonPath"
-  | "version"
-  | "network"
->;
-
 /** Returns the addresses and credentials of each node, peer and proxy. */
 export function describeConnections(
   cluster: Cluster,
@@ -45,7 +31,7 @@ export function describeConnections(
     isLeader: node === findLeader(cluster),
     lacksBitcoind: lacksBitcoind(false),
   }));
-  const peers = cluster.peers.all.map((peer) => ({
+  const peers = cluster.peers.nodes.map((peer) => ({
     ...describeNode(peer, "peer"),
     lacksBitcoind: lacksBitcoind(true),
   }));
@@ -59,7 +45,7 @@ export function describeConnections(
             ...leader,
             name: "proxy",
             kind: "proxy",
-            grpcHost: proxy.snapshot.grpcAddress && toGrpcHost(proxy.snapshot.grpcAddress),
+            grpcHost: proxy.grpcHost,
             rpcAddress: proxy.snapshot.grpcAddress,
             restAddress: proxy.snapshot.restAddress,
             restUrl: proxy.restUrl,
@@ -71,8 +57,8 @@ export function describeConnections(
   return { dir, listen, hosts, height, unixMs, bitcoind, nodes: [...proxies, ...nodes, ...peers] };
 }
 
-function describeNode(node: Node, kind: "node" | "peer") {
-  const { name, state = null, version, network, rpcAddress, restAddress, tlsCertPath } = node;
+function describeNode(node: ClusterNode, kind: "node" | "peer") {
+  const { name, state = null, version, network, rpcAddress, restAddress, certPath } = node;
   const macaroon = (path: string) => ({ path, hex: readIfPresent(path, "hex") });
   const folder = dirname(node.macaroonPath);
   return {
@@ -81,12 +67,12 @@ function describeNode(node: Node, kind: "node" | "peer") {
     state,
     version,
     network,
-    grpcHost: toGrpcHost(rpcAddress),
+    grpcHost: node.grpcHost,
     rpcAddress,
     restAddress,
     restUrl: node.restUrl,
-    tlsCertPath,
-    cert: readIfPresent(tlsCertPath, "utf8"),
+    tlsCertPath: certPath,
+    cert: readIfPresent(certPath, "utf8"),
     macaroons: {
       admin: macaroon(node.macaroonPath),
       invoice: macaroon(join(folder, "invoice.macaroon")),

@@ -63,8 +63,8 @@ export const faultRoutes = [
     reply: listOf(ref("FaultKind")),
     handle: () =>
       faultNames.map((kind) => {
-        const { on, summary, fabrics } = faultKinds[kind];
-        return { kind, on, summary, fabrics, fields: fieldsOfFault(kind) };
+        const { on, summary, runtimes } = faultKinds[kind];
+        return { kind, on, summary, fabrics: runtimes, fields: fieldsOfFault(kind) };
       }),
   }),
   route("POST /api/etcd/{action}", {

@@ -30,7 +30,7 @@ const schema = z.strictObject({
 export const clockDrift: FaultKind<typeof schema> = {
   schema,
   on: "node",
-  fabrics: allRuntimes,
+  runtimes: allRuntimes,
   summary: "the node's clock runs faster or slower than the others'",
   describe: ({ node, partsPerMillion, skewMs = 0 }) => {
     const drift = `goes ${Math.abs(partsPerMillion)} ppm too ${partsPerMillion < 0 ? "slow" : "fast"}`;

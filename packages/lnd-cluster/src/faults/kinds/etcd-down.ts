@@ -24,7 +24,7 @@ const schema = z.strictObject({
 export const etcdDown: FaultKind<typeof schema> = {
   schema,
   on: "etcd",
-  fabrics: allRuntimes,
+  runtimes: allRuntimes,
   summary: "etcd is stopped, and started again when the fault is undone",
   describe: ({ stopMs = 0, member = "etcd" }) =>
     stopMs === 0

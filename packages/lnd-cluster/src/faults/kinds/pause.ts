@@ -11,7 +11,7 @@ const schema = z.strictObject({ kind: z.literal("pause"), node: nodeField });
 export const pause: FaultKind<typeof schema> = {
   schema,
   on: "node",
-  fabrics: allRuntimes,
+  runtimes: allRuntimes,
   summary: "the node's process is paused, as with SIGSTOP",
   describe: ({ node }) => `${node} is paused`,
   start: ({ node }, targets) => targets.pauseNode(node),

@@ -14,7 +14,7 @@ const schema = z.strictObject({
 export const rpcDelay: FaultKind<typeof schema> = {
   schema,
   on: "etcd",
-  fabrics: allRuntimes,
+  runtimes: allRuntimes,
   summary: "etcd handles the requests of a method late",
   describe: ({ method, delayMs }) => `etcd handles ${method} ${delayMs} ms late`,
   start: ({ kind: _kind, ...fault }, targets) => targets.strikeRpc(fault),

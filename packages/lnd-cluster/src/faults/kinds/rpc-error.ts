@@ -20,7 +20,7 @@ const schema = z.strictObject({
 export const rpcError: FaultKind<typeof schema> = {
   schema,
   on: "etcd",
-  fabrics: allRuntimes,
+  runtimes: allRuntimes,
   summary: "etcd returns an error for a method",
   describe: ({ method, code }) => `etcd returns ${code} for ${method}`,
   start: ({ kind: _kind, message, ...fault }, targets) =>

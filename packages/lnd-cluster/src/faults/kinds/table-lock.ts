@@ -16,7 +16,7 @@ const schema = z.strictObject({
 export const tableLock: FaultKind<typeof schema> = {
   schema,
   on: "postgres",
-  fabrics: allRuntimes,
+  runtimes: allRuntimes,
   summary: "another Postgres session locks a table, so that lnd's queries wait",
   describe: ({ table = defaultTable }) => `the Postgres table ${table} is locked`,
   start({ table = defaultTable }, targets) {

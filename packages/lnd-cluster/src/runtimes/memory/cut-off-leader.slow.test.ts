@@ -31,7 +31,7 @@ function timeOf(cluster: Cluster, kind: "leadershipLost" | "exited"): number {
 /** Asks the first node for an invoice; how long the answer took and what it was. */
 async function askForInvoice(cluster: Cluster) {
   const node = cluster.node("lnd-1");
-  const metadata = { macaroon: node.adminMacaroon };
+  const metadata = { macaroon: node.macaroon };
   const startMs = cluster.clock.now();
   const answer = await node
     .connect()

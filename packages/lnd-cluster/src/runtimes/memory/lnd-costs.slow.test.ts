@@ -41,7 +41,7 @@ function assertNear(actual: number, expected: number, tolerance: number): void {
 
 function getInfo(cluster: Cluster, name: string): Promise<string> {
   const node = cluster.node(name);
-  const metadata = { macaroon: node.adminMacaroon };
+  const metadata = { macaroon: node.macaroon };
   return node
     .connect()
     .unary(lnd.lightning.methods.GetInfo, {}, { metadata })

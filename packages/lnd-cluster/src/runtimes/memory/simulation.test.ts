@@ -88,7 +88,7 @@ test("an invoice added over the network on the old leader is there on the new on
   await using cluster = await simulate();
   await cluster.time.advance(2 * second);
   const [first, next] = [cluster.node("lnd-1"), cluster.node("lnd-2")];
-  const metadata = { macaroon: first.adminMacaroon };
+  const metadata = { macaroon: first.macaroon };
   const { AddInvoice, LookupInvoice } = lightning.methods;
   const client = first.connect();
   const { r_hash } = await cluster.finish(
@@ -140,7 +140,7 @@ test("a node's --sim flags apply until the setting is changed", async () => {
   assert.equal(node.state, "RPC_ACTIVE");
   await cluster.time.advance(20 * second);
   assert.equal(node.state, "SERVER_ACTIVE");
-  node.turn({ stateDelayMs: {} });
+  node.override({ stateDelayMs: {} });
   await cluster.finish(node.restart());
   await cluster.time.advance(5 * second);
   assert.equal(node.state, "SERVER_ACTIVE");

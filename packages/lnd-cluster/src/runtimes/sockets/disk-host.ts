@@ -15,8 +15,8 @@ export abstract class DiskHost {
     return readFileSync(path);
   }
 
-  connect(node: Pick<CreateWalletOptions, "rpcAddress" | "tlsCertPath">): RpcClient {
-    return createRpcClient(node.rpcAddress, { ca: readFileSync(node.tlsCertPath) });
+  connect(node: Pick<CreateWalletOptions, "rpcAddress" | "certPath">): RpcClient {
+    return createRpcClient(node.rpcAddress, { ca: readFileSync(node.certPath) });
   }
 
   async createWallet(node: CreateWalletOptions): Promise<void> {

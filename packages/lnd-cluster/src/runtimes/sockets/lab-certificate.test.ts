@@ -95,7 +95,7 @@ test("--tlscertpath and --tlskeypath have their effect on a node of a lab", posi
     startsNodes: false,
     lndFlags: (index) => (index === 0 ? own : []),
   });
-  const paths = cluster.nodes.map(({ tlsCertPath }) => tlsCertPath);
+  const paths = cluster.nodes.map(({ certPath }) => certPath);
   await cluster.stop();
   assert.deepEqual(paths, [join(folder, "own.cert"), join(folder, "lnd-2", "tls.cert")]);
 });

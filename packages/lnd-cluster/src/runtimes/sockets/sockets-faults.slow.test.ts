@@ -182,7 +182,7 @@ test("an error of etcd's own reaches the nodes, as often as configured", { timeo
 });
 
 test("what this cluster does not have is refused by name", { timeout }, async () => {
-  const refused = (spec: Parameters<Cluster["inject"]>[0], message: RegExp) =>
+  const refused = (spec: Parameters<Cluster["fault"]>[0], message: RegExp) =>
     assert.rejects(cluster.fault(spec), { name: /FaultError|NodeStateError/, message });
   await refused(
     { kind: "blackhole", link: "lnd-9:etcd" },

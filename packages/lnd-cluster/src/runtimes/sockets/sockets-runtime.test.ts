@@ -4,12 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { createScaledClock, createSeededRandom, createVirtualClock } from "@leaderlab/clock";
-import { createRealClock } from "@leaderlab/clock/real";
-import { createLightningNetwork } from "@leaderlab/lnd-sim";
-import * as lnd from "@leaderlab/proto/lnd";
+import type { CallableNode } from "@leaderlab/lnd-sim";
 import { createRecordingTimeControl } from "../../cluster/recorded-time-control.ts";
-import { callNode } from "../../lightning/call-node.ts";
-import { type Peer, startPeer } from "../../lightning/peer.ts";
 import { watchPayments } from "../../lightning/watch-payments.ts";
 import { LinkRegistry } from "../../links/link-registry.ts";
 import { createTimeline } from "../../timeline/timeline.ts";
@@ -22,7 +18,6 @@ const posixOnly = {
   skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
 };
 
-const timeout = 120_000;
 const folder = mkdtempSync(join(tmpdir(), "leaderlab-runtime-"));
 after(() => rmSync(folder, { recursive: true }));
 const random = createSeededRandom(1);
@@ -214,28 +209,6 @@ test("a program's link needs a usable name that is free, and 100 programs can ha
   assert.equal(registry.names.length, 100);
 });
 
-test("a peer serves under its name, and ends without leaving a timer, although its time is stopped", {
-  timeout,
-}, async () => {
-  const clock = createScaledClock(createRealClock());
-  const options = { clock, random, folder, lightning: createLightningNetwork() };
-  await assert.rejects(startPeer({ ...options, flags: ["--no-such-flag"] }), /no-such-flag/);
-  const peer = await startPeer(options);
-  clock.setSpeed(0);
-  try {
-    const { GetInfo } = lnd.lightning.methods;
-    const { alias } = await callNode(peer, (client, settings) =>
-      client.unary(GetInfo, {}, settings),
-    );
-    assert.equal(alias, "alice");
-    for (const address of [peer.rpcAddress, peer.restAddress])
-      assert.match(address, /^127\.0\.0\.1:\d{4,5}$/);
-  } finally {
-    await peer.stop();
-  }
-  assert.equal(await clock.step(), false);
-});
-
 test("a peer's payment is recorded from its first attempt in flight to its end, if it was wanted", async () => {
   const inFlight = (payment_hash: string, to: string, status = "IN_FLIGHT") => ({
     payment_hash,
@@ -267,7 +240,7 @@ test("a peer's payment is recorded from its first attempt in flight to its end, 
     },
   };
   const timeline = createTimeline(createVirtualClock());
-  const peer = { name: "bob", connect: () => client } as unknown as Peer;
+  const peer = { name: "bob", connect: () => client } as unknown as CallableNode;
   await watchPayments(timeline, [peer], () => timeline.events.length < 2);
   assert.deepEqual(
     timeline.events.map((event) => Object.values(event).slice(0, -3).join(" ")),

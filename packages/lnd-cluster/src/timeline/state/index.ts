@@ -2,7 +2,7 @@
  * Reconstructs a cluster's state at any point of its timeline, from the events alone.
  *
  * @example
- * const state = stateAt(parseTimeline(text, "run.jsonl").events, 30_000);
+ * const state = new StateHistory(parseTimeline(text, "run.jsonl").events).at(30_000);
  */
 
 export type { WalletState } from "@leaderlab/lnd-sim";
@@ -69,4 +69,4 @@ export {
   roleNames,
 } from "./node-role.ts";
 export { measureService, type Outage, ServiceMeter } from "./service-meter.ts";
-export { StateHistory, stateAt } from "./state-history.ts";
+export { StateHistory } from "./state-history.ts";

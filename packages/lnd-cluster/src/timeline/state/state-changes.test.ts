@@ -5,7 +5,7 @@ import { initialState, nextState, placeOf } from "./cluster-state.ts";
 import { HarmMeter, worstHarm } from "./harm.ts";
 import { leadingMember } from "./member-state.ts";
 import { measureService } from "./service-meter.ts";
-import { StateHistory, stateAt } from "./state-history.ts";
+import { StateHistory } from "./state-history.ts";
 
 /** Events a second apart, from 0 on. */
 const placed = (bodies: readonly EventBody[]): TimelineEvent[] =>
@@ -126,7 +126,7 @@ test("a moment includes the events at that time, around every checkpoint", () =>
   const history = new StateHistory(events, ["z"]);
   for (const count of [0, 1, 199, 200, 201, 400, 401])
     assert.equal(history.after(count).seq, count);
-  assert.deepEqual([stateAt(events, 999).seq, stateAt(events, 1000).seq], [1, 2]);
+  assert.deepEqual([history.at(999).seq, history.at(1000).seq], [1, 2]);
   assert.equal(history.last.nodes[0]?.name, "z");
 });
 

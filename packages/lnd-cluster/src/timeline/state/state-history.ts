@@ -61,8 +61,3 @@ export class StateHistory {
     return this.after(this.countUntil(atMs));
   }
 }
-
-/** Returns a cluster's state at `atMs`, derived from its events. */
-export function stateAt(events: readonly TimelineEvent[], atMs: number): ClusterState {
-  return new StateHistory(events).at(atMs);
-}

@@ -23,7 +23,7 @@ export function createChainOperations(
     new LabNetwork(requireLedger(), () =>
       directory.deps.nodes().map((node) => ({
         name: node.name,
-        adminMacaroon: readMacaroon(node),
+        macaroon: readMacaroon(node),
         connect: () => node.connect(),
       })),
     );

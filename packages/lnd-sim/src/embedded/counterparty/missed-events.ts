@@ -1,8 +1,8 @@
+import { poll } from "@leaderlab/clock";
 import { baseGraceMs, type DeliveryReport } from "@leaderlab/lnd-lightning";
 import { escapeReport } from "../status/escape-report.ts";
 import { CounterpartyError } from "./errors.ts";
-import type { NodeDirectory } from "./node-directory.ts";
-import { waitUntil } from "./wait-until.ts";
+import { type NodeDirectory, pollIntervalMs } from "./node-directory.ts";
 
 const emptyReport: DeliveryReport = {
   missed: [],
@@ -27,10 +27,13 @@ export async function waitForDeliveries(
     const message = `the lab has no record of what ${appNode.name} has sent; use simulated nodes, and remove history: false`;
     throw new CounterpartyError("conflict", message);
   }
+  const { timeoutClock } = directory.deps;
+  const options = { intervalMs: pollIntervalMs, signal };
   // A payment may be about to end, such as one that the new leader has yet to resume.
-  await waitUntil(directory.deps, () => log.unresolvedCount === 0, signal, baseGraceMs);
+  await poll(timeoutClock, () => log.unresolvedCount === 0, { ...options, timeoutMs: baseGraceMs });
   // Later changes are not waited for, because a busy app always has some.
   const changes = new Set(log.pending);
-  await waitUntil(directory.deps, () => !log.pending.some((change) => changes.has(change)), signal);
+  const isCaughtUp = () => !log.pending.some((change) => changes.has(change));
+  await poll(timeoutClock, isCaughtUp, { ...options, timeoutMs: Number.POSITIVE_INFINITY });
   return escapeReport(log.report());
 }

@@ -38,7 +38,7 @@ export interface CounterpartyDeps {
   /** The clock by which invoices expire. */
   readonly clock: Pick<Clock, "unixNow">;
   /** The clock for timeouts. Pausing or speeding up the lab must not affect it. */
-  readonly timeoutClock: Pick<Clock, "setTimer">;
+  readonly timeoutClock: Clock;
   /** Aborts when the lab stops. */
   readonly signal: AbortSignal;
   /** Says how to start a lab that has a chain. */
@@ -56,6 +56,9 @@ export interface CounterpartyDeps {
   /** Awaits an operation. A simulated lab advances its clock until the operation settles. */
   finish?<T>(work: Promise<T>, operation?: string): Promise<T>;
 }
+
+/** How often a wait checks its condition, in milliseconds. */
+export const pollIntervalMs = 20;
 
 /** How long an operation may take, in milliseconds. */
 export const timeoutMs = 30_000;
@@ -145,7 +148,7 @@ export class NodeDirectory {
 /** Returns a node's admin macaroon, or an empty string if it runs with `--no-macaroons`. */
 export function readMacaroon(node: CallableNode): string {
   try {
-    return node.adminMacaroon;
+    return node.macaroon;
   } catch {
     return "";
   }

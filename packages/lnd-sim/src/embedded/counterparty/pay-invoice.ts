@@ -1,3 +1,4 @@
+import { poll } from "@leaderlab/clock";
 import type { Ledger } from "@leaderlab/ledger";
 import { allowsDirectPayments } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
@@ -5,11 +6,10 @@ import { invalidArgument, maxSatoshis, requireInteger } from "./arguments.ts";
 import type { Payment, PayOptions } from "./counterparty.ts";
 import { CounterpartyError, PaymentError } from "./errors.ts";
 import { checkAmount, explainInvoice, outboundMsat } from "./explain-failure.ts";
-import type { CounterpartyNode, NodeDirectory } from "./node-directory.ts";
+import { type CounterpartyNode, type NodeDirectory, pollIntervalMs } from "./node-directory.ts";
 import { findInvoice, type ParsedInvoice, parseInvoice } from "./read-invoice.ts";
 import { findStuckPayments } from "./release-payment.ts";
 import { payeeStopped, type Settlement, sendPayment } from "./send-payment.ts";
-import { waitUntil } from "./wait-until.ts";
 
 /** Implements `Counterparty.pay`. `signal` aborts when the operation times out or has ended. */
 export async function pay(
@@ -71,23 +71,23 @@ export async function pay(
   };
 }
 
-function waitUntilReady(
+async function waitUntilReady(
   invoice: ParsedInvoice,
   directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<void> {
   const predicate = () => isReady(invoice, directory, signal);
-  return (
-    directory.deps.waitForNodes?.(predicate, signal) ??
-    waitUntil(
-      directory.deps,
-      async () => {
-        for (const node of directory.deps.nodes()) await node.waitUntilStarted?.(signal);
-        return predicate();
-      },
-      signal,
-    )
-  );
+  const { deps } = directory;
+  if (deps.waitForNodes) return deps.waitForNodes(predicate, signal);
+  const isReadyOnceStarted = async () => {
+    for (const node of deps.nodes()) await node.waitUntilStarted?.(signal);
+    return predicate();
+  };
+  await poll(deps.timeoutClock, isReadyOnceStarted, {
+    timeoutMs: Number.POSITIVE_INFINITY,
+    intervalMs: pollIntervalMs,
+    signal,
+  });
 }
 
 /** Whether the app's node serves, and the payee too if it is in this lab. */

@@ -1,5 +1,0 @@
-/** Aliases for names that earlier releases exported. */
-export type {
-  /** @deprecated Use `ObservedLeader`. */
-  ObservedLeader as LeaderNews,
-} from "./observe-leader.ts";
