@@ -41,5 +41,7 @@ test("a peer serves with its own flags, and ends without leaving a timer, althou
     for (const address of [peer.rpcAddress, peer.restAddress])
       assert.match(address, /^127\.0\.0\.1:\d{4,5}$/);
   }
+  // A cluster resumes its clock when it stops.
+  clock.setSpeed(0);
   assert.equal(await clock.step(), false);
 });
