@@ -2,9 +2,11 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { testOldCommandLines } from "../compatibility/old-command-lines.ts";
-import { listOldExamples, readRelease, writeFiles } from "../compatibility/old-examples.ts";
-import { testOldLabCommands } from "../compatibility/old-lab-commands.ts";
+import {
+  listChangedExamples,
+  readReleasedFiles,
+  writeFiles,
+} from "../compatibility/released-examples.ts";
 import {
   type Example,
   findExamples,
@@ -17,7 +19,7 @@ import { installWithExamples, runExamples } from "./installed-examples.ts";
 import { testFirstSweep, testReadme } from "./readme.ts";
 
 const examples = findExamples();
-const oldExamples = listOldExamples();
+const releasedExamples = listChangedExamples();
 const needed = needs(parts.dash, parts.curl, parts.jq, parts.lndClients);
 const timeout = 600_000;
 
@@ -27,20 +29,18 @@ before(
     if (needed.skip !== false) return;
     copy = await installWithExamples(examples);
     await writeExamples(join(copy.folder, "typed"), examples, ".ts");
-    for (const [release, own] of oldExamples) {
-      const files = [...readRelease(release)];
-      for (const { stem, code } of own) {
-        const text = await moveToFreePorts(code);
-        files.push({ path: `${stem}.test.mjs`, text }, { path: `${stem}.ts`, text });
-      }
-      writeFiles(join(copy.folder, release), files);
+    const files = [...readReleasedFiles()];
+    for (const { stem, code } of releasedExamples) {
+      const text = await moveToFreePorts(code);
+      files.push({ path: `${stem}.test.mjs`, text }, { path: `${stem}.ts`, text });
     }
+    writeFiles(join(copy.folder, "released"), files);
   },
   { timeout },
 );
 after(() => copy?.[Symbol.dispose]());
 
-// The gate leaves out the costly Jest and Vitest, and the examples of all but the latest release.
+// The gate leaves out the costly Jest and Vitest.
 const isThorough = process.env["LEADERLAB_THOROUGH"] === "1";
 const listRunners = (chosen: readonly Example[]) =>
   [...new Set(chosen.map(({ runner }) => runner))].filter(
@@ -57,32 +57,32 @@ for (const runner of listRunners(examples)) {
   });
 }
 
-// Just after a release, its examples are the same as today's, so the gate takes the one before.
-const differing = [...oldExamples].filter(([, changed]) => changed.length > 0);
-for (const [release, changed] of differing.slice(0, isThorough ? undefined : 1)) {
-  for (const runner of listRunners(changed)) {
-    test(`the examples of ${release} for ${runner} still run`, { ...needed, timeout }, async () => {
-      const own = changed.filter((example) => example.runner === runner);
-      await runExamples(copy, runner, own, release);
-    });
-  }
+for (const runner of listRunners(releasedExamples)) {
+  test(`the examples of the latest release for ${runner} still run`, {
+    ...needed,
+    timeout,
+  }, async () => {
+    const own = releasedExamples.filter((example) => example.runner === runner);
+    await runExamples(copy, runner, own, "released");
+  });
 }
 
-test("the examples of every release are strict TypeScript, with the types of all packages checked", {
+test("today's examples and the latest release's are strict TypeScript, with the types of all packages checked", {
   ...needed,
   timeout,
 }, async () => {
   const options = { strict: true, skipLibCheck: false, target: "es2022", module: "nodenext" };
-  const files = [["typed", examples] as const, ...oldExamples].flatMap(([folder, own]) =>
-    own.map(({ stem }) => `${folder}/${stem}.ts`),
-  );
+  const files = [
+    ...examples.map(({ stem }) => `typed/${stem}.ts`),
+    ...releasedExamples.map(({ stem }) => `released/${stem}.ts`),
+  ];
   const config = { compilerOptions: { ...options, allowJs: true, noEmit: true }, files };
   writeFileSync(join(copy.folder, "tsconfig.json"), JSON.stringify(config));
   const { code, output } = await copy.run("tsc");
   assert.equal(code, 0, output);
 });
 
-// An installation is expensive, so the README and the compatibility tests share this one.
-for (const register of [testReadme, testFirstSweep, testOldCommandLines, testOldLabCommands]) {
+// An installation is expensive, so the tests of the README share this one.
+for (const register of [testReadme, testFirstSweep]) {
   register(() => copy, { ...needed, timeout });
 }

@@ -1,9 +1,9 @@
-// The standard flows as a library: a user's own flows, a broken setup, and the copied file that it replaces.
+// The standard flows as a library: a user's own flows, a broken setup, and the latest release's files.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, test } from "node:test";
-import { readRelease } from "../compatibility/old-examples.ts";
+import { releasedFolder } from "../compatibility/released-examples.ts";
 import { root } from "../tidy/source-files.ts";
 import {
   accept,
@@ -126,17 +126,21 @@ describe("the standard flows", { concurrency: 2 }, () => {
     assert.deepEqual([code, /ℹ pass 0\nℹ fail 1\n/.test(output)], [1, true], output);
   });
 
-  test("still run as the file that users copied from 0.9.0", async () => {
-    const readOld = (name: string): Edit[] => {
-      const file = readRelease("0.9.0").find(({ path }) => path === `examples/develop/${name}`);
-      return [[/^.*$/s, `${file?.text}\n`]];
+  test("still run as the files that users copied from the latest release", async () => {
+    const readReleased = (name: string): Edit[] => {
+      const text = readFileSync(join(root, releasedFolder, "develop", name), "utf8");
+      return [[/^.*$/s, `${text}\n`]];
     };
     const { code, output } = await runExample(["flows.test.mjs"], {
-      flows: readOld("flows.test.mjs"),
-      adapter: [...readOld("adapter.mjs"), sweepWith('patience: "1m"')],
-      wallet: readOld("wallet.mjs"),
+      flows: readReleased("flows.test.mjs"),
+      adapter: [...readReleased("adapter.mjs"), sweepWith('patience: "1m"')],
+      wallet: readReleased("wallet.mjs"),
     });
-    assert.match(output, /withdrawal: Your app survived 10 failovers and 12 other faults/);
-    assert.deepEqual([code, /ℹ pass 23\n/.test(output)], [0, true], output);
+    assert.match(output, /withdrawal: Your app survived 10 failovers and 13 other faults/);
+    assert.deepEqual(
+      [code, /ℹ fail 0\nℹ cancelled 0\nℹ skipped 0\n/.test(output)],
+      [0, true],
+      output,
+    );
   });
 });

@@ -23,7 +23,7 @@ import { type Booking, initialMsat, WalletProcess } from "./wallet-process.ts";
 
 /** The control, which sends each payment with `cancelable` and a deadline of 2 s. */
 const cancelableScript = fileURLToPath(
-  new URL("../../data/examples/0.7.0/develop/wallet.mjs", import.meta.url),
+  new URL("../../data/cancelable-wallet.mjs", import.meta.url),
 );
 
 /** One withdrawal in a recording. README.md explains the fields. */
