@@ -12,6 +12,8 @@ import { createRpcClient } from "@leaderlab/rpc/client";
 import { runAt } from "../../apps/cli/src/testing/fake-terminal.ts";
 import { readLink } from "../../apps/page/src/run-link.ts";
 import { describeApi } from "../../packages/lab/src/api/openapi/describe-api.ts";
+import { leaderlab } from "../harness/leaderlab.ts";
+import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import {
   missingFields,
@@ -20,6 +22,7 @@ import {
   readStored,
   storedPath,
 } from "./older-versions.ts";
+import { dropNewFields } from "./stored-answers.ts";
 
 test("an etcd snapshot and a dump of 0.1.0 open without loss", async () => {
   using copies = temporaryFolder();
@@ -104,10 +107,19 @@ const timelines = {
   "0.2.0": ["timelines/up.jsonl", "timelines/race.jsonl"],
   "0.3.0": ["up.jsonl"],
   "0.5.0": ["lab.jsonl"],
+  "0.10.0": ["timelines/up.jsonl", "timelines/scenario.jsonl"],
 };
 for (const { version, name } of files(timelines)) {
   test(`the timeline ${name} of ${version} is read`, () => {
     assert.ok(parseTimeline(readStored(version, name), name).events.length > 5);
+  });
+}
+
+for (const { file, at, state } of JSON.parse(readStored("0.10.0", "timelines/states.json"))) {
+  test(`the timeline ${file} of 0.10.0 shows the same state at ${at}`, async () => {
+    const path = storedPath("0.10.0", `timelines/${file}`);
+    const { stdout } = await runAt(["replay", "--json", "--at", at, path]);
+    assert.deepEqual(dropNewFields(JSON.parse(stdout), state), state);
   });
 }
 
@@ -145,6 +157,28 @@ for (const { version, name } of files({
   });
 }
 
+// The first three differ only in their version and time limit, so a misread version changes the verdict.
+for (const [name, status, code] of [
+  ["version-1.yaml", "pass", 0],
+  ["version-2.yaml", "pass", 0],
+  ["version-2-fails.yaml", "fail", 1],
+  ["no-channel.yaml", "pass", 0],
+] as const) {
+  test(`the scenario ${name} of 0.10.0 keeps its verdict`, async () => {
+    const path = storedPath("0.10.0", `scenarios/${name}`);
+    const { ending, stdout } = await runAt(["scenario", "run", path, "--json"]);
+    const result = JSON.parse(stdout.trimEnd().split("\n").at(-1) ?? "");
+    assert.deepEqual([result.status, ending], [status, { code }], stdout);
+  });
+}
+
+test("a scenario of 0.10.0 without a version is played", async () => {
+  const path = storedPath("0.10.0", "scenarios/no-version.yaml");
+  const { ending, seen } = await runAt(["scenario", "run", path]);
+  // Its verdict depends on the default startup time, which a release may correct.
+  assert.ok("code" in ending && [0, 1].includes(ending.code), seen);
+});
+
 test("a network and shared links of bfb3d79 parse without loss", () => {
   const { peers, channels, mineEveryMs } = readNetworkPlan(
     readStored("bfb3d79", "network.yaml"),
@@ -179,24 +213,16 @@ test("reports have every field that they had", async () => {
   const reports = [
     ["0.1.0", "reports/check-lint.json", "check", "--lint-only", "--format=json", probe],
     ["0.1.0", "reports/timing.json", "timing", "--json", "--simulate=2"],
-    ["0.1.0", "reports/sim-summary.json", "sim", "--json", "--seed=7", "--hours=0.2", "--nodes=3"],
-    ["bfb3d79", "sim-summary.json", "sim", "--json", "--seed=11", "--hours=0.1", "--nodes=3"],
-    [
-      "425fbad",
-      "reports/sim-summary.json",
-      "sim",
-      "--json",
-      "--seed=11",
-      "--hours=0.1",
-      "--nodes=3",
-    ],
+    ["0.1.0", "reports/sim-summary.json", "sim", "--json", "--seed=7", "--for=12m", "--nodes=3"],
+    ["bfb3d79", "sim-summary.json", "sim", "--json", "--seed=11", "--for=6m", "--nodes=3"],
+    ["425fbad", "reports/sim-summary.json", "sim", "--json", "--seed=11", "--for=6m", "--nodes=3"],
     [
       "21be8df7",
       "reports/sim-summary.json",
       "sim",
       "--json",
       "--seed=17",
-      "--hours=0.05",
+      "--for=3m",
       "--nodes=3",
       "--etcd-members=3",
     ],
@@ -221,6 +247,23 @@ test("reports have every field that they had", async () => {
     assert.deepEqual(missing, [], `${name} of ${version}`);
   }
 });
+
+test(
+  "the report on a probe that was run has every field that it had",
+  needs(parts.dash),
+  async () => {
+    using folder = temporaryFolder();
+    const path = join(folder.path, "report.json");
+    const flags = ["--timeout=60s", "--format=json", `--output=${path}`];
+    await using check = leaderlab(["check", ...flags, storedPath("425fbad", "reports/probe.sh")]);
+    assert.equal((await check.ended).code, 1, check.output);
+    const report = JSON.parse(readFileSync(path, "utf8"));
+    for (const version of ["425fbad", "21be8df7"] as const) {
+      const then = JSON.parse(readStored(version, "reports/check.json"));
+      assert.deepEqual(missingFields(then, report), [], version);
+    }
+  },
+);
 
 test("the phases of a scenario have every field that they had at 21be8df7", async () => {
   const { stdout } = await runAt(["scenario", "run", "killed-leader", "--phases=2", "--json"]);

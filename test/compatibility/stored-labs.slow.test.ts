@@ -100,6 +100,12 @@ test(
     await assertIntact(lab);
     const snapshot = JSON.parse(readStored("21be8df7", "api-snapshot.json"));
     assert.deepEqual(missingFields(snapshot, await get(lab, "snapshot")), []);
+    const storedChannels = JSON.parse(readStored("425fbad", "timelines/api-channels.json"));
+    assert.deepEqual(missingFields(storedChannels, await get(lab, "channels")), []);
+    const [{ request: _request, response: _response, ...call }] = JSON.parse(
+      readStored("21be8df7", "api-calls.json"),
+    );
+    assert.deepEqual(missingFields([call], await get(lab, "calls")), []);
     await callBitcoind(lab, "loadwallet", ["cold"]);
     assert.equal(await callBitcoind(lab, "getbalance", [], "/wallet/cold"), 0.25);
 

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
+import { missingFields, readStored } from "../compatibility/older-versions.ts";
 import { contentOf } from "../harness/await-file.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
@@ -78,6 +79,16 @@ test("etcd keeps its state and its port when it is stopped and started", async (
   await assert.rejects(lab.call("kv/range", { key: "YQ==" }));
   await lab.run("etcd-start");
   assert.equal((await lab.call("kv/range", { key: "YQ==" })).kvs[0].value, "Yg==");
+});
+
+test("keys and leases are listed with every field that they had", async () => {
+  await using lab = await startControlled([]);
+  const { ID } = await lab.call("lease/grant", { TTL: 60 });
+  await lab.call("kv/put", { key: "YQ==", value: "Yg==", lease: ID });
+  for (const route of ["keys", "leases"]) {
+    const stored = JSON.parse(readStored("425fbad", `etcd-members/api-${route}.json`));
+    assert.deepEqual(missingFields(stored, await lab.get(`etcd/${route}`)), [], route);
+  }
 });
 
 test("members are killed and started by name", async () => {

@@ -92,8 +92,10 @@ test("the JSON report has the outcome of each call, and every field that 425fbad
       replacement: "routerrpc.Router.SendPaymentV2",
     },
   ]);
-  const stored = JSON.parse(readStored("425fbad", "reports/upgrade.json"));
-  assert.deepEqual(missingFields(stored, report), []);
+  for (const version of ["425fbad", "21be8df7"] as const) {
+    const stored = JSON.parse(readStored(version, "reports/upgrade.json"));
+    assert.deepEqual(missingFields(stored, report), [], version);
+  }
 });
 
 test("calls that set up a network, and calls to a node of another version, are not evidence", () => {
