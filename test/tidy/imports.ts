@@ -188,6 +188,10 @@ export const npmHomes: { readonly [name: string]: RegExp } = {
   "@peculiar/x509": /^packages\/rpc\/src\/certificate\.ts$/,
   ws: /^packages\/(rpc\/src\/gateway\/web-socket-gateway|check\/src\/harness\/proxies\/app-client)\.ts$|\.test\.ts$|^test\//,
   yaml: /^packages\/(etcd-server\/src\/command\/config\/read-yaml|lnd-cluster\/src\/formats\/read-document|experiments\/src\/timing\/worst-run-file|check\/src\/model\/files\/yaml-document)\.ts$|\/scenario-schema\.test\.ts$|^apps\/page\/src\/your-cluster\/judge-probe\.ts$|^test\//,
+  "@exodus/bytes":
+    /^packages\/(files\/src\/text|check\/src\/model\/files\/source-of)\.ts$|^apps\/page\/src\/worker\/simulation\.ts$/,
+  "fast-string-width": /^packages\/options\/src\/wrap-text\.ts$/,
+  picomatch: /^packages\/check\/src\/formats\/proxies\/includes\/find-files\.ts$/,
   jose: /^packages\/etcd-server\/src\/api\/auth\/jwt-tokens\.ts$/,
   bcryptjs: /^packages\/etcd-server\/src\/api\/auth\/bcrypt-passwords\.ts$/,
   etcd3: /^packages\/election\/src\/etcd3-connection\.ts$|^test\//,
