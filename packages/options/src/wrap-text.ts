@@ -1,3 +1,5 @@
+import stringWidth from "fast-string-width";
+
 /** Matches the start of a shell command in a message. */
 const commandStart =
   /\(?(?:(?:npx --no )?leaderlab [a-z]|timeout \d+ [a-z]{4}|helm (?:template|dependency)|lncli (?:state|getinfo) [|>]|(?:lncli|curl|wget|grpcurl|grep|jq) -)\S*/;
@@ -13,14 +15,9 @@ const unbreakable = new RegExp(
   "g",
 );
 
-/** Emoji, and the main East Asian blocks, take two columns. */
-const wideCharacter = /[\p{Emoji_Presentation}\u2e80-\ua4cf\uac00-\ud7a3\uff01-\uff60]/gu;
-
-/** Returns the number of terminal columns that a text takes. */
+/** Returns the number of terminal columns that a text takes. A tab counts as one. */
 export function displayWidth(text: string): number {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: colour codes start with one.
-  const visible = text.replace(/\u001b\[\d+m|\p{Mn}/gu, "");
-  return [...visible.replace(wideCharacter, "  ")].length;
+  return stringWidth(text, { tabWidth: 1 });
 }
 
 /**

@@ -1,3 +1,4 @@
+import picomatch from "picomatch/posix.js";
 import { cleanPath } from "../../../model/route/file-mount.ts";
 import type { ScriptText } from "../../../model/scripts/script-text.ts";
 
@@ -49,18 +50,18 @@ export function findFiles(
   return [...new Set(paths)].sort();
 }
 
-/** Filters names as glob(3) does, where a wildcard does not match a leading dot. */
+/** Turns off what picomatch adds to glob(3), in which a wildcard does not match a leading dot. */
+const globOptions = {
+  nobrace: true,
+  noextglob: true,
+  noglobstar: true,
+  nonegate: true,
+  literalBrackets: false,
+  posix: true,
+};
+
 function matchNames(glob: string, names: readonly string[]): readonly string[] {
-  const source = glob
-    .replace(/[.+$(){}|]/g, "\\$&")
-    .replaceAll("[!", "[^")
-    .replaceAll("?", ".")
-    .replaceAll("*", ".*");
-  try {
-    const pattern = new RegExp(`^${glob.startsWith(".") ? "" : "(?!\\.)"}${source}$`);
-    return names.filter((name) => pattern.test(name));
-  } catch {
-    // A malformed character class matches nothing.
-    return [];
-  }
+  // picomatch has no option that keeps these characters from being a regular expression's.
+  const isMatch = picomatch(glob.replace(/[()|+"]/g, "\\$&"), globOptions);
+  return names.filter((name) => isMatch(name));
 }
