@@ -15,6 +15,7 @@ export {
 } from "./check/fix/fix-file.ts";
 export { judgeFile } from "./check/judge-file.ts";
 export type { LintedFile, LintFileSettings } from "./check/linted-file.ts";
+export { explainEncoding } from "./formats/explain-encoding.ts";
 export { fileKinds } from "./formats/file-kinds.ts";
 export { readConf } from "./formats/manifests/lnd-conf/read-conf.ts";
 export {
@@ -66,6 +67,6 @@ export { SourceError } from "./model/files/source-error.ts";
 export { maxSourceBytes, tooLarge } from "./model/files/source-limit.ts";
 export { sourceOf } from "./model/files/source-of.ts";
 export { SourcePositions } from "./model/files/source-positions.ts";
-export type { SourceText } from "./model/files/source-text.ts";
+export { restoreBom, type SourceText } from "./model/files/source-text.ts";
 export type { Edit, Finding, Notice, Position } from "./model/finding.ts";
 export { visibleText } from "./report/visible-text.ts";

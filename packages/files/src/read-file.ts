@@ -32,6 +32,15 @@ export function readFile(path: string, maxBytes = mib): Buffer {
   return Buffer.concat(chunks);
 }
 
+/** Returns a file's content, or null if it cannot be read. */
+export function tryReadText(path: string, encoding: "utf8" | "hex"): string | null {
+  try {
+    return readFile(path).toString(encoding);
+  } catch {
+    return null;
+  }
+}
+
 /** Reads a file of any size in chunks of up to 1 MiB. */
 export function* readParts(path: string): Generator<Buffer> {
   const stats = statSync(path);

@@ -1,21 +1,19 @@
-import { readFile } from "./read-file.ts";
+import { getBOMEncoding, legacyHookDecode } from "@exodus/bytes/encoding-lite.js";
 
-/** Decodes text according to its byte order mark, or as UTF-8 if it has none. */
-export function decodeText(bytes: Buffer): string {
-  const encoding = !isUtf16(bytes) ? "utf-8" : bytes[0] === 0xff ? "utf-16le" : "utf-16be";
-  return new TextDecoder(encoding).decode(bytes);
+/**
+ * Decodes a file as the WHATWG Encoding Standard does: as UTF-8, or as UTF-16 if its byte order mark
+ * says so. The mark is dropped, and invalid bytes become U+FFFD.
+ */
+export function decodeText(bytes: Uint8Array): string {
+  return legacyHookDecode(bytes);
 }
 
-/** Whether the bytes begin with a byte order mark of UTF-16. */
-export function isUtf16([first, second]: Uint8Array): boolean {
-  return (first === 0xff && second === 0xfe) || (first === 0xfe && second === 0xff);
-}
-
-/** Returns a file's content, or null if it cannot be read. */
-export function tryReadText(path: string, encoding: "utf8" | "hex"): string | null {
-  try {
-    return readFile(path).toString(encoding);
-  } catch {
-    return null;
+/** Like `decodeText`, for a file that is read in chunks. A character may span two chunks. */
+export function* decodeChunks(chunks: Iterable<Uint8Array>): Generator<string> {
+  let decoder: InstanceType<typeof TextDecoder> | undefined;
+  for (const chunk of chunks) {
+    decoder ??= new TextDecoder(getBOMEncoding(chunk) ?? "utf-8");
+    yield decoder.decode(chunk, { stream: true });
   }
+  if (decoder !== undefined) yield decoder.decode();
 }

@@ -37,7 +37,8 @@ test("a text is decoded by its byte order mark", () => {
   assert.equal(decodeText(Buffer.from(`\ufeff${text}`)), text);
   assert.equal(decodeText(Buffer.from(utf16)), text);
   assert.equal(decodeText(Buffer.from(utf16).swap16()), text);
-  assert.throws(() => [...readLines(file(utf16), mib)], /is in UTF-16: save it as UTF-8/);
+  for (const bytes of [Buffer.from(`\ufeff${text}`), utf16, Buffer.from(utf16).swap16()])
+    assert.deepEqual([...readLines(file(bytes), mib)], [text]);
 });
 
 test("a last line of one byte counts, and a line may be exactly as long as its limit", () => {
@@ -57,11 +58,19 @@ test("half a byte order mark is not UTF-16", () => {
   }
 });
 
-test("a blank file in UTF-16 has no lines, so that it is reported as empty", () => {
-  for (const text of ["\ufeff", "\ufeff\r\n"]) {
-    assert.deepEqual([...readLines(file(Buffer.from(text, "utf16le")), mib)], []);
-    assert.deepEqual([...readLines(file(Buffer.from(text, "utf16le").swap16()), mib)], []);
+test("a blank file with a byte order mark has the lines of a blank file without one", () => {
+  for (const text of ["", "\r\n"]) {
+    const lines = [...readLines(file(text), mib)];
+    const utf16 = Buffer.from(`\ufeff${text}`, "utf16le");
+    for (const bytes of [Buffer.from(`\ufeff${text}`), utf16, Buffer.from(utf16).swap16()])
+      assert.deepEqual([...readLines(file(bytes), mib)], lines);
   }
-  const late = Buffer.from(`\ufeff${" ".repeat(2 * mib)}text`, "utf16le");
-  assert.throws(() => [...readLines(file(late), mib)], /is in UTF-16/);
+});
+
+test("a character may span two parts of a file, in UTF-8 and in UTF-16", () => {
+  const line = "⚡🔑".repeat(mib / 2);
+  for (const encoding of ["utf8", "utf16le"] as const) {
+    const path = file(Buffer.from(`\ufeff${line}\nlast`, encoding));
+    assert.deepEqual([...readLines(path, 4 * mib)], [line, "last"]);
+  }
 });

@@ -1,7 +1,7 @@
 import {
+  decodeChunks,
   decodeText,
   FileLimitError,
-  isUtf16,
   readParts,
   readFile as readUpTo,
 } from "@leaderlab/files";
@@ -15,7 +15,16 @@ const tooLargeError = (what: string, maxBytes: number) =>
 
 /** Reads a file, pipe or device. Throws Node's error, or an InputError if it exceeds `maxBytes`. */
 export function readFile(path: string, maxBytes: number): Buffer {
-  return withInputErrors(path, () => readUpTo(path, maxBytes));
+  try {
+    return readUpTo(path, maxBytes);
+  } catch (error) {
+    throw explainLimitError(path, error);
+  }
+}
+
+/** Like `readFile`, but decodes the file as `decodeText` does. */
+export function readTextFile(path: string, maxBytes: number): string {
+  return decodeText(readFile(path, maxBytes));
 }
 
 /** Reads a file that the user named. Throws an InputError if it is unreadable or exceeds `maxBytes`. */
@@ -33,49 +42,29 @@ function explainReadError(path: string, error: unknown): unknown {
   return new InputError(`cannot read ${path}: ${goErrorReason(error)}. Pass a readable file.`);
 }
 
-/** Calls `read`, and converts a FileLimitError into an InputError that names the file. */
-function withInputErrors<T>(path: string, read: () => T): T {
-  try {
-    return read();
-  } catch (error) {
-    throw error instanceof FileLimitError ? new InputError(`${path} is ${error.message}`) : error;
-  }
+/** Converts a FileLimitError into an InputError that names the file, and returns any other error unchanged. */
+function explainLimitError(path: string, error: unknown): unknown {
+  return error instanceof FileLimitError ? new InputError(`${path} is ${error.message}`) : error;
 }
 
 /**
  * Yields the lines of a file of any size without their terminators, holding one line in memory at a
- * time. Throws an InputError if the file is unreadable or UTF-16, or a line exceeds `maxLineBytes`.
+ * time. Throws an InputError if the file is unreadable, or a line exceeds `maxLineLength`.
  */
-export function* readLines(path: string, maxLineBytes: number): Generator<string> {
-  const chunks = readParts(path);
-  let pendingChunks: Buffer[] = [];
-  let bytes = 0;
-  let isFirstChunk = true;
+export function* readLines(path: string, maxLineLength: number): Generator<string> {
+  let line = "";
   try {
-    for (;;) {
-      const { value: chunk, done } = withInputErrors(path, () => chunks.next());
-      if (done) break;
-      if (isFirstChunk && isUtf16(chunk)) {
-        // Saving a blank file in another encoding would not help.
-        if (decodeText(chunk).trim() === "" && chunks.next().done) return;
-        throw new InputError(`${path} is in UTF-16: save it as UTF-8`);
+    for (const text of decodeChunks(readParts(path))) {
+      const [continuation = "", ...nextLines] = text.split("\n");
+      line += continuation;
+      for (const next of nextLines) {
+        yield line;
+        line = next;
       }
-      isFirstChunk = false;
-      let lineStart = 0;
-      for (let end = chunk.indexOf(lineFeed); end >= 0; end = chunk.indexOf(lineFeed, lineStart)) {
-        yield decodeText(Buffer.concat([...pendingChunks, chunk.subarray(lineStart, end)]));
-        [pendingChunks, bytes, lineStart] = [[], 0, end + 1];
-      }
-      pendingChunks.push(chunk.subarray(lineStart));
-      bytes += chunk.length - lineStart;
-      if (bytes > maxLineBytes) throw tooLargeError(`a line of ${path}`, maxLineBytes);
+      if (line.length > maxLineLength) throw tooLargeError(`a line of ${path}`, maxLineLength);
     }
-    if (bytes > 0) yield decodeText(Buffer.concat(pendingChunks));
+    if (line !== "") yield line;
   } catch (error) {
-    throw explainReadError(path, error);
-  } finally {
-    chunks.return(undefined);
+    throw explainReadError(path, explainLimitError(path, error));
   }
 }
-
-const lineFeed = 0x0a;

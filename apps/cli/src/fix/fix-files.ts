@@ -1,3 +1,5 @@
+import { isUtf8 } from "node:buffer";
+import { readFileSync } from "node:fs";
 import {
   createSiblingLister,
   createSiblingReader,
@@ -7,12 +9,14 @@ import {
   readRestApi,
 } from "@leaderlab/check/check";
 import {
+  explainEncoding,
   type Finding,
   type FixedFile,
   isBlank,
   type LintFileSettings,
   type Notice,
   proposeFixes,
+  restoreBom,
   SourceError,
   type SourceText,
   visibleText,
@@ -111,7 +115,10 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
   }
   if (chart?.kind === "template" && source.text.includes("{{")) return refuseChart();
   if (isBlank(source.text)) return reportError(describeEmptyInput(file));
-  if (source.isUtf16 === true) return reportError(`${file} is UTF-16: save it as UTF-8 first`);
+  if (source.bom?.startsWith("utf-16"))
+    return reportError(`${file} is UTF-16: save it as UTF-8 first`);
+  const encodingProblem = explainEncoding(source, options.settings);
+  if (encodingProblem !== undefined) return reportError(encodingProblem);
   const settings = withSiblings(options, file);
   let fixed: FixedFile;
   try {
@@ -131,7 +138,7 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
   if (isWritten) {
     try {
       await validateFix(source, fixed.text, settings, terminal);
-      replaceFile(file, fixed.text);
+      writeFix(source, fixed.text);
     } catch (error) {
       return { ...reportError((error as Error).message), fixed };
     }
@@ -139,6 +146,16 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
   const status = printSummary(file, fixed, terminal);
   printCaveats(file, fixed, options, terminal);
   return { file, status, fixed, isWritten };
+}
+
+/** Replaces a file's text. Throws if that would also change bytes that the fix does not touch. */
+function writeFix(source: SourceText, text: string): void {
+  const { file } = source;
+  if (!isUtf8(readFileSync(file)))
+    throw new Error(
+      `${file} was not changed, because it has invalid bytes: save it as UTF-8 first`,
+    );
+  replaceFile(file, restoreBom(source, text));
 }
 
 /** Throws if the file's proxy refuses the fixed text, and prints a warning if it cannot be asked. */

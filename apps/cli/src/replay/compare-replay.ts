@@ -13,7 +13,7 @@ import { isFileError } from "./is-file-error.ts";
  * The size limit for one line. The longest line is the header, which reaches about 50 MiB for a
  * year-long schedule.
  */
-const maxLineBytes = 256 * 1024 * 1024;
+const maxLineLength = 256 * 1024 * 1024;
 
 /** Reruns a recorded simulation and prints the first event that differs. */
 export async function compareReplay(
@@ -22,7 +22,7 @@ export async function compareReplay(
 ): Promise<ExitStatus> {
   let outcome: ReplayOutcome;
   try {
-    outcome = await replay(readTimeline(readLines(path, maxLineBytes), path), path);
+    outcome = await replay(readTimeline(readLines(path, maxLineLength), path), path);
   } catch (error) {
     throw isFileError(error) ? new InputError(error.message) : error;
   }

@@ -1,9 +1,9 @@
 import { statSync } from "node:fs";
 import { basename } from "node:path";
 import { maxReportBytes, parseReport } from "@leaderlab/experiments/comparison";
-import { decodeText, FileReplacement, isStream } from "@leaderlab/files";
+import { FileReplacement, isStream } from "@leaderlab/files";
 import { InputError } from "../command-line/usage-error.ts";
-import { readFile } from "../files/read-file.ts";
+import { readTextFile } from "../files/read-file.ts";
 
 /** Returns the report's default path: `dir/partition.yaml` gives `partition.report.json`. */
 export function defaultReportPath(source: string): string {
@@ -32,7 +32,7 @@ export function checkReportPath(path: string, scenario: string): void {
 /** Returns the scenario that a report is about, or undefined if the file is not a valid report. */
 function readScenarioName(path: string): string | undefined {
   try {
-    return parseReport(decodeText(readFile(path, maxReportBytes)), path).scenario.name;
+    return parseReport(readTextFile(path, maxReportBytes), path).scenario.name;
   } catch {
     return undefined;
   }

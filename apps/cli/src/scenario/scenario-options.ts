@@ -7,7 +7,6 @@ import {
   ScenarioError,
   scenarioNames,
 } from "@leaderlab/experiments/scenarios";
-import { decodeText } from "@leaderlab/files";
 import { goErrorReason } from "@leaderlab/golang";
 import { parseEtcdEndpoint } from "@leaderlab/lab/options";
 import type { EtcdEndpoint } from "@leaderlab/lnd-cluster";
@@ -24,7 +23,7 @@ import {
 import { didYouMean } from "../command-line/suggestion.ts";
 import { InputError, UsageError } from "../command-line/usage-error.ts";
 import { checkOutput } from "../files/check-output.ts";
-import { readFile } from "../files/read-file.ts";
+import { readTextFile } from "../files/read-file.ts";
 import { versionFlag } from "../lnd/version-flag.ts";
 import { etcdLatencyFlag, saveWorstFlag } from "../timing/search-flags.ts";
 import { type CompareOptions, compareFlags, readCompareOptions } from "./compare-options.ts";
@@ -205,7 +204,7 @@ function loadScenario(name: string): Scenario {
   if (builtInScenario !== undefined) return builtInScenario;
   let text: string;
   try {
-    text = decodeText(readFile(name, maxScenarioBytes));
+    text = readTextFile(name, maxScenarioBytes);
   } catch (error) {
     if (error instanceof InputError) throw error;
     const hint =

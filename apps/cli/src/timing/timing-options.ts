@@ -32,7 +32,7 @@ import {
 } from "../command-line/flag.ts";
 import { InputError, UsageError } from "../command-line/usage-error.ts";
 import { checkOutput } from "../files/check-output.ts";
-import { readFile } from "../files/read-file.ts";
+import { readTextFile } from "../files/read-file.ts";
 import { etcdLatencyFlag, saveWorstFlag } from "./search-flags.ts";
 
 /** A node whose timings are to be computed. */
@@ -374,7 +374,7 @@ function leaderSettings(path: string | undefined, values: Values) {
 
 function readConf(path: string): string {
   try {
-    return readFile(path, maxConfBytes).toString("utf8");
+    return readTextFile(path, maxConfBytes);
   } catch (error) {
     if (error instanceof InputError) throw error;
     throw new InputError(`${goReadError(path, error)}; ${confAdvice}`);

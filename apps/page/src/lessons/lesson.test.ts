@@ -73,7 +73,7 @@ test("a lesson's header lies between its first line and the next ---, and the re
   const { text, seed } = lessonWith({}, "One\n---\nTwo\n");
   assert.deepEqual([text, seed], ["One\n---\nTwo", 1]);
   const header = JSON.stringify(lessonHeader);
-  assert.equal(readLesson(`\uFEFF---\r${header}\r---`, "x").lesson, "small");
+  assert.equal(readLesson(`---\r${header}\r---`, "x").lesson, "small");
   for (const file of [`Text\n${header}\n---`, `---\n${header}\n`]) {
     assert.throws(() => readLesson(file, "x"), { name: "ScenarioError" });
   }

@@ -225,7 +225,7 @@ export type Task = LessonHeader["task"];
  * of each error.
  */
 export function readLesson(text: string, name: string): Lesson {
-  const lines = text.replace(/^\uFEFF/, "").split(/\r\n|\n|\r/);
+  const lines = text.split(/\r\n|\n|\r/);
   const end = lines.indexOf("---", 1);
   // Replace the opening `---` with a comment, so that line numbers match the file's.
   const header = lines[0] === "---" && end > 0 ? ["#", ...lines.slice(1, end)] : [];

@@ -91,6 +91,13 @@ test("a timeline file is delivered in batches of 1000 events", async () => {
   assert.deepEqual(await Promise.all([0, 1000, 1001].map(lengthFrom)), [1000, 1, 0]);
 });
 
+test("a timeline file may have a byte order mark, and may be UTF-16", async () => {
+  for (const encoding of ["utf8", "utf16le"] as const) {
+    const file = new Blob([Buffer.from(`\ufeff${timelineFile([invoiceAdded])}`, encoding)]);
+    assert.equal((await startSimulation()({ ask: "timeline", file, name: "x" })).count, 1);
+  }
+});
+
 test("a timeline's header gives the TTL under either of its names", () => {
   for (const [options, ttlMs] of [
     [{ sessionTtlSeconds: 3, ttlSeconds: 9 }, 3000],

@@ -1,3 +1,4 @@
+import { legacyHookDecode } from "@exodus/bytes/encoding-lite.js";
 import type { ScenarioRun } from "@leaderlab/experiments/memory";
 import { applyCustomSettings } from "../lessons/custom-settings.ts";
 import { changeScenario } from "../lessons/lesson.ts";
@@ -42,7 +43,10 @@ export class Simulation {
       case "probe":
         return (await import("@leaderlab/check/shell")).runProbeIn(request.state, request.command);
       case "timeline":
-        return this.#timeline.read(await request.file.text(), request.name);
+        return this.#timeline.read(
+          legacyHookDecode(await request.file.arrayBuffer()),
+          request.name,
+        );
       case "reviewCluster":
         return readForm(request.form).catch((error) => {
           if (error instanceof FieldError) return error.refusal;

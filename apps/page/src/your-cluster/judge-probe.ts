@@ -22,7 +22,7 @@ export function isImageError({ rule, severity }: Pick<Finding, "rule" | "severit
 
 /** Matches a line that starts with a probe's key. Matching across lines would take quadratic time. */
 const yamlPattern =
-  /^[\uFEFF \t{-]*"?(\w+(Probe|Seconds|Threshold)|exec|command|httpGet|tcpSocket|grpc|apiVersion|containers|healthcheck)"?[ \t]*:/m;
+  /^[ \t{-]*"?(\w+(Probe|Seconds|Threshold)|exec|command|httpGet|tcpSocket|grpc|apiVersion|containers|healthcheck)"?[ \t]*:/m;
 
 /** lnd's default ports, by the names that charts commonly give them. */
 const ports = Object.entries({
@@ -65,7 +65,7 @@ async function check(text: string): Promise<ProbeVerdict> {
 function toValues(text: string): string {
   let document: Record<string, unknown>;
   try {
-    document = Object(parse(text.replace(/^\uFEFF/, ""), { logLevel: "error" }));
+    document = Object(parse(text, { logLevel: "error" }));
   } catch (error) {
     const [reason] = (error as Error).message.split(/:?\n/);
     throw new Error(`This isn't valid YAML: ${reason}.`);

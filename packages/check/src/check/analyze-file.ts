@@ -1,6 +1,5 @@
 import { detectFileKind, readsYaml } from "../formats/file-kinds.ts";
 import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
-import { SourceError } from "../model/files/source-error.ts";
 import { assertSizeLimit, maxPlainChars } from "../model/files/source-limit.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import { type Finding, isSamePosition, type Notice } from "../model/finding.ts";
@@ -23,11 +22,6 @@ export async function analyzeFile(
   settings: LintFileSettings,
 ): Promise<AnalyzedFile> {
   const kind = detectFileKind(source, settings.kind);
-  if (source.isUtf16 === true && !readsYaml(kind)) {
-    throw new SourceError(
-      `${source.file} is UTF-16, which no program reads as a ${kind.name} file: save it as UTF-8`,
-    );
-  }
   if (!readsYaml(kind)) assertSizeLimit(source, maxPlainChars);
   const hasRole =
     settings.role !== undefined &&

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { explainEncoding } from "../formats/explain-encoding.ts";
 import { fileKinds } from "../formats/file-kinds.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import { maxPlainChars, maxSourceBytes } from "../model/files/source-limit.ts";
@@ -81,8 +82,9 @@ test("UTF-16 is accepted for YAML only, and CR line endings are rejected", async
     (await judgeFile(sourceOf("compose.yml", utf16(compose)), settings)).kind,
     "compose",
   );
-  await assert.rejects(
-    async () => await judgeFile(sourceOf("lnd.conf", utf16("alias=a\n")), settings),
+  assert.equal(explainEncoding(sourceOf("compose.yml", utf16(compose))), undefined);
+  assert.match(
+    explainEncoding(sourceOf("lnd.conf", utf16("alias=a\n"))) ?? "",
     /lnd\.conf is UTF-16, .* save it as UTF-8/,
   );
   assert.throws(() => sourceOf("a.yaml", Buffer.from("a: 1\rb: 2\r")), /CR line endings/);

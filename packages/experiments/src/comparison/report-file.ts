@@ -157,7 +157,7 @@ export function parseReport(text: string, name: string): ComparisonReport {
   if (text.trim() === "") throw damaged("the file is empty");
   let file: { readonly format?: unknown; readonly version?: unknown } | null;
   try {
-    file = JSON.parse(text.replace(/^\ufeff/, ""));
+    file = JSON.parse(text);
   } catch {
     throw damaged("it is not complete JSON");
   }

@@ -68,7 +68,7 @@ export function writeTimeline(
  * Parses a timeline. `name` is the file name to use in error messages. Throws a TimelineFileError.
  */
 export function parseTimeline(text: string, name: string): TimelineFile {
-  const { header, events } = readTimeline(text.replace(/^\ufeff/, "").split("\n"), name);
+  const { header, events } = readTimeline(text.split("\n"), name);
   return { header, events: [...events] };
 }
 

@@ -51,7 +51,7 @@ export interface ConfigExit {
   readonly stdout: readonly string[];
   readonly stderr: readonly string[];
   readonly log: readonly LogLine[];
-  /** A suggestion for a flag that is mistyped, or belongs to another release. A real lnd gives none. */
+  /** A suggestion for a mistyped flag, a flag of another release, or the encoding of lnd.conf. A real lnd gives none. */
   readonly hint?: string;
 }
 
@@ -89,6 +89,7 @@ export function loadLndConfig(
       return {
         ...toErrorExit(error, environment, output),
         ...suggestFlag(error, argv, output.release),
+        ...(error instanceof ConfError && suggestEncoding(output.confText, argv)),
       };
     }
     throw error;
@@ -114,12 +115,22 @@ function suggestFlag(
     : { hint: `did you mean --${suggestion}?` };
 }
 
+/** Like lnd, the parser does not skip a byte order mark, and reads UTF-16 as text with NUL bytes. */
+function suggestEncoding(confText: string, argv: readonly string[]): Pick<ConfigExit, "hint"> {
+  const isMisread = confText.startsWith("\ufeff") || confText.includes("\0");
+  return isMisread && !hasStrictFlag(argv)
+    ? { hint: "lnd cannot read this file's encoding; save it as UTF-8 without a byte order mark" }
+    : {};
+}
+
 /** Collects what lnd prints and logs. */
 class CollectedOutput implements ConfigOutput {
   readonly stdout: string[] = [];
   readonly lines: LogLine[] = [];
   /** The release to simulate, as far as it is known. */
   release: LndRelease = masterRelease;
+  /** The text of lnd.conf, once it has been read. */
+  confText = "";
 
   print(line: string): void {
     this.stdout.push(line);
@@ -140,6 +151,7 @@ function readConfig(
   const commandLine = toFlagValues([flags.settings], environment, masterRelease);
   const exitsEarly = flags.wantsHelp || commandLine.get("version");
   const source = exitsEarly ? noConfFile : readConfFile(commandLine, environment);
+  output.confText = source.text;
   const version = commandLine.get("sim.version") || findSimVersion(source.path, source.text);
   const release = readRelease(version, environment);
   output.release = release;

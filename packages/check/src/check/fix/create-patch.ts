@@ -1,5 +1,5 @@
 import { createTwoFilesPatch, FILE_HEADERS_ONLY } from "diff";
-import type { SourceText } from "../../model/files/source-text.ts";
+import { restoreBom, type SourceText } from "../../model/files/source-text.ts";
 import type { Finding } from "../../model/finding.ts";
 import { Redactor } from "../../model/secrets/redactor.ts";
 
@@ -23,16 +23,24 @@ export function createPatch(
   if (fixedText === text) return { diff: "", isRedacted: false };
   const redactor = new Redactor();
   const masked = {
-    before: redactor.mask(source, findings.before).split("\n"),
-    after: redactor.mask({ file, text: fixedText }, findings.after).split("\n"),
+    before: restoreBom(source, redactor.mask(source, findings.before)).split("\n"),
+    after: restoreBom(source, redactor.mask({ file, text: fixedText }, findings.after)).split("\n"),
   };
   // `git apply` refuses a path with a `.` segment.
   const path = file.replace(/(?<=^|\/)(?:\.\/+)+/g, "");
   const diffWith = (context: number) =>
-    createTwoFilesPatch(path, path, text, fixedText, undefined, undefined, {
-      context,
-      headerOptions: FILE_HEADERS_ONLY,
-    });
+    createTwoFilesPatch(
+      path,
+      path,
+      restoreBom(source, text),
+      restoreBom(source, fixedText),
+      undefined,
+      undefined,
+      {
+        context,
+        headerOptions: FILE_HEADERS_ONLY,
+      },
+    );
   for (const context of [3, 2, 1]) {
     const diff = diffWith(context);
     if (maskPatch(diff, masked) === diff) return { diff, isRedacted: false };

@@ -55,23 +55,23 @@ export async function checkLoaded(
 ): Promise<readonly CheckReport[]> {
   const empty = { contract: getContract(settings), ...emptyResult };
   const silencer = new Silencer(sources, settings);
-  const fileBySymlinkError = new Map<string, string>();
-  const getSymlinkPolicy = (file: string) => ({
+  const fileByRefusal = new Map<string, string>();
+  const getSiblingPolicy = (file: string) => ({
     folders,
-    onRefused: (message: string) => void fileBySymlinkError.set(message, file),
+    onRefused: (message: string) => void fileByRefusal.set(message, file),
   });
   const namedEnvFiles = settings.kind === undefined ? sources.filter(isEnvFile) : [];
   const envFiles = new NamedEnvFiles(namedEnvFiles);
   const createReader = (file: string) =>
-    envFiles.extend(createSiblingReader(file, getSymlinkPolicy(file)));
+    envFiles.extend(createSiblingReader(file, getSiblingPolicy(file)));
   const reports = await checkTogether(
     sources.filter((source) => !namedEnvFiles.includes(source)),
     settings,
     (file) => silencer.track(file, createReader(file)),
-    (file) => createSiblingLister(file, getSymlinkPolicy(file)),
+    (file) => createSiblingLister(file, getSiblingPolicy(file)),
   );
-  for (const { message } of failures) fileBySymlinkError.delete(message);
-  const symlinkFailures = [...fileBySymlinkError].map(([message, target]) => ({ target, message }));
+  for (const { message } of failures) fileByRefusal.delete(message);
+  const siblingFailures = [...fileByRefusal].map(([message, target]) => ({ target, message }));
   const finished = silencer.apply(reports).map((report) => {
     const inputs = sources.find(({ file }) => file === report.target)?.renderedFrom;
     return inputs === undefined ? report : traceValues(report, inputs, helm);
@@ -83,7 +83,7 @@ export async function checkLoaded(
     failures.length > 0 ? [] : [...envFiles.listUnused(), ...(results.every(isSkipped) ? sql : [])];
   const named = sources.filter(({ isInFolder, renderedFrom }) => !isInFolder && !renderedFrom);
   return [
-    ...[...failures, ...symlinkFailures].map(({ target, message }) => ({
+    ...[...failures, ...siblingFailures].map(({ target, message }) => ({
       ...empty,
       target,
       problems: [message],

@@ -1,9 +1,11 @@
 import { readFile, stat } from "node:fs/promises";
 import { toPortablePath } from "@leaderlab/files/system";
 import { goReadError } from "@leaderlab/golang";
+import { explainEncoding } from "../../formats/explain-encoding.ts";
 import { mayConcernFence } from "../../model/deployment/fence.ts";
 import type { ProjectSource } from "../../model/files/expanded-config.ts";
 import { isBlank } from "../../model/files/is-blank.ts";
+import { mayConcernLnd } from "../../model/files/relevance.ts";
 import { SourceError } from "../../model/files/source-error.ts";
 import { maxSourceBytes, tooLarge } from "../../model/files/source-limit.ts";
 import { sourceOf } from "../../model/files/source-of.ts";
@@ -55,11 +57,14 @@ export async function loadPaths(
         });
         if (source === undefined || (isSql && !mayConcernFence(source.text))) continue;
         const depth = relative(path, file).split("/").length - 1;
+        const encodingProblem = explainEncoding(source, options);
         if (isBlank(source.text)) {
           if (isFolder) blank.push(file);
           // An empty file that was passed by name is usually the output of a failed command.
           else fail(file, new Error(describeEmptyInput(file)));
-        } else if (isFenceSql(source))
+        } else if (encodingProblem !== undefined && (!isFolder || mayConcernLnd(source)))
+          fail(file, new Error(encodingProblem));
+        else if (isFenceSql(source))
           // SQL gets no verdict of its own, so it is optional even if it was passed by name.
           sources.set(file, { ...source, isInFolder: true, depth });
         else if (!isFolder) sources.set(file, source);

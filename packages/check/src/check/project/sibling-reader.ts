@@ -1,15 +1,22 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
+import { explainEncoding } from "../../formats/explain-encoding.ts";
+import { mentionsLnd } from "../../model/files/mentions-lnd.ts";
+import { mayConcernLnd } from "../../model/files/relevance.ts";
 import { SourceError } from "../../model/files/source-error.ts";
 import { maxSourceBytes } from "../../model/files/source-limit.ts";
+import { decodeSource } from "../../model/files/source-of.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { dirname, isAbsolute, join } from "./host-path.ts";
 import { explainUnsafeLink, findRoot } from "./outward-links.ts";
 
-/** Where the symbolic links of a project may lead. */
-export interface LinkPolicy {
+/** Where the symbolic links of a project may lead, and how to report a file that is refused. */
+export interface SiblingPolicy {
   /** The folders that are being checked. Default: the file's own folder. */
   readonly folders?: readonly string[] | undefined;
-  /** Called for a link that leaves `folders`. Its file then counts as missing. Default: throws a SourceError. */
+  /**
+   * Called for a link that leaves `folders`, whose file then counts as missing, and for a file in an
+   * encoding that its program cannot read. Default: throws a SourceError.
+   */
   onRefused?(message: string): void;
 }
 
@@ -20,18 +27,23 @@ export interface LinkPolicy {
  */
 export function createSiblingReader(
   file: string,
-  policy: LinkPolicy = {},
+  policy: SiblingPolicy = {},
 ): (path: string) => string | undefined {
   return (path) => {
     const sibling = isAbsolute(path) ? undefined : locateSibling(file, path, policy);
-    return sibling === undefined ? undefined : readLocalFile(sibling)?.text;
+    const source = sibling === undefined ? undefined : readLocalFile(sibling);
+    if (source === undefined) return undefined;
+    const encodingProblem = explainEncoding(source, { isReferenced: true });
+    if (encodingProblem !== undefined && mayAffectLnd(path, source))
+      refuse(encodingProblem, policy);
+    return source.text;
   };
 }
 
 /** Returns a function that lists a folder by its path relative to `file`. A missing folder is empty. */
 export function createSiblingLister(
   file: string,
-  policy: LinkPolicy = {},
+  policy: SiblingPolicy = {},
 ): (folder: string, options?: { skipLinks: boolean }) => readonly string[] {
   return (folder, options) => {
     const sibling = locateSibling(file, folder, policy);
@@ -46,14 +58,23 @@ export function createSiblingLister(
   };
 }
 
-function locateSibling(file: string, path: string, { folders = [], onRefused }: LinkPolicy) {
+function locateSibling(file: string, path: string, policy: SiblingPolicy) {
   if (file === "-") return undefined;
   const sibling = join(dirname(file), path);
-  const linkError = explainUnsafeLink(sibling, findRoot(dirname(file), folders));
+  const linkError = explainUnsafeLink(sibling, findRoot(dirname(file), policy.folders ?? []));
   if (linkError === undefined) return sibling;
-  if (onRefused === undefined) throw new SourceError(linkError);
-  onRefused(linkError);
+  refuse(linkError, policy);
   return undefined;
+}
+
+/** A project's other services and its mounted folders also have files that do not matter here. */
+function mayAffectLnd(path: string, source: SourceText): boolean {
+  return path === ".env" || mayConcernLnd(source) || mentionsLnd(`${path} ${source.text}`);
+}
+
+function refuse(message: string, { onRefused }: SiblingPolicy): void {
+  if (onRefused === undefined) throw new SourceError(message);
+  onRefused(message);
 }
 
 /**
@@ -64,7 +85,7 @@ export function readLocalFile(file: string): SourceText | undefined {
   try {
     const stats = statSync(file, { throwIfNoEntry: false });
     if (stats?.isFile() !== true || stats.size > maxSourceBytes) return undefined;
-    return { file, text: readFileSync(file, "utf8") };
+    return decodeSource(file, readFileSync(file));
   } catch {
     return undefined;
   }

@@ -129,7 +129,7 @@ function getFirstLine([first]: readonly SourceText[]): Position | undefined {
   return first && toPosition(first.file, { at: 0, line: first.text.split("\n", 1)[0] ?? "" });
 }
 
-const normalize = (text: string) => text.replace(/^\uFEFF|\r/g, "").trimEnd();
+const normalize = (text: string) => text.replaceAll("\r", "").trimEnd();
 
 /** Maps a position inside an embedded file, such as a ConfigMap entry, to the input with the same text. */
 function traceEmbeddedFile(

@@ -122,6 +122,11 @@ function checkFlag(
 }
 
 function checkConf(conf: ConfFile, versionFlags: readonly string[]): readonly ConfigError[] {
+  // A ConfigMap that was generated from a file keeps its byte order mark, which lnd does not skip.
+  if (conf.text.startsWith("\ufeff")) {
+    const message = "lnd.conf starts with a byte order mark; save it as UTF-8 without one";
+    return [{ message, ...conf.locate([0, 1]) }];
+  }
   const configErrors: ConfigError[] = [];
   const entries = readConfEntries(conf);
   let text = conf.text;

@@ -17,10 +17,11 @@ import { findEntry, nodeAt, toPlainValue } from "./yaml-node.ts";
 
 test("a file is UTF-8, or UTF-16 with a byte order mark", async () => {
   const read = (hex: string) => () => sourceOf("f", Buffer.from(hex, "hex"));
-  for (const hex of ["fffe6100", "feff0061"])
-    assert.deepEqual(read(hex)(), { file: "f", text: "a", isUtf16: true });
+  const hexByBom = { "utf-8": "efbbbf61", "utf-16le": "fffe6100", "utf-16be": "feff0061" };
+  for (const [bom, hex] of Object.entries(hexByBom))
+    assert.deepEqual(read(hex)(), { file: "f", text: "a", bom });
   for (const hex of ["ff61", "fe61", "61fe", "61ff", "610d0a"])
-    assert.equal(read(hex)().isUtf16, undefined);
+    assert.equal(read(hex)().bom, undefined);
   assert.throws(read("6100"), /contains NUL bytes/);
   assert.throws(read("610d"), /has CR line endings/);
   const ofSize = (length: number) => () => assertSizeLimit({ file: "f", text: " ".repeat(length) });

@@ -3,8 +3,8 @@ export interface SourceText {
   /** The path as the user gave it. It appears in positions. */
   readonly file: string;
   readonly text: string;
-  /** Whether the file was UTF-16, which only YAML parsers accept. Default: false. */
-  readonly isUtf16?: boolean;
+  /** The encoding that the file's byte order mark names, if it has one. `text` does not include the mark. */
+  readonly bom?: "utf-8" | "utf-16le" | "utf-16be";
   /** Whether this text is part of another file, such as an entry of a ConfigMap. Default: false. */
   readonly isEmbedded?: boolean;
   /** Whether this text is embedded in another file that mentions lnd. */
@@ -15,4 +15,9 @@ export interface SourceText {
   readonly depth?: number;
   /** The files from which helm, kustomize or compose produced this text. Findings point into them. */
   readonly renderedFrom?: readonly SourceText[];
+}
+
+/** Returns a new version of a file's text as it is saved: with a byte order mark if the file has one. */
+export function restoreBom({ bom }: SourceText, text: string): string {
+  return bom === undefined ? text : `\ufeff${text}`;
 }

@@ -17,7 +17,7 @@ import { helpText } from "./usage.ts";
 const folder = mkdtempSync(join(tmpdir(), "config-file-"));
 after(() => rmSync(folder, { recursive: true }));
 
-function fileOf(text: string): string {
+function fileOf(text: string | Buffer): string {
   const path = join(folder, "etcd.yaml");
   writeFileSync(path, text);
   return path;
@@ -25,6 +25,13 @@ function fileOf(text: string): string {
 
 const read = (text: string) => readConfigFile(fileOf(text));
 const parse = (line: string) => parsedFlags(...line.split(" "));
+
+test("a file may have a byte order mark, and may be UTF-16", () => {
+  const text = "name: lab\n";
+  const utf16 = Buffer.from(`\ufeff${text}`, "utf16le");
+  for (const bytes of [Buffer.from(`\ufeff${text}`), utf16, Buffer.from(utf16).swap16()])
+    assert.deepEqual(readConfigFile(fileOf(bytes)), read(text));
+});
 
 test("a file configures the same etcd as the corresponding flags", async () => {
   const file = fileOf(`

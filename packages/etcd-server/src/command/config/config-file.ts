@@ -1,4 +1,4 @@
-import { readFile } from "@leaderlab/files";
+import { decodeText, readFile } from "@leaderlab/files";
 import { GoValueError, goReadError } from "@leaderlab/golang";
 import { configTexts } from "../../common/config-texts.ts";
 import { FlagError } from "../../common/flag-error.ts";
@@ -37,7 +37,7 @@ export function readConfigFile(path: string): Settings {
 function readRoot(path: string): Json {
   let text: string;
   try {
-    text = readFile(path).toString("utf8");
+    text = decodeText(readFile(path));
   } catch (error) {
     throw new FlagError(goReadError(path, error));
   }

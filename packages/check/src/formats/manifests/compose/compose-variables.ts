@@ -102,9 +102,9 @@ export function findUnescapedVariables(
 const quotedValue = `"[^"]*"|'[^']*'`;
 /** Matches up to the end of the line, or up to a `#` that follows a blank. */
 const unquotedValue = String.raw`.*?(?=(?<=[ \t])#|$)`;
-/** Matches `NAME=value # comment` or `export NAME="value"`, also after a byte order mark. */
+/** Matches `NAME=value # comment` or `export NAME="value"`. */
 const envLine = new RegExp(
-  String.raw`^[ \t\uFEFF]*(?:export\s+)?(${identifier})\s*=[ \t]*(${quotedValue}|${unquotedValue})`,
+  String.raw`^[ \t]*(?:export\s+)?(${identifier})\s*=[ \t]*(${quotedValue}|${unquotedValue})`,
   "gm",
 );
 

@@ -85,7 +85,7 @@ class Expander {
   }
 
   #parse(path: string, text: ScriptText): Fragment {
-    const range: Range = [Number(text.text.startsWith("\ufeff")), text.text.length];
+    const range: Range = [0, text.text.length];
     const directives = this.#syntax.parse({
       text: text.text,
       at: (from, to) => text.position([from, to]),
