@@ -37,7 +37,6 @@ export { ConfError } from "./config/lnd-conf.ts";
 export {
   isRemoteBackend,
   type LndConfig,
-  type ResolvedLndConfig,
 } from "./config/lnd-config.ts";
 export {
   formatRelease,

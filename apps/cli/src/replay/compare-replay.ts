@@ -26,7 +26,7 @@ export async function compareReplay(
   } catch (error) {
     throw isFileError(error) ? new InputError(error.message) : error;
   }
-  const { verdict = "inconclusive", difference = null, result, recordedEvents } = outcome;
+  const { verdict, difference = null, result, recordedEvents } = outcome;
   const reason =
     recordedEvents === 0
       ? `${path} has no events to compare; record it again with \`leaderlab sim --timeline\``

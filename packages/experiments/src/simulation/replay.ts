@@ -32,7 +32,7 @@ export interface ReplayOutcome {
    * timelines differ and the recording was made with another `simulationRevision`. Otherwise
    * `fail`.
    */
-  readonly verdict?: RunVerdict;
+  readonly verdict: RunVerdict;
   /** The number of events in the recording. */
   readonly recordedEvents: number;
   /**

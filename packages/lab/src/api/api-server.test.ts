@@ -126,7 +126,7 @@ describe("a lab's API", () => {
     assert.equal(lab.status().height, height);
   });
 
-  test("only warns of an unrelated field where earlier releases accepted one", async (t) => {
+  test("only warns of an unrelated field on the routes that tolerate one", async (t) => {
     const { mock } = t.mock.method(process, "emitWarning", () => {});
     for (const [route, body] of [
       ["POST /api/peers/alice/start", {}],

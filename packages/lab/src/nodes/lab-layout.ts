@@ -1,5 +1,5 @@
 import { toNodeName } from "@leaderlab/lnd-cluster";
-import { formatRelease, masterRelease } from "@leaderlab/lnd-sim/versions";
+import { formatRelease } from "@leaderlab/lnd-sim/versions";
 import { tryListen } from "@leaderlab/rpc/ports";
 import { getPeerSlot, type LabManifest, type NodeSettings } from "../folder/lab-manifest.ts";
 import { OptionError } from "../messages/lab-error.ts";
@@ -130,7 +130,7 @@ export class LabLayout {
   #parse(lndFlags: readonly string[], isPeer: boolean): ResolvedSettings {
     const scope = isPeer ? "peer" : "node";
     const config = checkLndFlags({ ...this.#options, lndFlags }, this.#folder, scope);
-    return { alias: config.alias, version: formatRelease(config.release ?? masterRelease) };
+    return { alias: config.alias, version: formatRelease(config.release) };
   }
 
   /** Returns the ports of the node at `index`, counting the peers' slots after the nodes. */

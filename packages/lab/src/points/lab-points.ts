@@ -44,8 +44,7 @@ export class LabPoints {
     this.#nodes = nodes;
     this.#realClock = realClock;
     for (const node of nodes.cluster.nodes) node.createCallHook = (call) => this.#hook(node, call);
-    const stuck = nodes.deps.lightning.failures?.stuck;
-    if (stuck) stuck.shouldStick = (payment) => this.#passInFlight(payment);
+    nodes.deps.lightning.failures.stuck.shouldStick = (payment) => this.#passInFlight(payment);
   }
 
   get status(): PointsStatus {
@@ -136,7 +135,7 @@ export class LabPoints {
     const recovery = this.#runAfterFlush(injection)
       .then(() => lifecycle.waits.poll(hasAsked, { timeoutMs: maxInFlightMs, holdsClock: true }))
       .then(flushResponses)
-      .finally(() => deps.lightning.failures?.stuck.release(payment, "delivered"));
+      .finally(() => deps.lightning.failures.stuck.release(payment, "delivered"));
     this.#track(recovery);
     return true;
   }

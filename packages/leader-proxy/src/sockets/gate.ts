@@ -31,7 +31,7 @@ export interface Gate {
   /** The current number of connections. */
   readonly connections: number;
   /** @internal Returns the `host:port` of the client whose connection the leader sees as `peer`. */
-  findClient?(peer: string): string | undefined;
+  findClient(peer: string): string | undefined;
   /** Closes the port and all connections. */
   stop(): Promise<void>;
 }

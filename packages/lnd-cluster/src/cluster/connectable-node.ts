@@ -6,7 +6,7 @@ import type {
   OverrideChanges,
   OverrideSettings,
 } from "@leaderlab/lnd-sim";
-import { type LndRelease, masterRelease } from "@leaderlab/lnd-sim/release";
+import type { LndRelease } from "@leaderlab/lnd-sim/release";
 import { toGrpcHost } from "@leaderlab/rpc";
 
 /** The members that a cluster's node has in common with the node that `startLnd` returns. */
@@ -92,7 +92,7 @@ export abstract class ConnectableNode {
 
   /** @internal The lnd release of the node's next start. */
   get lndRelease(): LndRelease {
-    return this.config.release ?? masterRelease;
+    return this.config.release;
   }
 
   /** Reads a file that lnd writes. Without it or a fallback, the error says why and keeps the code ENOENT. */

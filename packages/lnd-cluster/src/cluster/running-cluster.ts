@@ -60,7 +60,7 @@ export interface RunningClusterDeps {
   readonly sessionTtlSeconds: number;
   /** The clock's time at the start of the timeline. */
   readonly startMs: number;
-  readonly safeguards: NonNullable<ClusterSnapshot["safeguards"]>;
+  readonly safeguards: ClusterSnapshot["safeguards"];
   /** Whether to watch the election keys with an etcd client. */
   readonly watchesElection: boolean;
   readonly revocations: ClientRevocations;
@@ -89,7 +89,7 @@ export class RunningCluster implements Cluster {
   readonly #postgresDsn: string | null;
   readonly #electionPrefix: string;
   readonly #startMs: number;
-  readonly #safeguards: NonNullable<ClusterSnapshot["safeguards"]>;
+  readonly #safeguards: ClusterSnapshot["safeguards"];
   readonly #endpoints: readonly EtcdEndpoint[];
   /** etcd, its members and Postgres, by name. */
   readonly #servers = new Map<string, ServerProcess>();

@@ -24,7 +24,7 @@ export interface NodeSnapshot {
   readonly leaseRemainingMs: number | null;
   readonly rpcAddress: string;
   readonly restAddress: string;
-  readonly restUrl?: string;
+  readonly restUrl: string;
   readonly tlsCertPath: string;
   readonly macaroonPath: string;
   /** Whether the process is paused. */
@@ -46,7 +46,8 @@ export type PeerSnapshot = Pick<
   | "restUrl"
   | "tlsCertPath"
   | "macaroonPath"
-> & { readonly isPaused?: boolean };
+  | "isPaused"
+>;
 
 /** A key in the election, as plain JSON. */
 export interface QueuedKey {
@@ -81,7 +82,7 @@ export interface ClusterSnapshot {
   /** The time of the snapshot, in Unix milliseconds. */
   readonly unixMs: number;
   /** The time on the timeline. Unlike `unixMs`, it stands still while the lab is suspended. */
-  readonly atMs?: number;
+  readonly atMs: number;
   /**
    * The election keys, oldest first. The first key belongs to the leader. Every other contender
    * waits for the key ahead of its own to be deleted.
@@ -112,7 +113,7 @@ export interface ClusterSnapshot {
    */
   readonly isOwnEtcd: boolean;
   /** Whether the fence and the watchdog are simulated. `handover` is set only if it is on. */
-  readonly safeguards?: {
+  readonly safeguards: {
     readonly fence: boolean;
     readonly watchdog: boolean;
     readonly handover?: boolean;
@@ -150,7 +151,7 @@ export interface SnapshotSources {
   /** The link names of external programs. */
   readonly programs: readonly string[];
   readonly isOwnEtcd: boolean;
-  readonly safeguards: NonNullable<ClusterSnapshot["safeguards"]>;
+  readonly safeguards: ClusterSnapshot["safeguards"];
   readonly proxy: ProxySnapshot | null;
 }
 

@@ -14,7 +14,7 @@ export interface ActiveFault extends AsyncDisposable {
    * How many chunks, connections, requests or processes the fault has affected so far. Zero means
    * that it has had no effect. Faults injected into a `Cluster` always have this field.
    */
-  readonly hits?: number | undefined;
+  readonly hits: number | undefined;
   /** Reverts the fault. Further calls have no effect. */
   undo(): Promise<void>;
 }

@@ -27,7 +27,7 @@ export interface InvariantStatus {
   /** Null if the invariant cannot be checked in this cluster, or has not been exercised yet. */
   readonly holds: boolean | null;
   /** How many times something happened that could have violated it. */
-  readonly checks?: number;
+  readonly checks: number;
   /** If `holds` is null, explains why the invariant was not exercised and how to exercise it. */
   readonly missing?: string;
   readonly violations: readonly ReportedViolation[];
@@ -54,9 +54,9 @@ export interface InvariantReport {
   readonly invariants: readonly InvariantStatus[];
   readonly windows: readonly WindowSummary[];
   /** `fail` after any violation, and `inconclusive` until an invariant has been exercised. */
-  readonly verdict?: RunVerdict;
+  readonly verdict: RunVerdict;
   /** For an inconclusive verdict, the evidence that is missing and how to obtain it. */
-  readonly missing?: readonly string[];
+  readonly missing: readonly string[];
 }
 
 /** How many violations to keep per invariant, and how many closed windows per kind. */
@@ -177,6 +177,6 @@ function emptySummary(window: WindowName): Omit<WindowSummary, "open"> {
 /** Returns how often each invariant of a report was exercised, omitting those that never were. */
 export function countChecks({ invariants }: InvariantReport): InvariantChecks {
   return Object.fromEntries(
-    invariants.flatMap(({ name, checks = 0 }) => (checks > 0 ? [[name, checks]] : [])),
+    invariants.flatMap(({ name, checks }) => (checks > 0 ? [[name, checks]] : [])),
   );
 }

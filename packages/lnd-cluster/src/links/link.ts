@@ -59,12 +59,12 @@ export class Link {
 
   /** Tracks the next reply on the connection that the server sees as `peer`, if this link has it. */
   trackReply(peer: string, onSent: (client: string) => void): void {
-    for (const relay of this.#relays) relay.findConnection?.(peer)?.trackReply(onSent);
+    for (const relay of this.#relays) relay.findConnection(peer)?.trackReply(onSent);
   }
 
   /** Resets the connection that the server sees as `peer`, if this link has it. */
   resetConnection(peer: string): void {
-    for (const relay of this.#relays) relay.findConnection?.(peer)?.reset();
+    for (const relay of this.#relays) relay.findConnection(peer)?.reset();
   }
 
   /** The number of bytes that the relays have received. */

@@ -37,14 +37,14 @@ export interface Relay extends AsyncDisposable {
   /** The number of received bytes, in both directions. */
   readonly traffic: number;
   /** The number of connections accepted so far. */
-  readonly acceptedConnections?: number;
+  readonly acceptedConnections: number;
   /**
    * Returns true if this relay opened the upstream connection whose source address is `peer`
    * (`host:port`).
    */
-  isUpstreamPeer?(peer: string): boolean;
+  isUpstreamPeer(peer: string): boolean;
   /** @internal Returns the connection that the server sees as `peer`. */
-  findConnection?(peer: string): RelayedConnection | undefined;
+  findConnection(peer: string): RelayedConnection | undefined;
   /**
    * Adds a toxic to new and open connections. Throws a FaultError if it needs to read messages and
    * the relay cannot.

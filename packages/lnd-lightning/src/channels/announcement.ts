@@ -1,5 +1,5 @@
 import type { LedgerNode } from "@leaderlab/ledger";
-import type { ResolvedLndConfig } from "@leaderlab/lnd-node";
+import type { LndConfig } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 
 /** A node's announcement in the graph. UpdateNodeAnnouncement changes it. */
@@ -20,7 +20,7 @@ const defaultColor = "#3399ff";
  */
 export function initialAnnouncement(
   identity: string,
-  config: Pick<ResolvedLndConfig, "alias" | "color" | "externalAddresses" | "features">,
+  config: Pick<LndConfig, "alias" | "color" | "externalAddresses" | "features">,
   previous: LedgerNode | undefined,
 ): Announcement {
   const { alias, externalAddresses, features } = config;

@@ -35,7 +35,7 @@ export interface LightningNetwork {
    */
   readonly replaysByCreation?: boolean | undefined;
   /** Lets a test fail the next payment that a node in this process sends. */
-  readonly failures?: PaymentFailures | undefined;
+  readonly failures: PaymentFailures;
   /** If set, each node keeps its recent invoices and payments here, under its hex public key. */
   readonly activity?: Map<string, NodeActivity> | undefined;
   /**

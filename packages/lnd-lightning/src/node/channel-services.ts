@@ -1,6 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Channel } from "@leaderlab/ledger";
-import type { ChannelSettings, ResolvedLndConfig } from "@leaderlab/lnd-node";
+import type { ChannelSettings, LndConfig } from "@leaderlab/lnd-node";
 import { type ChannelBackup, createChannelBackup } from "../backup/channel-backup.ts";
 import { type Announcement, initialAnnouncement } from "../channels/announcement.ts";
 import { Coins, type CoinsDeps } from "../onchain/coins.ts";
@@ -31,7 +31,7 @@ export interface ChannelServices {
 /** The dependencies of `createChannelServices`. */
 export interface ChannelServicesDeps extends CoinsDeps {
   readonly config: Pick<
-    ResolvedLndConfig,
+    LndConfig,
     "alias" | "color" | "externalAddresses" | "channelSettings" | "lag" | "features"
   >;
   readonly clock: Clock;

@@ -4,10 +4,10 @@ import {
   createNodeKeys,
   hasChange,
   type KeyValueStore,
+  type LndConfig,
   type Log,
   type MacaroonService,
   type NodeKeys,
-  type ResolvedLndConfig,
 } from "@leaderlab/lnd-node";
 import { selectPaymentsStore } from "@leaderlab/lnd-node/postgres";
 import type { BackendClient } from "../chain/backend-client.ts";
@@ -52,7 +52,7 @@ export interface NodeServices extends PaymentServices, ChannelServices {
 /** The dependencies of `createNodeServices`. */
 export interface NodeServicesDeps {
   readonly config: Pick<
-    ResolvedLndConfig,
+    LndConfig,
     | "network"
     | "release"
     | "coinType"
@@ -130,7 +130,7 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     ...channels,
     ...peerDeps,
     isSettingUp: deps.isSettingUp === true,
-    peerPorts: config.peerPorts ?? [],
+    peerPorts: config.peerPorts,
     // A shared database gets every write at once, because its traffic is part of what is simulated.
     batchClock: config.db.backend === "bolt" ? clock : undefined,
     onBlock: paymentServices.expireHtlcs,

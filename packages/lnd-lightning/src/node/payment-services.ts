@@ -3,8 +3,8 @@ import {
   finalCltvRejectDelta,
   KeyedQueue,
   type KeyValueStore,
+  type LndConfig,
   type Log,
-  type ResolvedLndConfig,
 } from "@leaderlab/lnd-node";
 import { selectPaymentsStore } from "@leaderlab/lnd-node/postgres";
 import { networkParams } from "../chain/network-params.ts";
@@ -51,7 +51,7 @@ export interface PaymentServices {
 /** The dependencies of `createPaymentServices`. */
 export interface PaymentServicesDeps extends HtlcSenderDeps, PathfinderDeps {
   readonly config: Pick<
-    ResolvedLndConfig,
+    LndConfig,
     "network" | "acceptsKeysend" | "holdExpiryDelta" | "payments" | "release" | "db" | "cluster"
   >;
   readonly store: KeyValueStore;

@@ -219,8 +219,8 @@ export class HtlcSender {
     route,
   }: Delivery): "stuck" | ReceivePayment | Promise<ReceivePayment | undefined> {
     const { identity: from, network } = this.#deps;
-    network.failures?.stuck.onSent(toStuckPayment(from, payment));
-    const state = network.failures?.stuck.get({ from, hash: payment.hash })?.state;
+    network.failures.stuck.onSent(toStuckPayment(from, payment));
+    const state = network.failures.stuck.get({ from, hash: payment.hash })?.state;
     if (state === "waiting") return "stuck";
     if (state === "rejected")
       return async () => ({ outcome: "refused", detail: "INVOICE_CANCELED" });
@@ -229,7 +229,7 @@ export class HtlcSender {
 
   async #waitForRelease({ payment: { hash } }: Delivery, signal: AbortSignal): Promise<void> {
     const { identity: from, network } = this.#deps;
-    await network.failures?.stuck.waitForRelease({ from, hash }, signal);
+    await network.failures.stuck.waitForRelease({ from, hash }, signal);
   }
 
   /**

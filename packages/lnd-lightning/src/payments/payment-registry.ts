@@ -90,8 +90,8 @@ export class PaymentRegistry {
         }
       : payment;
     const started = await this.#change(fullPayment, () => store.begin(fullPayment));
-    const injected = this.#deps.network?.failures?.take();
-    this.#deps.network?.failures?.stuck.onStart(toStuckPayment(this.#deps.identity ?? "", started));
+    const injected = this.#deps.network?.failures.take();
+    this.#deps.network?.failures.stuck.onStart(toStuckPayment(this.#deps.identity ?? "", started));
     if (injected === undefined)
       this.#start(started, this.#watchInterruption(started, cancelSignal));
     else await this.#fail(started, injected);
@@ -337,7 +337,7 @@ export class PaymentRegistry {
   }
 
   #onEnd({ hash }: PaymentRecord): void {
-    this.#deps.network?.failures?.stuck.onEnd({ from: this.#deps.identity ?? "", hash });
+    this.#deps.network?.failures.stuck.onEnd({ from: this.#deps.identity ?? "", hash });
   }
 
   #fail(payment: PaymentRecord, reason: FailureReason): Promise<PaymentRecord> {

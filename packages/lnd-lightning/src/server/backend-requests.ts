@@ -56,7 +56,7 @@ export async function watchBackend(
   client: BackendClient,
   { config: { chainCheck }, log, requestShutdown }: NodeContext,
 ): Promise<void> {
-  if (!chainCheck?.attempts) return;
+  if (chainCheck.attempts === 0) return;
   try {
     await client.waitForFailedCheck(chainCheck);
   } catch {

@@ -6,7 +6,6 @@ import {
   type KeyValueStore,
   LndError,
   type Log,
-  masterRelease,
   type NodeContext,
   type Server,
   type ServerHooks,
@@ -63,7 +62,7 @@ export function createLightningServer(
 ): Server {
   const { lightning, counters = [], isPartitioned } = options;
   const { config, clock, random, log, usesPostgres, chainBackend } = node;
-  const { release = masterRelease } = config;
+  const { release } = config;
   let services: NodeServices | undefined;
   let store: KeyValueStore | undefined;
   let backend: BackendClient | undefined;
@@ -158,7 +157,7 @@ function createHooks(
       services.connections?.onServing();
       services.deliveries?.noteServing(signal);
       if (usesPostgres) {
-        const { channelSampleIntervalMs = 60_000 } = config.db.postgres;
+        const { channelSampleIntervalMs } = config.db.postgres;
         void sampleChannels(channelSampleIntervalMs, { store, clock: heartbeatClock, log, signal });
       }
       // An unreachable database must not stop the node here.

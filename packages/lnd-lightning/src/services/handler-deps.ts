@@ -1,9 +1,9 @@
 import {
+  type LndConfig,
   LndError,
   type LndRelease,
   type LogLevels,
   type MiddlewareChain,
-  type ResolvedLndConfig,
 } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
@@ -27,7 +27,7 @@ export interface HandlerDeps {
   describeFlags(): Readonly<Record<string, string>>;
   /** False with `--no-macaroons`. */
   readonly hasMacaroons: boolean;
-  readonly config: Pick<ResolvedLndConfig, "db" | "release">;
+  readonly config: Pick<LndConfig, "db" | "release">;
 }
 
 /** A subset of the handlers of lnd's Lightning service. */

@@ -2,7 +2,7 @@
  * Every difference that an app can see between lnd's two stores for invoices and payments. The
  * stories `key-value` and `native-sql` hold these to recordings of real lnd.
  */
-import { hasChange, LndError, type ResolvedLndConfig } from "@leaderlab/lnd-node";
+import { hasChange, type LndConfig, LndError } from "@leaderlab/lnd-node";
 
 /** How a store of invoices behaves. */
 export interface InvoiceStoreRules {
@@ -133,7 +133,7 @@ const nativeSqlPayments: PaymentStoreRules = {
  * and not on the database that holds the data. The graph has an SQL store only since 0.20, and
  * payments since 0.21.
  */
-export function selectStoreRules({ db, release }: Pick<ResolvedLndConfig, "db" | "release">) {
+export function selectStoreRules({ db, release }: Pick<LndConfig, "db" | "release">) {
   const isNative = db.postgres.usesNativeSql === true;
   return {
     invoices: isNative ? nativeSqlInvoices : keyValueInvoices,

@@ -1,4 +1,3 @@
-import assert from "node:assert/strict";
 import { createSeededRandom } from "@leaderlab/clock";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import { toChannelPointMessage } from "../channels/describe-channel.ts";
@@ -56,7 +55,7 @@ async function pay({ from, to, id }: Context, isHeld: boolean): Promise<void> {
   send(from, { payment_request, max_parts: 1 });
 }
 
-const getStuck = ({ lab }: Context) => lab.lightning.failures?.stuck ?? assert.fail();
+const getStuck = ({ lab }: Context) => lab.lightning.failures.stuck;
 
 const actions = {
   async open({ lab, from, to, id, choice }: Context) {

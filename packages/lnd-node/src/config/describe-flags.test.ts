@@ -32,10 +32,3 @@ test("a copy of a configuration with another cluster.id keeps its flags", () => 
   const copy = { ...config, cluster: { ...config.cluster, id: "other" } };
   assertHas(describeFlags(copy), { alias: "a", "cluster.id": "other" });
 });
-
-test("a configuration that has lost its flags is refused by name", () => {
-  assert.throws(() => describeFlags(structuredClone(parseConfig())), {
-    code: "UNIMPLEMENTED",
-    message: /^GetDebugInfo .* is not simulated$/,
-  });
-});

@@ -1,6 +1,4 @@
 import { formatGoDuration } from "@leaderlab/golang";
-import { LndError } from "../errors/index.ts";
-import { FlagValues } from "./flag-values.ts";
 import type { LndConfig } from "./lnd-config.ts";
 import type { FlagName } from "./lnd-flags.ts";
 import { getReleaseFlags } from "./release-flags.ts";
@@ -8,18 +6,11 @@ import { getReleaseFlags } from "./release-flags.ts";
 const secretFlagPattern = /pass|dsn|pw$|macaroonrootkey/i;
 
 /**
- * Returns every flag's value as Go prints it, with passwords redacted. Throws an LndError if the
- * configuration was built by hand or serialized, because its flags are then unknown.
+ * Returns every flag's value as Go prints it, with passwords redacted.
  * Mirrors: lnd configToFlatMap.
  */
 export function describeFlags(config: LndConfig): Readonly<Record<string, string>> {
   const { flagValues, cluster, isDatabaseShared } = config;
-  if (!(flagValues instanceof FlagValues)) {
-    throw new LndError(
-      "notSimulated",
-      "GetDebugInfo with a config that parseLndConfig did not create",
-    );
-  }
   const entries = getReleaseFlags(flagValues.release).rows.map(({ name }) => {
     const text = formatValue(flagValues.get(name as FlagName));
     return [name, secretFlagPattern.test(name) && text !== "" ? "[redacted]" : text];

@@ -80,11 +80,10 @@ export interface LndConfig {
   /** `--sim.strict`: reject everything that a real lnd rejects. */
   readonly strict: boolean;
   /** `--sim.version`: the lnd release to simulate. Default: master. */
-  readonly release?: LndRelease;
-  readonly middleware?: MiddlewareConfig;
+  readonly release: LndRelease;
+  readonly middleware: MiddlewareConfig;
   /**
-   * The initial values of the `--sim.*` overrides. They can be
-   * changed while the node runs.
+   * The initial values of the `--sim.*` overrides. They can be changed while the node runs.
    */
   readonly knobs: OverrideSettings;
   /**
@@ -97,25 +96,20 @@ export interface LndConfig {
   readonly coinType: 0 | 1;
   /** `--bitcoin.node`. Default: `nochainbackend`. */
   readonly chainBackend: ChainBackend;
-  /**
-   * The feature bits that the node announces. Default: the bits that lnd announces without any
-   * `--protocol.*` flags.
-   */
-  readonly features?: readonly number[];
+  /** The feature bits that the node announces, which depend on the `--protocol.*` flags. */
+  readonly features: readonly number[];
   /** `--accept-keysend` */
   readonly acceptsKeysend: boolean;
-  readonly payments?: PaymentConfig;
-  /** `--bitcoin.defaultchanconfs`. 0 scales the confirmations with the channel's size. */
-  readonly channelConfirmations: number;
-  readonly channelSettings?: ChannelSettings;
+  readonly payments: PaymentConfig;
+  readonly channelSettings: ChannelSettings;
   /** `--externalip`, as `HOST:PORT`. */
-  readonly externalAddresses?: readonly string[];
+  readonly externalAddresses: readonly string[];
   /** `--sim.lag`. Default: nothing lags. */
-  readonly lag?: LagConfig | undefined;
+  readonly lag: LagConfig | undefined;
   /** `--sim.kdf-time`, in milliseconds. Without it, the node starts as quickly as it can. */
-  readonly kdfMs?: number | undefined;
+  readonly kdfMs: number | undefined;
   /** The ports of `--listen`. Default: none. */
-  readonly peerPorts?: readonly number[];
+  readonly peerPorts: readonly number[];
   /** `--invoices.holdexpirydelta` */
   readonly holdExpiryDelta: number;
   readonly alias: string;
@@ -167,8 +161,8 @@ export interface LndConfig {
   readonly db: {
     readonly backend: DatabaseBackend;
     readonly etcd: EtcdBackendConfig;
-    /** Options of the bolt backend. Default: lnd's defaults. */
-    readonly bolt?: {
+    /** Options of the bolt backend. */
+    readonly bolt: {
       /** How long to wait for another process to release the database. 0 waits forever. */
       readonly lockTimeoutMs: number;
     };
@@ -178,11 +172,11 @@ export interface LndConfig {
       readonly timeoutMs: number;
       readonly maxConnections: number;
       /** `--db.use-native-sql`. Default: false. */
-      readonly usesNativeSql?: boolean;
+      readonly usesNativeSql: boolean;
       /** `--db.postgres.skipmigrations`. Default: false. */
-      readonly skipsMigrations?: boolean;
+      readonly skipsMigrations: boolean;
       /** How often the node reads its channels in the background. Default: one minute. */
-      readonly channelSampleIntervalMs?: number;
+      readonly channelSampleIntervalMs: number;
     };
   };
   readonly cluster: {
@@ -193,7 +187,7 @@ export interface LndConfig {
   };
   readonly leaderCheck: HealthCheckConfig;
   /** @internal The health check of the chain backend. */
-  readonly chainCheck?: HealthCheckConfig;
+  readonly chainCheck: HealthCheckConfig;
   /**
    * Set if the host gives its nodes one database in place of their own files.
    * @internal
@@ -203,12 +197,8 @@ export interface LndConfig {
    * The flags that this configuration was parsed from, which GetDebugInfo reports.
    * @internal
    */
-  readonly flagValues?: FlagValues;
+  readonly flagValues: FlagValues;
 }
-
-/** An `LndConfig` with its optional Lightning settings filled in, as the parser returns it. */
-export type ResolvedLndConfig = LndConfig &
-  Required<Pick<LndConfig, "features" | "payments" | "channelSettings" | "externalAddresses">>;
 
 function readNetworkDir(values: FlagValues, environment: LndEnvironment): string {
   const flag = "sim.lightning-network";
@@ -226,7 +216,7 @@ export function buildLndConfig(
   values: FlagValues,
   validated: ValidatedSettings,
   environment: LndEnvironment,
-): ResolvedLndConfig {
+): LndConfig {
   const { network } = validated;
   const ttlSeconds = values.get("cluster.leader-session-ttl");
   return {
@@ -243,7 +233,6 @@ export function buildLndConfig(
     features: announcedFeatures(values),
     payments: readPaymentConfig(values),
     acceptsKeysend: values.get("accept-keysend"),
-    channelConfirmations: values.get("bitcoin.defaultchanconfs"),
     channelSettings: readChannelSettings(values),
     externalAddresses: readExternalAddresses(values),
     lag: readLagConfig(values),

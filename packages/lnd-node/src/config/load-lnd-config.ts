@@ -12,7 +12,7 @@ import type { FlagSettings } from "./flag-settings.ts";
 import { FlagValues } from "./flag-values.ts";
 import { FlagError, type ParsedFlags, parseFlags } from "./go-flags.ts";
 import { ConfError, findSimVersion, readLndConf } from "./lnd-conf.ts";
-import { buildLndConfig, type ResolvedLndConfig } from "./lnd-config.ts";
+import { buildLndConfig, type LndConfig } from "./lnd-config.ts";
 import type { LndEnvironment } from "./lnd-environment.ts";
 import { allFlagRows, leaderGuideSpellings } from "./lnd-flags.ts";
 import { lndHelp } from "./lnd-help.ts";
@@ -32,7 +32,7 @@ export interface LogLine {
 /** The result of parsing a valid command line. */
 export interface AcceptedConfig {
   readonly outcome: "config";
-  readonly config: ResolvedLndConfig;
+  readonly config: LndConfig;
   /** Lines that lnd prints to stdout before its log. */
   readonly stdout: readonly string[];
   /** Lines that lnd logs while it loads its configuration. */

@@ -87,7 +87,7 @@ test("a flag of another release is rejected, with the release that added or remo
 
 test("lnd.conf can choose the release, and the command line overrides it", () => {
   assert.match(rejected("", ["--fee.url=x"], "sim.version=0.17"), /unknown flag `fee.url'/);
-  assert.equal(accepted("0.19", ["--fee.url=x"], "sim.version=0.17").config.release?.minor, 19);
+  assert.equal(accepted("0.19", ["--fee.url=x"], "sim.version=0.17").config.release.minor, 19);
 });
 
 test("before 0.18.3 an unknown section is a warning, and the rest of the file is ignored", () => {

@@ -10,9 +10,6 @@ import { connectPostgres } from "./postgres-client.ts";
 import { createPostgresEnvironment } from "./postgres-environment.ts";
 import { realDisk, type StoreDisk } from "./store-disk.ts";
 
-/** The default of `--db.bolt.dbtimeout`. */
-const defaultLockTimeoutMs = 60_000;
-
 /** The dependencies of `openLocalStore`. */
 export interface LocalStoreDeps {
   readonly clock: Clock;
@@ -38,7 +35,7 @@ export async function openLocalStore(
   }
   try {
     const { clock, signal, log } = deps;
-    const timeoutMs = bolt?.lockTimeoutMs ?? defaultLockTimeoutMs;
+    const timeoutMs = bolt.lockTimeoutMs;
     const onNotice = (text: string) => log?.("WRN", "LTND", text);
     const options = { clock, timeoutMs, signal, onNotice, disk };
     return await openFileStore(join(config.networkDir, "wallet.db"), options);

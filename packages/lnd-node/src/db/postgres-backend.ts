@@ -34,7 +34,7 @@ export async function openPostgresBackend(
   environment?: PostgresEnvironment,
 ): Promise<KeyValueStore> {
   const { clock, signal } = deps;
-  const { usesNativeSql = false, skipsMigrations = false } = postgres;
+  const { usesNativeSql, skipsMigrations } = postgres;
   const pools: PostgresPool[] = [];
   const closePools = (reason?: string) => {
     for (const pool of pools) pool.close(reason);

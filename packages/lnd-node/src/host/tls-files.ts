@@ -77,7 +77,7 @@ export function listFilesToRenew(
   }
 }
 
-function needsNewPair(config: LndConfig["tls"], release: LndConfig["release"]): boolean {
+function needsNewPair(config: LndConfig["tls"], release?: LndConfig["release"]): boolean {
   const missingFiles = [config.certPath, config.keyPath].filter((path) => !existsSync(path)).length;
   return missingFiles >= (hasChange(release, "halfTlsPair") ? 1 : 2);
 }

@@ -1,6 +1,6 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import type { LndConfig } from "../config/lnd-config.ts";
-import { type LndRelease, masterRelease } from "../config/lnd-release.ts";
+import type { LndRelease } from "../config/lnd-release.ts";
 import { updateBuckets } from "../db/buckets.ts";
 import { routeByDatabase } from "../db/etcd-clients.ts";
 import { createEtcdStore } from "../db/etcd-store.ts";
@@ -66,8 +66,8 @@ async function checkVersion(
   signal: AbortSignal,
 ): Promise<VersionCheck> {
   const user = {
-    release: config.release ?? masterRelease,
-    usesNativeSql: config.db.postgres.usesNativeSql ?? false,
+    release: config.release,
+    usesNativeSql: config.db.postgres.usesNativeSql,
     leaderReleases: deps.listLeaderReleases?.(),
   };
   const attempts = config.db.backend === "etcd" ? etcdOpenAttempts : 1;

@@ -1,6 +1,6 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import type { Endpoint, RouterOptions } from "@leaderlab/rpc";
-import type { ResolvedLndConfig } from "../config/lnd-config.ts";
+import type { LndConfig } from "../config/lnd-config.ts";
 import type { KeyValueStore } from "../db/key-value-store.ts";
 import type { Files } from "../host/files.ts";
 import type { HostEnvironment } from "../host/host-environment.ts";
@@ -35,7 +35,7 @@ export type CreateServer = (node: NodeContext) => Server;
 
 /** The parts of a node that its server may use from the start. */
 export interface NodeContext {
-  readonly config: ResolvedLndConfig;
+  readonly config: LndConfig;
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;

@@ -1,8 +1,7 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import { type CreateInterceptor, createRouter, type Router } from "@leaderlab/rpc";
 import type { LndConfig } from "../config/lnd-config.ts";
-import { type LndRelease, masterRelease } from "../config/lnd-release.ts";
-import { resolveConfig } from "../config/resolve-config.ts";
+import type { LndRelease } from "../config/lnd-release.ts";
 import { configTexts } from "../errors/config-texts.ts";
 import type { HostEnvironment, OpenPorts } from "../host/host-environment.ts";
 import type { Candidacy } from "../leader/leader-elector.ts";
@@ -82,7 +81,7 @@ export async function startNode(
   const deps = { ...options, log, middleware };
   const lifecycle = new NodeLifecycle(config, deps);
   const server = createServer({
-    config: resolveConfig(config),
+    config,
     clock,
     random,
     log,
@@ -133,7 +132,7 @@ function createNodeRouter(
     getHub: (call) => hooks.findStateHub(call) ?? lifecycle.hub,
     loader: lifecycle.loader,
     macaroonPaths: config.macaroons.paths,
-    release: config.release ?? masterRelease,
+    release: config.release,
     clock,
     random,
     files: machine.files,

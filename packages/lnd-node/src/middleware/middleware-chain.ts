@@ -9,7 +9,6 @@ import { interceptCall } from "./intercept-call.ts";
 import { MiddlewareClient } from "./middleware-client.ts";
 
 const minNameBytes = 5;
-const disabledConfig: MiddlewareConfig = { isEnabled: false, timeoutMs: 0, mandatory: [] };
 
 /**
  * The middlewares registered through RegisterRPCMiddleware, in order. Mirrors: lnd
@@ -21,7 +20,7 @@ export class MiddlewareChain {
   readonly #clients = new Map<string, MiddlewareClient>();
   #lastRequestId = 0;
 
-  constructor(clock: Clock, config = disabledConfig) {
+  constructor(clock: Clock, config: MiddlewareConfig) {
     this.#clock = clock;
     this.#config = config;
   }

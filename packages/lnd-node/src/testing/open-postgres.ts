@@ -1,4 +1,5 @@
 import { createSeededRandom } from "@leaderlab/clock";
+import { masterRelease } from "../config/lnd-release.ts";
 import type { KeyValueStore } from "../db/key-value-store.ts";
 import type { LocalStoreDeps } from "../db/open-local-store.ts";
 import { openPostgresBackend } from "../db/postgres-backend.ts";
@@ -9,7 +10,18 @@ export function openPostgres(
   dsn: string,
   deps: Pick<LocalStoreDeps, "clock" | "signal" | "log">,
 ): Promise<KeyValueStore> {
-  const postgres = { dsn, timeoutMs: 0, maxConnections: 4 };
+  const postgres = {
+    dsn,
+    timeoutMs: 0,
+    maxConnections: 4,
+    usesNativeSql: false,
+    skipsMigrations: false,
+    channelSampleIntervalMs: 60_000,
+  };
   const random = createSeededRandom(1);
-  return openPostgresBackend({ db: { postgres } }, { ...deps, random }, connectPostgres);
+  return openPostgresBackend(
+    { release: masterRelease, db: { postgres } },
+    { ...deps, random },
+    connectPostgres,
+  );
 }

@@ -189,7 +189,7 @@ export async function startLabNode(
       log: silentLog,
       describeEnd: (message) => `startLnd: ${message}`,
     });
-    version = node.config.release?.api ?? version;
+    version = node.config.release.api;
     const stop = async () => {
       stopping.abort(new Error("the node was stopped"));
       await node.dispose();

@@ -48,7 +48,7 @@ export async function startLndNode(config: LndConfig, options: LndNodeParts): Pr
     lightning ?? (folder === "" ? undefined : createFolderNetwork(folder, rest.clock));
   return startHostedNode(config, {
     ...rest,
-    counters: [...(rest.counters ?? []), ...reportingCounters(config.release?.api)],
+    counters: [...(rest.counters ?? []), ...reportingCounters(config.release.api)],
     machine: { openLocalStore, ...machine },
     ...(network && { lightning: network }),
   });

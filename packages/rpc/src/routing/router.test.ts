@@ -40,26 +40,21 @@ async function ask(
   return text;
 }
 
-test("every kind of call passes interceptors and guards in order, also under their deprecated names", async () => {
+test("every kind of call passes interceptors and guards in order", async () => {
   for (const name of names) {
-    for (const isDeprecated of [false, true]) {
-      const seen: string[] = [];
-      const note = (what: string) => () => {
-        seen.push(what);
-        return "pass" as const;
-      };
-      const guards = [async () => void note("first")(), () => void note("second")()];
-      const interceptors = [
-        () => ({ request: note("request"), response: note("response"), end: note("end") }),
-      ];
-      const options = isDeprecated
-        ? { gates: guards, taps: interceptors }
-        : { guards, interceptors };
-      assert.equal(await ask(endpointOf(name), options), "a");
-      const start =
-        name === "Say" || name === "Spell" ? "request first second" : "first second request";
-      assert.equal(seen.join(" "), `${start} response end`, name);
-    }
+    const seen: string[] = [];
+    const note = (what: string) => () => {
+      seen.push(what);
+      return "pass" as const;
+    };
+    const guards = [async () => void note("first")(), () => void note("second")()];
+    const interceptors = [
+      () => ({ request: note("request"), response: note("response"), end: note("end") }),
+    ];
+    assert.equal(await ask(endpointOf(name), { guards, interceptors }), "a");
+    const start =
+      name === "Say" || name === "Spell" ? "request first second" : "first second request";
+    assert.equal(seen.join(" "), `${start} response end`, name);
   }
 });
 

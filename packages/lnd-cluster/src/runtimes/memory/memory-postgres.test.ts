@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { createHostClock, createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import type { KeyValueStore, LndConfig } from "@leaderlab/lnd-sim";
 import { openPostgresBackend, selectPaymentsStore } from "@leaderlab/lnd-sim/postgres";
+import { masterRelease } from "@leaderlab/lnd-sim/release";
 import { MemoryNetwork } from "./memory-network.ts";
 import { MemoryPostgres } from "./memory-postgres.ts";
 import { createMemoryPostgresClient } from "./memory-postgres-client.ts";
@@ -41,11 +42,15 @@ async function setUp(settings: Partial<LndConfig["db"]["postgres"]> = {}) {
   const open = (overrides: typeof settings = {}) =>
     openPostgresBackend(
       {
+        release: masterRelease,
         db: {
           postgres: {
             dsn: server.dsn,
             timeoutMs: 0,
             maxConnections: 50,
+            usesNativeSql: false,
+            skipsMigrations: false,
+            channelSampleIntervalMs: 60_000,
             ...settings,
             ...overrides,
           },

@@ -70,11 +70,11 @@ export class ProgramLinks {
       endpoints: [...relays.values()].map(({ address }) => `${address.host}:${address.port}`),
       stats: () => ({
         bytes: programLink.traffic,
-        acceptedConnections: sum(relays, (relay) => relay.acceptedConnections ?? 0),
+        acceptedConnections: sum(relays, (relay) => relay.acceptedConnections),
         openConnections: sum(relays, (relay) => relay.connections),
       }),
       addToxic: (toxic, direction) => programLink.addToxic({ toxic, direction }),
-      hasPeer: (peer) => [...relays.values()].some((relay) => relay.isUpstreamPeer?.(peer)),
+      hasPeer: (peer) => [...relays.values()].some((relay) => relay.isUpstreamPeer(peer)),
       addRpcFault: () => Promise.reject(new FaultError("only the built-in etcd can fail requests")),
       close: async () => {
         if (this.#relays.get(name) !== relays) return;
@@ -92,7 +92,7 @@ export class ProgramLinks {
    */
   readonly mapClientUrls: ClientUrlMapper = ({ name, clientUrls }, peer) => {
     const relays = [...this.#relays.values()].find((link) =>
-      [...link.values()].some((relay) => relay.isUpstreamPeer?.(peer)),
+      [...link.values()].some((relay) => relay.isUpstreamPeer(peer)),
     );
     const [url] = clientUrls;
     if (relays === undefined || url === undefined) return clientUrls;

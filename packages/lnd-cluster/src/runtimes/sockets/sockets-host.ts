@@ -61,7 +61,7 @@ export class SocketsHost extends DiskHost implements Host {
     // Under `leaderlab upgrade`, a test's own nodes report the calls that they get.
     const counters = [
       ...(options.simulation.counters ?? []),
-      ...reportingCounters(options.config.release?.api),
+      ...reportingCounters(options.config.release.api),
     ];
     const simulation = { ...options.simulation, counters };
     const spawn = () => ({

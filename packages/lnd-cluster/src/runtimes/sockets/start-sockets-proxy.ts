@@ -44,7 +44,7 @@ export async function startSocketsProxy(deps: SocketsProxyDeps): Promise<Sockets
   };
   const trackReply = (peer: string, onSent: () => void): void => {
     for (const gate of proxy.gates) {
-      const client = gate.findClient?.(peer);
+      const client = gate.findClient(peer);
       if (client !== undefined) clientLink.trackReply(client, onSent);
     }
   };

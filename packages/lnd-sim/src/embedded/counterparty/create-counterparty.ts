@@ -106,10 +106,6 @@ export function failNextPayment(
   { lightning: { failures } }: Pick<CounterpartyDeps, "lightning">,
 ): { readonly code: string } {
   const code = parseFailure(reason ?? "no_route");
-  if (failures === undefined) {
-    const message = "this network cannot fail payments; create it with createLightningNetwork";
-    throw new CounterpartyError("conflict", message);
-  }
   failures.next = code === "IN_FLIGHT" ? undefined : code;
   failures.stuck.isArmed = code === "IN_FLIGHT";
   return { code };

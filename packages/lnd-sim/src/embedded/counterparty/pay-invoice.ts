@@ -43,8 +43,8 @@ export async function pay(
   const payer = named
     ? directory.node("from", named.name)
     : await choosePayer(invoice, amountMsat, directory, signal);
-  const stuck = directory.deps.lightning.failures?.stuck;
-  const getsStuck = stuck?.isArmed === true;
+  const stuck = directory.deps.lightning.failures.stuck;
+  const getsStuck = stuck.isArmed;
   // A held payment outlives this operation. A node keeps it in flight on its own, but a payment
   // from outside has to keep waiting until the lab stops.
   const sending = sendPayment(
@@ -178,8 +178,8 @@ async function waitUntilIgnored(
   directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<undefined> {
-  const stuck = directory.deps.lightning.failures?.stuck;
-  await stuck?.until(
+  const stuck = directory.deps.lightning.failures.stuck;
+  await stuck.until(
     () => findStuckPayments(invoice, directory).some(({ hasArrived }) => hasArrived),
     signal,
   );

@@ -18,13 +18,13 @@ export function findStuckPayments(
   directory: NodeDirectory,
 ): readonly StuckPayment[] {
   const hash = decoded.paymentHash.toString("hex");
-  const payments = directory.deps.lightning.failures?.stuck.list() ?? [];
+  const payments = directory.deps.lightning.failures.stuck.list();
   return payments.filter((payment) => payment.hash === hash || payment.request === request);
 }
 
 /** Returns the stuck payment with this hash. Throws a `CounterpartyError` if there is none. */
 export function requireStuckPayment(hash: string, directory: NodeDirectory): StuckPayment {
-  const payments = directory.deps.lightning.failures?.stuck.list() ?? [];
+  const payments = directory.deps.lightning.failures.stuck.list();
   const found = payments.find((payment) => payment.hash === hash);
   if (found !== undefined) return found;
   throw new CounterpartyError(
@@ -35,8 +35,8 @@ export function requireStuckPayment(hash: string, directory: NodeDirectory): Stu
 
 /** If the next payment is to get stuck, waits until it has started. */
 export async function waitUntilStuck(directory: NodeDirectory, signal: AbortSignal): Promise<void> {
-  const stuck = directory.deps.lightning.failures?.stuck;
-  await stuck?.until(() => !stuck.isArmed, signal);
+  const stuck = directory.deps.lightning.failures.stuck;
+  await stuck.until(() => !stuck.isArmed, signal);
 }
 
 /**
@@ -49,14 +49,14 @@ export async function releasePayments(
   directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<void> {
-  const stuck = directory.deps.lightning.failures?.stuck;
+  const stuck = directory.deps.lightning.failures.stuck;
   for (const key of payments.flatMap(({ from, to }) => [from, to])) {
     const node = await directory.findByIdentity(key, signal);
     if (node?.isServing === false) await directory.requireOnline(node, signal);
   }
-  for (const payment of payments) stuck?.release(payment, state);
+  for (const payment of payments) stuck.release(payment, state);
   await directory.deps.lightning.save?.();
-  await stuck?.until(() => payments.every((payment) => !stuck.get(payment)), signal);
+  await stuck.until(() => payments.every((payment) => !stuck.get(payment)), signal);
 }
 
 /** Describes a payment without an invoice, such as a keysend, after it has ended. */

@@ -52,7 +52,7 @@ export async function sendPayment(
     const message = `no route: a payment needs a channel, and the lab has no other node; add a peer and a channel with leaderlab add-peer and open-channel, or ${directPaymentsHint}`;
     throw new PaymentError("no_route", message, "FAILURE_REASON_NO_ROUTE");
   }
-  const injected = directory.deps.lightning.failures?.next;
+  const injected = directory.deps.lightning.failures.next;
   const result = await (payer === undefined
     ? sendFromOutside(order, directory, signal)
     : sendFromNode(order, payer, directory, signal));
@@ -84,7 +84,7 @@ async function sendFromOutside(
   signal: AbortSignal,
 ): Promise<Settlement | Failure> {
   const { lightning } = directory.deps;
-  const injected = lightning.failures?.take();
+  const injected = lightning.failures.take();
   if (injected !== undefined) return { code: injected };
   const payment = {
     request: invoice.request,
@@ -93,20 +93,20 @@ async function sendFromOutside(
     blockHeight: lightning.ledger?.chain.tip.height ?? 1,
     htlcIndex: directory.nextHtlcIndex(),
   };
-  const stuck = lightning.failures?.stuck;
+  const stuck = lightning.failures.stuck;
   const key = { from: "", hash: invoice.decoded.paymentHash.toString("hex") };
-  stuck?.onStart({ ...key, to: invoice.payeeKey, amountMsat, request: invoice.request });
+  stuck.onStart({ ...key, to: invoice.payeeKey, amountMsat, request: invoice.request });
   try {
-    await stuck?.waitForRelease(key, signal);
+    await stuck.waitForRelease(key, signal);
     signal.throwIfAborted();
-    if (stuck?.get(key)?.state === "rejected") return { code: rejectedCode };
+    if (stuck.get(key)?.state === "rejected") return { code: rejectedCode };
     return { preimage: await payFromOutside(lightning, payment, signal), feeMsat: 0 };
   } catch (error) {
     const reply = (error as Error).cause as { outcome?: string; detail?: string } | undefined;
     if (reply?.outcome === "lost" || signal.aborted) throw payeeStopped();
     return { code: rejectedCode, text: reply?.detail ?? (error as Error).message };
   } finally {
-    stuck?.onEnd(key);
+    stuck.onEnd(key);
   }
 }
 
@@ -116,7 +116,7 @@ async function sendFromNode(
   directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<Settlement | Failure> {
-  const isInjected = directory.deps.lightning.failures?.next !== undefined;
+  const isInjected = directory.deps.lightning.failures.next !== undefined;
   const send = (maxParts: number) =>
     directory.call(payer, signal, async (client, settings): Promise<Settlement | Failure> => {
       const request = { ...toRequest(order), max_parts: maxParts, no_inflight_updates: true };

@@ -21,7 +21,7 @@ export function listActivity(
 ): Pick<NetworkStatus, "invoices" | "payments"> {
   const { lightning, names, chosen } = options;
   const nodes = [...(lightning.activity ?? [])].filter(([pubkey]) => names.has(pubkey));
-  const stuck = lightning.failures?.stuck.list().filter(({ state }) => state === "waiting") ?? [];
+  const stuck = lightning.failures.stuck.list().filter(({ state }) => state === "waiting");
   const payers = new Map<string, string>();
   for (const [pubkey, { payments }] of nodes) {
     for (const { hash, status } of payments.list()) {
@@ -109,7 +109,7 @@ function describePayment(
 ): NetworkPayment {
   const { hash, status } = payment;
   const isHeld =
-    invoice?.state === "held" || lightning.failures?.stuck.isWaiting({ from: chosen, hash });
+    invoice?.state === "held" || lightning.failures.stuck.isWaiting({ from: chosen, hash });
   return {
     invoice: payment.request,
     paymentHash: hash,
