@@ -3,10 +3,9 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import type { Command } from "../apps/cli/src/command-line/command-line.ts";
-import { listVisibleFlags } from "../apps/cli/src/command-line/flag.ts";
 import { commands } from "../apps/cli/src/command-table.ts";
 import { runAt } from "../apps/cli/src/testing/fake-terminal.ts";
-import { contentsPath, isGuide, pointerPaths, readContents } from "../scripts/manual/contents.ts";
+import { contentsPath, isGuide, readContents } from "../scripts/manual/contents.ts";
 import { listExamples, listExcerpts } from "../scripts/manual/example-links.ts";
 import { referencePages } from "../scripts/write-reference.ts";
 import { assertShows } from "./harness/sample-output.ts";
@@ -53,7 +52,10 @@ test("the table of contents, which is the site's sidebar, lists every page of th
   const manual = pages.map(({ path }) => path).filter(isManual);
   assert.ok(manual.includes("docs/guides/start.md"));
   assert.deepEqual(
-    [...listed.map(({ path }) => path).filter(isManual), ...pointerPaths].sort(),
+    listed
+      .map(({ path }) => path)
+      .filter(isManual)
+      .sort(),
     manual.sort(),
   );
   assert.ok(read("README.md").includes(`(${contentsPath})`), "the README links to it");
@@ -119,17 +121,16 @@ test("every excerpt has the lines of its example, apart from indentation and mar
       assert.ok(unindent(read(path)).includes(part.trim()), `${path} does not have:\n${part}`);
 });
 
-test("every flag in a documented command line exists, in its preferred spelling", async () => {
+test("every flag in a documented command line exists", async () => {
   const unknown: string[] = [];
   for (const [name, row] of Object.entries(commands)) {
     const { line }: Command = await row.load();
     if (line === undefined) continue;
-    const visible = listVisibleFlags(line.flags).map(([flag]) => flag);
     // test/data records the command lines with which earlier releases wrote their files.
     for (const { path, text } of pages.filter((page) => !page.path.startsWith("test/data/"))) {
       for (const [call] of text.matchAll(new RegExp(`leaderlab ${name} [^\`'"#|&\n]*`, "g"))) {
         const flags = call.replace(/ -- .*/, "").match(/(?<= --)[\w.-]+/g) ?? [];
-        if (flags.some((flag) => flag !== "help" && !visible.includes(flag)) || "replacedBy" in row)
+        if (flags.some((flag) => flag !== "help" && !(flag in line.flags)))
           unknown.push(`${path}: ${call}`);
       }
     }

@@ -6,12 +6,6 @@ export const contentsPath = "docs/README.md";
 /** The index of the pages for real clusters, which the table of contents lists as one entry. */
 const handbookPath = "docs/handbook.md";
 
-/** Pages that only say where their text has moved. They keep old links working, and are not listed. */
-export const pointerPaths = [
-  "docs/how-the-watchdog-works.md",
-  "docs/guides/maintain-the-watchdog.md",
-];
-
 /** Returns whether a page is a guide, as opposed to reference or background. */
 export const isGuide = (path: string) => path.startsWith("docs/guides/");
 

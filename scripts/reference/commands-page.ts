@@ -113,7 +113,7 @@ These keep the originals' flags, output and exit codes. \`--help\` lists the fla
 
 ${table(
   ["command", "what it does"],
-  dropIns.map(({ name, summary = "" }) => [`\`${name}\``, summary]),
+  dropIns.map(({ name, summary }) => [`\`${name}\``, summary]),
 )}
 
 ${otherLines.map((line) => describe(line, shared.flat())).join("\n\n")}

@@ -43,7 +43,7 @@ describe("injecting faults into a playground from the command line", { timeout }
   });
 
   test("a fault with a duration is undone on its own", async () => {
-    const flags = ["--link", "*:etcd", "--latency-ms", "5ms", "--for", "1s", "--json"];
+    const flags = ["--link", "*:etcd", "--latency", "5ms", "--for", "1s", "--json"];
     const { id } = JSON.parse((await lab.ask("fault", "latency", ...flags)).said) as FaultSnapshot;
     await lab.line(new RegExp(`"kind":"faultUndone","fault":"${id}"`));
   });
@@ -67,8 +67,8 @@ describe("injecting faults into a playground from the command line", { timeout }
 
   test("etcd is stopped and started, and the leader stays the leader", async () => {
     await using lab = await startLab("--ttl", "30");
-    assert.match((await lab.ask("etcd-stop")).said, /^etcd at http:\S+ is down$/);
-    assert.match((await lab.ask("etcd-start")).said, /^etcd at http:\S+ runs$/);
+    assert.match((await lab.ask("stop", "etcd")).said, /^etcd at http:\S+ is down$/);
+    assert.match((await lab.ask("start", "etcd")).said, /^etcd at http:\S+ runs$/);
     const { leader, queue } = await lab.get<ClusterSnapshot>("snapshot");
     assert.deepEqual([leader, queue.length], ["lnd-1", 3]);
   });

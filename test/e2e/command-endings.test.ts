@@ -59,8 +59,8 @@ test("an unusable path is reported on one line, with the command's own exit code
   const cases: readonly (readonly [number, readonly string[]])[] = [
     [1, ["up", "--no-web", ...freePorts]],
     [2, ["up", "--no-web", "--timeline", nowhere, ...freePorts]],
-    [2, ["sim", "--hours", "0.01", "--timeline", nowhere]],
-    [2, ["scenario", "run", "killed-leader", "--fabric", "sockets"]],
+    [2, ["sim", "--for", "36s", "--timeline", nowhere]],
+    [2, ["scenario", "run", "killed-leader", "--runtime", "sockets"]],
   ];
   for (const [code, args] of cases) {
     const env = args.includes("--timeline") ? {} : { TMPDIR: nowhere };

@@ -47,7 +47,7 @@ test(
     assert.equal(await run("stop", "alice"), "0 alice is stopped");
     const { payment_request: invoice } = await second.node("lnd-1").addInvoice(7);
     await assert.rejects(second.post("payments", { invoice }), /"reason":"payer_offline"/);
-    assert.equal(await run("start-peer", "alice"), "0 alice is running");
+    assert.equal(await run("start", "alice"), "0 alice is running");
     await assert.rejects(
       second.post("invoices/pay", { invoice, amount: 7 }),
       /unknown field amount/,

@@ -75,9 +75,9 @@ test("time, faults and links of a plain etcd are controlled as in the playground
 test("etcd keeps its state and its port when it is stopped and started", async () => {
   await using lab = await startControlled([]);
   await lab.call("kv/put", { key: "YQ==", value: "Yg==" });
-  await lab.run("etcd-stop");
+  await lab.run("stop", "etcd");
   await assert.rejects(lab.call("kv/range", { key: "YQ==" }));
-  await lab.run("etcd-start");
+  await lab.run("start", "etcd");
   assert.equal((await lab.call("kv/range", { key: "YQ==" })).kvs[0].value, "Yg==");
 });
 

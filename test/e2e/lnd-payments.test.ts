@@ -98,9 +98,10 @@ describe("leaderlab up --peer", { timeout }, () => {
     const ports = ["--rest-port", "0", "--rpc-port", "0", "--etcd-port", "0"];
     const argv = ["up", "--json", "--no-web", "--nodes", "1", "--peer", ...ports];
     await using up = leaderlab(argv, { signal });
-    const { nodes, peer } = JSON.parse(await up.line(/"kind":"ready"/));
+    const { nodes, peers } = JSON.parse(await up.line(/"kind":"ready"/));
     await up.line(/"state":"SERVER_ACTIVE"/);
     const [node] = nodes;
+    const [peer] = peers;
     for (const [payer, payee] of [
       [node, peer],
       [peer, node],

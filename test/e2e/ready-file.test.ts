@@ -21,9 +21,10 @@ test("the ready file describes a node, and is removed on exit", async () => {
     readStored("bfb3d79", "ready-file.json"),
     readStored("21be8df7", "lnd-ready-file.json"),
   ]) {
-    assert.deepEqual(missingFields(JSON.parse(then), ready), []);
+    const { rpcAddress: _undocumented, ...documented } = JSON.parse(then);
+    assert.deepEqual(missingFields(documented, ready), []);
   }
-  assert.match(ready.rpcAddress, /^127\.0\.0\.1:\d+$/);
+  assert.match(ready.grpcHost, /^localhost:\d+$/);
   assert.equal(readFileSync(ready.certPath, "utf8"), ready.cert);
   assert.equal(readFileSync(ready.macaroonPath, "hex"), ready.macaroon);
   assert.deepEqual(await node.kill("SIGTERM"), { code: 0, signal: null });

@@ -52,7 +52,7 @@ export async function measureGrowth(): Promise<readonly Growth[]> {
   });
   const replays = both("`replay` of an hour, and of ten", "ms", (size) => {
     const file = place(`run-${size}.jsonl`);
-    commandMs(["sim", "--hours", String(size), "--timeline", file]);
+    commandMs(["sim", `--for=${size}h`, "--timeline", file]);
     return commandMs(["replay", file]);
   });
   const ranges = both("a range of 10,000 keys, and of 100,000", "ms of CPU time", rangeMs);

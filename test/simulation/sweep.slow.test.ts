@@ -18,7 +18,7 @@ test(`with any faults, no invariant is violated: ${seeds.length} seeds`, async (
     assert.fail(
       `LEADERLAB_SEED=${seed} breaks ${first.invariant} after ${(first.atMs / 1000).toFixed(1)} s: ${first.message}\n` +
         `${faults.join("\n")}\nshrunk: npx --no leaderlab sim --seed=${seed} --nodes=${nodes} ` +
-        `--ttl=${ttlSeconds} --hours=${240 / 3600}`,
+        `--ttl=${ttlSeconds} --for=240s`,
     );
   }
 });

@@ -84,11 +84,11 @@ describe("the standard flows", { concurrency: 2 }, () => {
     assert.deepEqual([code, /the app loses 3005.5 sat/.test(output)], [1, true], output);
   });
 
-  test("accept the settings that were enough for the copied file", async () => {
+  test("accept a fee on deposits, as a setting or as a known failure", async () => {
     const keepsTen: Edit = ["Number(amt_paid_msat)", "amt_paid_msat - 10_000"];
     for (const [flow, setting] of [
       ["deposits while the app is down", ["feeSats: 0", "feeSats: 20"]],
-      ["restart", accept("withdrawal: the users lose 10 sat")],
+      ["restart", accept("restart: the users lose 10 sat")],
     ] as const) {
       const { code, output } = await runFlows(flow, { wallet: [keepsTen], adapter: [setting] });
       assert.equal(code, 0, output);

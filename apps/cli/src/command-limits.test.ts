@@ -5,7 +5,7 @@ import { type Command, readCommandLine } from "./command-line/command-line.ts";
 import { UsageError } from "./command-line/usage-error.ts";
 import { commands } from "./command-table.ts";
 
-const proxy = "proxy --backend a=a:1,a:2";
+const proxy = "proxy --node a=a:1,a:2";
 const race = "race worker";
 const upgrade = "upgrade --from 0.20 --to 0.21 worker";
 const link = "link --listen a:1 --to a:2";
@@ -37,9 +37,8 @@ test("a number is accepted at both ends of its range, and refused next to them",
     ["sim --seed", 0, Number.MAX_SAFE_INTEGER - 1],
     ["sim --runs", 1, 1e6],
     ["sim --ttl", 1, 24 * 3600],
-    ["sim --hours", 1, 366 * 24],
     ["sim --etcd-members", 1, 7],
-    ["sim --limit", 1, 1e6],
+    ["sim --timeout", 1, 1e6],
     ["scenario run killed-leader --seed", 0, 1e15 - 1],
     ["scenario run killed-leader --phases", 1, 200],
     ["check f --seed", 0, 1e9 - 1],
@@ -70,7 +69,7 @@ test("a number is accepted at both ends of its range, and refused next to them",
 
 test("durations, addresses and lists are accepted up to their limits", async () => {
   const backends = (count: number) =>
-    Array.from({ length: count }, (_, index) => `--backend=a:${index + 1}`).join(" ");
+    Array.from({ length: count }, (_, index) => `--node=a:${index + 1}`).join(" ");
   const states = (count: number) => Array(count).fill("LOCKED").join();
   for (const [start, within, beyond] of [
     [`${race} --for=`, "1s", "999ms"],
@@ -85,9 +84,9 @@ test("durations, addresses and lists are accepted up to their limits", async () 
     ["up --speed=", "0", "1e2"],
     ["up --lightning-network=", "a", "a".repeat(200)],
     ["proxy ", backends(100), backends(101)],
-    ["proxy --backend=", "a:1", "a:0"],
-    ["proxy --backend=", "a=a:1", "=a:1"],
-    ["proxy --backend=", "a:1,a:2", "a:1,a:2,a:3"],
+    ["proxy --node=", "a:1", "a:0"],
+    ["proxy --node=", "a=a:1", "=a:1"],
+    ["proxy --node=", "a:1,a:2", "a:1,a:2,a:3"],
     ["serve-lab --states=", states(100), states(101)],
     ["generate nginx", "", " haproxy"],
     ["completion fish", "", " zsh"],
@@ -169,7 +168,7 @@ test("the proxy opens REST when every backend has it, and verifies an https etcd
   await assertOptions({
     [proxy]: { rest: { host: "127.0.0.1", port: 8090 }, etcd: undefined },
     [`${proxy} --grpc off --rest :1`]: { grpc: undefined, rest: { host: "127.0.0.1", port: 1 } },
-    "proxy --backend a:1 --rest off": { rest: undefined },
+    "proxy --node a:1 --rest off": { rest: undefined },
     [`${proxy} --etcd a:1,b:1 --etcd-prefix p`]: {
       etcd: { endpoints: ["a:1", "b:1"], tls: undefined, user: undefined, prefix: "p" },
     },
@@ -208,9 +207,9 @@ test("the flags of the other commands reach their options", async () => {
       "nodes.0.settings.ttlSeconds": 7,
     },
     "check f -ooutput": { output: "output" },
-    "race --ttl 30 --verbose --faults partition,cut,pause,etcdDown -- w": {
+    "race --ttl 30 --verbose --faults partition,pause,etcdDown -- w": {
       "race.ttlMs": 30_000,
-      "race.kinds": ["cut", "cut", "freeze", "etcdAway"],
+      "race.kinds": ["cut", "freeze", "etcdAway"],
       showsOutput: true,
     },
     "race -- worker --jsno": { "race.program.command": ["worker", "--jsno"] },

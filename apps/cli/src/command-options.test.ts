@@ -65,14 +65,14 @@ const accepted = {
     profile: "none",
     folder: "x",
   },
-  "race --output -- w": { showsOutput: true },
+  "race --verbose -- w": { showsOutput: true },
   "proxy --node a --check-interval 1.5s --check-timeout 300": {
     checkIntervalMs: 1500,
     checkTimeoutMs: 300,
   },
   "serve-lab --slow 2s": { slowMs: 2000 },
   "check --json x": { format: "json" },
-  "sim --seed 0 --runs 2 --hours 0.5 --limit 9 --proxy": {
+  "sim --seed 0 --runs 2 --for 30m --timeout 9 --proxy": {
     firstSeed: 0,
     runs: 2,
     durationMs: 1_800_000,
@@ -81,7 +81,6 @@ const accepted = {
   },
   "scenario run killed-leader": { runtime: "memory", seed: 1 },
   "scenario run killed-leader --runtime sockets": { runtime: "sockets" },
-  "scenario run killed-leader --fabric sockets": { runtime: "sockets" },
   "scenario run killed-leader --etcd http://a:1": { runtime: "sockets" },
   "check f": {
     shells: undefined,
@@ -120,14 +119,14 @@ test("the last value within a limit is accepted, and the first beyond it is refu
     ["up --speed", "1000", "1000.1"],
     ["up --etcd-members", "7", "8"],
     ["up --etcd-members", "1", "0"],
-    ["up --members", "7", "8"],
     ["up --rest-port", "65533", "65534"],
     ["up --peer --rpc-port", "65532", "65533"],
     ["up --peers", "a,b,c,d,e,f,g,h,i,j", "a,b,c,d,e,f,g,h,i,j,k"],
     ["up --proxy-ports", "1,2,3", "1,2,3,4"],
     ["sim --nodes", "1", "0"],
     ["sim --nodes", "10000", "10001"],
-    ["sim --hours", "0.001", "0"],
+    ["sim --for", "1ms", "0s"],
+    ["sim --for", "8784h", "8785h"],
     ["scenario run killed-leader --seed", "0", "-1"],
     ["check f --timeout", "1ms", "0s"],
     ["check f --timeout", "10m", "10m1ms"],
@@ -143,8 +142,7 @@ test("the last value within a limit is accepted, and the first beyond it is refu
 test("flags that conflict or are incomplete are refused by name", async () => {
   const refused = {
     "up --etcd http://a:1 --speed 2": /--speed .* --etcd/,
-    "up --etcd http://a:1 --etcd-members 2": /--etcd-members/,
-    "up --etcd http://a:1 --members 2": /members applies only to the in-memory etcd/,
+    "up --etcd http://a:1 --etcd-members 2": /--etcd-members applies only to the in-memory etcd/,
     "up --nodes 0 --proxy": /--proxy needs nodes/,
     "up --nodes 0 --db postgres": /--db postgres needs nodes/,
     "up --fresh": /--fresh needs --dir/,
@@ -154,7 +152,7 @@ test("flags that conflict or are incomplete are refused by name", async () => {
     "up --no-election": /requires --db postgres/,
     "up --db etcd --postgres dsn": /requires --db postgres/,
     "scenario run killed-leader --runtime memory --etcd http://a:1": /requires --runtime sockets/,
-    "proxy --backend a=a:1 --etcd http://a:2,https://b:2": /all https, or all http/,
+    "proxy --node a=a:1 --etcd http://a:2,https://b:2": /all https, or all http/,
     "link --to a:1": /--listen and --to are required/,
     "replay a b": /exactly one file/,
     "replay a --page --at 1s": /--page and --at/,
@@ -171,7 +169,7 @@ test("the proxy reads etcd's CA, and a client certificate only together with its
     writeFileSync(join(folder, name), pem(name));
     return `--etcd-${name}=${join(folder, name)}`;
   };
-  const proxy = "proxy --backend a=a:1 --etcd https://a:2 --etcd-namespace ns";
+  const proxy = "proxy --node a=a:1 --etcd https://a:2 --etcd-namespace ns";
   const { etcd } = await optionsOf(proxy, ...["ca", "cert", "key"].map(flagOf));
   const tls = { insecureSkipVerify: false, ca: pem("ca"), cert: pem("cert"), key: pem("key") };
   assert.deepEqual(etcd, { endpoints: ["a:2"], tls, user: undefined, prefix: "ns/leader/" });

@@ -4,8 +4,8 @@ import { Server } from "node:net";
 import { join } from "node:path";
 import { describe, type TestContext, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
-import { type CommandLine, mapSpellings } from "./command-line/command-line.ts";
-import { type Flags, listVisibleFlags } from "./command-line/flag.ts";
+import type { CommandLine } from "./command-line/command-line.ts";
+import type { Flags } from "./command-line/flag.ts";
 import { groupFlags } from "./command-line/format-help.ts";
 import { type CommandEntry, commands } from "./command-table.ts";
 import { interceptRequests } from "./testing/fake-lab.ts";
@@ -24,10 +24,10 @@ const loaded = await Promise.all(
 );
 /** Every command that has leaderlab's own flags. */
 const own = loaded.filter(({ topic }) => topic !== "dropIn") as readonly LoadedCommand[];
-const visibleFlags = own.flatMap(({ name: command, line }) =>
-  listVisibleFlags(line.flags).map(([name, flag]) => ({ command, name, flag })),
+const allFlags = own.flatMap(({ name: command, line }) =>
+  Object.entries(line.flags).map(([name, flag]) => ({ command, name, flag })),
 );
-const label = ({ command, name }: (typeof visibleFlags)[number]) => `${command} --${name}`;
+const label = ({ command, name }: (typeof allFlags)[number]) => `${command} --${name}`;
 
 /** Flags whose name has two meanings for a reason. Don't add one: choose another name. */
 const twoMeanings = new Set([
@@ -110,20 +110,9 @@ describe("every command", () => {
     }
   });
 
-  test("keeps old spellings out of its help and of completion", async () => {
-    const completion = (await runAt(["completion", "fish"])).stdout.split("\n");
-    for (const { name, line, replacedBy } of own) {
-      const offered = completion.filter((text) =>
-        new RegExp(`(from|-a) ${name}('| |$)`).test(text),
-      );
-      assert.equal(offered.length === 0, replacedBy !== undefined, name);
-      const shown = (await runAt([name, "--help"])).stdout + offered.join("\n");
-      const visible = listVisibleFlags(line.flags).map(([flag]) => flag);
-      for (const old of mapSpellings(line.flags).keys()) {
-        if (visible.includes(old)) continue;
-        assert.doesNotMatch(shown, new RegExp(`(--|-l )${old}(?![\\w-])`), `${name} --${old}`);
-      }
-    }
+  test("is offered by completion", async () => {
+    const { stdout } = await runAt(["completion", "fish"]);
+    for (const { name } of own) assert.match(stdout, new RegExp(`(from|-a) ${name}('| |$)`, "m"));
   });
 });
 
@@ -131,7 +120,7 @@ describe("every flag", () => {
   test("that takes a time is a DURATION with a unit, and has no unit in its name", () => {
     const timeName = /(^|[.-])(ttl|for|timeout|interval|period|latency|delay|every|expiry)$/;
     const unitName = /(^|-)(ms|seconds|secs|minutes|hours|days)$/;
-    for (const row of visibleFlags) {
+    for (const row of allFlags) {
       const { name, flag } = row;
       const { placeholder = "", help } = flag;
       assert.doesNotMatch(name, unitName, label(row));
@@ -153,10 +142,10 @@ describe("every flag", () => {
   test("takes the same kind of value in every command", () => {
     const kindOf = (placeholder = "none") =>
       valueKinds.find(([, pattern]) => pattern.test(placeholder))?.[0] ?? placeholder;
-    const clashes = visibleFlags.filter(
+    const clashes = allFlags.filter(
       ({ name, flag }) =>
         !twoMeanings.has(name) &&
-        visibleFlags.some(
+        allFlags.some(
           (other) =>
             other.name === name && kindOf(other.flag.placeholder) !== kindOf(flag.placeholder),
         ),
@@ -211,7 +200,7 @@ const verdictRuns: {
     return [];
   },
   async invariants(t) {
-    const report = { invariants: [], windows: [], verdict: "inconclusive" };
+    const report = { invariants: [], windows: [], verdict: "inconclusive", missing: [] };
     t.after(await interceptRequests(t.mock, (_, response) => response.end(JSON.stringify(report))));
     return ["--api=http://lab"];
   },

@@ -26,11 +26,9 @@ export interface CommandEntry {
    * The command's heading in the help. A `dropIn` imitates a real program, and keeps its flags,
    * output and exit codes.
    */
-  readonly topic?: Topic;
-  /** Marks an old spelling, which works but is left out of help, completion and docs. */
-  readonly replacedBy?: string;
+  readonly topic: Topic;
   /** What the command does, in one line of the help. Shell completion shows it too. */
-  readonly summary?: string;
+  readonly summary: string;
   /** Whether the command gives a verdict. Exit code 1 then means `fail` and nothing else. */
   readonly hasVerdict?: boolean;
   /** The flag that gives the command a verdict, if it has none without it. */
@@ -38,13 +36,10 @@ export interface CommandEntry {
   readonly load: () => Promise<Command>;
 }
 
-const loadLabCommand = (name: LabCommandName) => async (): Promise<Command> =>
-  (await import("./commands/lab.ts")).labCommand(name);
-
 const labCommand = (name: LabCommandName, topic: Topic, summary: string): CommandEntry => ({
   topic,
   summary,
-  load: loadLabCommand(name),
+  load: async () => (await import("./commands/lab.ts")).labCommand(name),
 });
 
 /** All commands, by name, in the order of the help. */
@@ -232,20 +227,14 @@ export const commands = {
     summary: "Prints leaderlab's version.",
     load: async () => (await import("./commands/version.ts")).runVersion,
   },
-  "stop-peer": { replacedBy: "stop PEER", load: loadLabCommand("stop-peer") },
-  "start-peer": { replacedBy: "start PEER", load: loadLabCommand("start-peer") },
-  "etcd-stop": { replacedBy: "stop etcd", load: loadLabCommand("etcd-stop") },
-  "etcd-start": { replacedBy: "start etcd", load: loadLabCommand("etcd-start") },
 } satisfies { readonly [name: string]: CommandEntry };
 
-/** Looks up a command by its preferred or old name. */
+/** Looks up a command by its name. */
 export function findCommand(name = ""): CommandEntry | undefined {
   return Object.hasOwn(commands, name) ? commands[name as keyof typeof commands] : undefined;
 }
 
-/** Returns the commands that help, completion and docs show, with their names. */
+/** Returns all commands with their names. */
 export function listCommands(): readonly (CommandEntry & { readonly name: string })[] {
-  return Object.entries<CommandEntry>(commands)
-    .map(([name, entry]) => ({ name, ...entry }))
-    .filter(({ replacedBy }) => replacedBy === undefined);
+  return Object.entries<CommandEntry>(commands).map(([name, entry]) => ({ name, ...entry }));
 }

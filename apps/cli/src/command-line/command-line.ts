@@ -1,7 +1,7 @@
 import { parseArgs } from "node:util";
 import { formatInput, program } from "@leaderlab/options";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
-import { type Flag, type Flags, type FlagValues, listVisibleFlags } from "./flag.ts";
+import type { Flags, FlagValues } from "./flag.ts";
 import { type CommandHelp, formatHelp, formatShortUsage } from "./format-help.ts";
 import { findSimilarWord } from "./suggestion.ts";
 import { InputError, toCommandError, UsageError } from "./usage-error.ts";
@@ -55,23 +55,19 @@ export function readCommandLine<FlagSet extends Flags, Options>(
 ): Options | "help" {
   const { flags, allowPositionals = false } = line;
   rejectMistypedFlag(line, argv);
-  const { values, positionals, spellings } = parse(flags, argv, allowPositionals);
-  return values.has("help") ? "help" : readFlagValues(line, values, positionals, spellings);
+  const { values, positionals } = parse(flags, argv, allowPositionals);
+  return values.has("help") ? "help" : readFlagValues(line, values, positionals);
 }
 
-/**
- * Builds the options from flags that are already split by name. Throws a UsageError, which names a
- * flag as `spellings` says that the user typed it.
- */
+/** Builds the options from flags that are already split by name. Throws a UsageError. */
 export function readFlagValues<FlagSet extends Flags, Options>(
   { flags, read }: CommandLine<FlagSet, Options>,
   values: GivenFlags,
   positionals: readonly string[] = [],
-  spellings?: ReadonlyMap<string, string>,
 ): Options {
   try {
     const entries = Object.entries(flags).map(([name, flag]) => {
-      return [name, flag.read(values.get(name) ?? [], spellings?.get(name) ?? name)] as const;
+      return [name, flag.read(values.get(name) ?? [], name)] as const;
     });
     return read(Object.fromEntries(entries) as FlagValues<FlagSet>, positionals, values);
   } catch (error) {
@@ -88,15 +84,14 @@ function rejectMistypedFlag(
   const positionals = forms.flatMap(
     (form) => form.replace(/--\S+ \w+/g, "").match(/[A-Z]{2,}/g) ?? [],
   );
-  const known = mapSpellings(flags);
-  const names = [...listVisibleFlags(flags).map(([name]) => name), "help"];
+  const names = [...Object.keys(flags), "help"];
   const shortNames = Object.values(flags).map(({ short }) => short);
   for (const text of argv) {
     if (text === "--") return;
     const [, dashes, name = "", letter] = /^(--?)(([^-=])[^=\s]+)/.exec(text) ?? [];
     // `-oFILE` is a short flag with its value attached.
     if (dashes === undefined || (dashes === "-" && shortNames.includes(letter))) continue;
-    if (dashes === "--" && (known.has(name) || name === "help")) continue;
+    if (dashes === "--" && names.includes(name)) continue;
     const suggestion = findSimilarWord(name, names);
     if (suggestion === undefined && positionals.includes(name.toUpperCase())) {
       throw new UsageError(`${name.toUpperCase()} is an argument; leave out ${dashes}${name}`);
@@ -109,38 +104,21 @@ function rejectMistypedFlag(
   }
 }
 
-/** Maps every spelling of a flag, old ones included, to its preferred name. */
-export function mapSpellings(flags: Flags): ReadonlyMap<string, string> {
-  return new Map(
-    Object.entries(flags).flatMap(([name, { aliases = [] }]) =>
-      [name, ...aliases].map((spelling) => [spelling, name] as const),
-    ),
-  );
-}
-
 function parse(flags: Flags, argv: readonly string[], allowPositionals: boolean) {
-  const preferredNames = mapSpellings(flags);
-  const rows = [...preferredNames].map(([spelling, name]) => {
-    const { placeholder, short } = flags[name] as Flag;
+  const rows = Object.entries(flags).map(([name, { placeholder, short }]) => {
     const type = placeholder === undefined ? ("boolean" as const) : ("string" as const);
-    return [
-      spelling,
-      { type, ...(short !== undefined && spelling === name && { short }) },
-    ] as const;
+    return [name, { type, ...(short !== undefined && { short }) }] as const;
   });
   const options = { ...Object.fromEntries(rows), help: { type: "boolean", short: "h" } as const };
   const config = { args: [...argv], options, allowPositionals, tokens: true } as const;
   try {
     const { tokens, positionals } = parseArgs(config);
     const values = new Map<string, readonly string[]>();
-    const spellings = new Map<string, string>();
     for (const token of tokens) {
       if (token.kind !== "option") continue;
-      const name = preferredNames.get(token.name) ?? token.name;
-      values.set(name, [...(values.get(name) ?? []), token.value ?? "true"]);
-      spellings.set(name, token.name);
+      values.set(token.name, [...(values.get(token.name) ?? []), token.value ?? "true"]);
     }
-    return { values, positionals, spellings };
+    return { values, positionals };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     // Node's other messages quote the argument, which may be a password that was split off its flag.

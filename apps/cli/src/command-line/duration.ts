@@ -3,7 +3,7 @@ import { quoteInput } from "@leaderlab/options";
 import { UsageError } from "./usage-error.ts";
 
 /** The unit of a bare number, for the flags that accept one. */
-type BareUnit = "ms" | "s" | "h";
+type BareUnit = "ms" | "s";
 
 const withUnit = (text: string, unit: BareUnit | undefined) =>
   unit !== undefined && /^\d+(\.\d+)?$/.test(text) ? text + unit : text;

@@ -12,10 +12,6 @@ export interface Flag<Value = unknown> {
   readonly short?: string;
   /** All possible values, for shell completion. */
   readonly choices?: readonly string[];
-  /** Old names, which work but are left out of help, completion and docs. */
-  readonly aliases?: readonly string[];
-  /** Marks an old flag whose values differ from its successor's, so that it cannot be an alias. */
-  readonly isHidden?: boolean;
   /**
    * Parses the values of all occurrences of the flag, of which there may be none. Throws a
    * UsageError.
@@ -39,14 +35,7 @@ interface ValueFlag<Value> {
   readonly help: string;
   readonly short?: string;
   readonly choices?: readonly string[];
-  readonly aliases?: readonly string[];
-  readonly isHidden?: boolean;
   readonly read: ValueParser<Value>;
-}
-
-/** Returns the flags that help, completion and docs show, with their names. */
-export function listVisibleFlags(flags: Flags): readonly (readonly [string, Flag])[] {
-  return Object.entries(flags).filter(([, { isHidden }]) => !isHidden);
 }
 
 /** Defines a boolean flag. */

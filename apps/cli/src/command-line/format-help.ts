@@ -1,6 +1,6 @@
 import { program } from "@leaderlab/options";
 import { wrapColumns } from "../terminal/wrap-columns.ts";
-import { type Flag, type Flags, listVisibleFlags, toggle } from "./flag.ts";
+import { type Flag, type Flags, toggle } from "./flag.ts";
 
 /** The width of all help texts, in columns. */
 const helpWidth = 80;
@@ -48,7 +48,7 @@ type NamedFlag = readonly [name: string, flag: Flag];
 
 /** Returns the documented flags under their headings. A flag with empty help is left to the notes. */
 export function groupFlags({ flags, groups = {} }: CommandHelp): [string, NamedFlag[]][] {
-  const rows = listVisibleFlags(flags).filter(([, { help }]) => help !== "");
+  const rows = Object.entries(flags).filter(([, { help }]) => help !== "");
   const grouped = Object.values(groups).flat();
   const others = rows.map(([name]) => name).filter((name) => !grouped.includes(name));
   const all = { ...groups, [grouped.length === 0 ? "Flags" : "Other flags"]: others };

@@ -1,5 +1,5 @@
 import { type Command, type CommandLine, defineCommand } from "../command-line/command-line.ts";
-import { listVisibleFlags, toggle } from "../command-line/flag.ts";
+import { toggle } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 import { bashScript } from "../completion/bash-script.ts";
 import { fishScript } from "../completion/fish-script.ts";
@@ -34,7 +34,7 @@ const completionCommandLine: CommandLine<typeof flags, CompletionOptions> = {
 
 interface CommandEntry {
   readonly name: string;
-  readonly summary?: string;
+  readonly summary: string;
   load(): Promise<Command>;
 }
 
@@ -44,7 +44,7 @@ export function completionCommand(commands: readonly CommandEntry[]): Command {
     const entries = await Promise.all(
       commands.map(async ({ name, summary, load }) => {
         const { line } = await load();
-        return { name, summary, flags: line && Object.fromEntries(listVisibleFlags(line.flags)) };
+        return { name, summary, flags: line?.flags };
       }),
     );
     const text = scripts[shell](entries);

@@ -56,7 +56,8 @@ test("up opens the planned channels before it is ready, records its timeline, an
     .trim()
     .split("\n")
     .map((line) => JSON.parse(line));
-  const { kind, webUrl, nodes, peer, time } = ready;
+  const { kind, webUrl, nodes, peers, time } = ready;
+  const [peer] = peers;
   assert.deepEqual([kind, webUrl, time.speed], ["ready", undefined, 2]);
   assert.deepEqual([nodes[0].state, peer.name], ["SERVER_ACTIVE", "alice"]);
   assert.ok(earlier.some(({ kind }) => kind === "channelOpened"));
@@ -81,7 +82,7 @@ test("up prints its banner and each event, and listens to keys until the process
   await shows("Ctrl-C stops everything.");
   assert.match(terminal.stdout, /etcd +http:\S+ {2}in memory.*k kills the leader.* etcd at 127\./s);
   const [, api] = /Web UI +(\S+)/.exec(terminal.stdout) ?? [];
-  await runAt(["etcd-stop", `--api=${api}`]);
+  await runAt(["stop", "etcd", `--api=${api}`]);
   assert.match(terminal.stdout, /\n {2}[\d:.]{12} {10}etcd at \S+ is down\n/);
   listen.mock.calls[0]?.arguments[0]("h");
   assert.match(terminal.stdout, /o +opens the web UI\n/);
@@ -127,7 +128,6 @@ test("lnd logs its addresses, keeps a ready file while it runs, and shuts down o
   assert.deepEqual(ready, {
     ...{ version: 1, pid: process.pid, state: "NON_EXISTING" },
     grpcHost: `localhost:${/RPC server listening on \S+:(\d+)/.exec(terminal.stdout)?.[1]}`,
-    rpcAddress: /RPC server listening on (\S+)/.exec(terminal.stdout)?.[1],
     restUrl: `https://${/gRPC proxy started at (\S+)/.exec(terminal.stdout)?.[1]}`,
     certPath: join(folder, "tls.cert"),
     cert: readFileSync(join(folder, "tls.cert"), "utf8"),
@@ -243,8 +243,8 @@ test("upgrade runs a program on a fresh node of each version, kills it at its ti
   assert.match(stdout, /0\.20: passed, 0 calls\nlnd 0\.21: failed \(killed after --timeout\), 0/);
   assert.deepEqual([ending, virtual.now(), virtual.pending], [{ code: 2 }, 30 * 60_000, 0]);
   const [env = {}] = envs;
-  assert.equal(env["PEER"], env["LND_PEER_ADDRESS"]);
-  assert.notEqual(env["LND_ADDRESS"], env["LND_PEER_ADDRESS"]);
+  assert.equal(env["PEER"]?.replace("127.0.0.1", "localhost"), env["LND_PEER_GRPC_HOST"]);
+  assert.notEqual(env["LND_GRPC_HOST"], env["LND_PEER_GRPC_HOST"]);
   assert.equal(existsSync(env["LND_MACAROON_PATH"] ?? ""), false);
   const interrupted = startAt([...argv, "--quiet"], { clock });
   assert.deepEqual(await interrupted.ended, { signal: "SIGINT" });

@@ -16,7 +16,7 @@ function generate(...argv: string[]) {
 
 test("nodes, addresses and ports are parsed", () => {
   const argv =
-    "haproxy --node a=10.0.0.1 --node b=lnd-b:10010:8081 --listen 127.0.0.1:9 --proxy p.local:1:2";
+    "haproxy --node a=10.0.0.1 --node b=lnd-b:10010:8081 --listen 127.0.0.1:9 --proxy-address p.local:1:2";
   const request = readCommandLine(generateCommandLine, argv.split(" "));
   assert.ok(request !== "help");
   const { nodes, listen, leaderProxy } = request.options;
@@ -34,7 +34,7 @@ test("each flag either changes a target's configuration or gets a warning", () =
   const samples: { readonly [flag: string]: readonly string[] } = {
     node: ["--node=a=one", "--node=b=two", "--node=c=three"],
     listen: ["--listen=10009:2"],
-    "proxy-address": ["--proxy=other:1:2"],
+    "proxy-address": ["--proxy-address=other:1:2"],
     "proxy-admin": ["--proxy-admin=1"],
     "bitcoin-network": ["--bitcoin-network=signet"],
     fence: ["--fence"],
@@ -68,7 +68,7 @@ test("an invalid request is refused with the valid values", () => {
     ["haproxy --listen 1:2:2", /the proxy, 2, is also used by the proxy/],
     ["haproxy --node x:1:2 --node x:3:4 --listen 5:6:7", /lnd-1, 9735, is also used by lnd-2/],
     ["envoy --node localhost:1:2 --node localhost:3:4:5", /the proxy, 9735, is also used by lnd-1/],
-    ["nginx --proxy x:1:2:3", /takes no peer port/],
+    ["nginx --proxy-address x:1:2:3", /takes no peer port/],
     ["kubernetes --bitcoin-network main", /takes mainnet, testnet/],
     ["haproxy --frob", /frob/],
   ] as const;

@@ -47,7 +47,6 @@ const flags = {
     read: (text, name) => readAddress(text, name, listenForm),
   }),
   "proxy-address": flag({
-    aliases: ["proxy"],
     placeholder: "HOST:GRPC:REST",
     help: `The address of \`leaderlab proxy\`, for ${listProxies(false)}.`,
     initial: "127.0.0.1:11009:8090",

@@ -7,7 +7,7 @@ import type { GivenFlags } from "../command-line/command-line.ts";
 
 /**
  * Returns a warning for each given flag that a target ignores, in whole or in part. Such flags are
- * not refused, because earlier releases accepted them.
+ * not refused, so that one set of flags can serve several targets.
  */
 export function describeUnusedFlags(
   target: GeneratorName,

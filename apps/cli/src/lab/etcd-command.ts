@@ -1,7 +1,7 @@
 import type { ClusterSnapshot } from "@leaderlab/lnd-cluster";
 import { UsageError } from "../command-line/usage-error.ts";
 import type { LabApi } from "./lab-api.ts";
-import type { LabCommand, LabCommandResult } from "./lab-command.ts";
+import type { LabCommandResult } from "./lab-command.ts";
 
 /** Applies a node command's action to all of etcd. Stopping it is always abrupt, like a crash. */
 export async function controlEtcd(api: LabApi, action: string): Promise<LabCommandResult> {
@@ -13,17 +13,4 @@ export async function controlEtcd(api: LabApi, action: string): Promise<LabComma
   const { isEtcdRunning, etcdEndpoints } = await api.post<ClusterSnapshot>(path);
   const text = `etcd at ${etcdEndpoints.join(", ")} ${isEtcdRunning ? "runs" : "is down"}`;
   return { json: { isEtcdRunning, etcdEndpoints }, text };
-}
-
-/** Creates `etcd-stop` or `etcd-start`, the old spellings of `stop etcd` and `start etcd`. */
-export function createEtcdCommand(action: "stop" | "start"): LabCommand {
-  return {
-    about: `The same as \`leaderlab ${action} etcd\`.`,
-    flags: {},
-    examples: [""],
-    async run({ api, args }) {
-      if (args.length > 0) throw new UsageError("this command takes no arguments");
-      return controlEtcd(api, action);
-    },
-  };
 }

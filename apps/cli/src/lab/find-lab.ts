@@ -36,7 +36,7 @@ export async function findLab(dir: string, clock: Clock): Promise<string | undef
   );
   if (isSettled) return apiUrl;
   throw new LabFolderError(
-    `the lab in ${paths.dir} is running, but has not answered for ${timeoutMs / 1000} s. It may be suspended, or run by an earlier release; stop it where it was started.`,
+    `the lab in ${paths.dir} is running, but has not answered for ${timeoutMs / 1000} s. It may be suspended; stop it where it was started.`,
   );
 }
 
@@ -50,7 +50,7 @@ export async function requireRunningLab(
 ): Promise<{ readonly info: LabInfo; readonly status: LabStatus | undefined }> {
   const info = await readRunningLab(dir);
   const { apiUrl, pid } = info;
-  // A lab that an earlier release runs has no status.
+  // If the API does not answer, the caller's own request reports why.
   const status = await tryReadStatus(new LabApi(apiUrl), clock);
   if (status?.pid === undefined || status.pid === pid) return { info, status };
   throw new LabFolderError(

@@ -50,8 +50,7 @@ function fieldFlags(): FieldFlags {
       const definition = flag({
         placeholder: isTime ? "DURATION" : placeholder,
         help: fieldHelp[name] ?? "",
-        aliases: isTime ? [toKebabCase(name)] : [],
-        read: (text, spelling) => (type === "number" ? parseNumber(spelling, text, isTime) : text),
+        read: (text, flagName) => (type === "number" ? parseNumber(flagName, text, isTime) : text),
       });
       return [toFlagName(name), definition];
     }),

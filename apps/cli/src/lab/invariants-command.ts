@@ -23,10 +23,7 @@ export const invariantsCommand: LabCommand<typeof flags> = {
     if (!isReport(report)) {
       throw new LabError("the response is not an invariant report; check --api");
     }
-    const { invariants, windows, missing = [noVerdictMessage] } = report;
-    // An older lab sends no verdict, but its violations still count.
-    const hasFailed = invariants.some(({ holds }) => holds === false);
-    const verdict = hasFailed ? "fail" : (report.verdict ?? "inconclusive");
+    const { invariants, windows, verdict, missing } = report;
     const exercisedCount = invariants.filter(({ holds }) => holds !== null).length;
     const conclusion = {
       pass: [
@@ -49,16 +46,15 @@ export const invariantsCommand: LabCommand<typeof flags> = {
   },
 };
 
-const noVerdictMessage = "this lab does not report what it exercised; upgrade it";
-
-function isReport(reply: Partial<InvariantReport> | null): reply is InvariantReport {
-  const { invariants, windows, verdict = "inconclusive", missing = [] } = reply ?? {};
+function isReport(reply: Partial<InvariantReport> | null): reply is Required<InvariantReport> {
+  const { invariants, windows, verdict, missing } = reply ?? {};
   return (
     Array.isArray(invariants) &&
     invariants.every((status) => Array.isArray(status?.violations)) &&
     Array.isArray(windows) &&
     windows.every((summary) => Array.isArray(summary?.open)) &&
     Array.isArray(missing) &&
+    verdict !== undefined &&
     Object.hasOwn(verdictCodes, verdict)
   );
 }

@@ -108,13 +108,11 @@ test("a text that is not an invoice is bad input, except that every failed payme
   }
 });
 
-test("pay takes its amount as create-invoice and fund do, or with the old --amount", async () => {
+test("pay takes its amount as create-invoice and fund do", async () => {
   const payment = { satoshis: 21, memo: "", preimage: "ab" };
-  for (const line of ["pay lnbc 21", "pay lnbc --amount 21"]) {
-    const { requests } = await lab(line, payment);
-    assert.deepEqual(requests, ['POST invoices/pay {"invoice":"lnbc","satoshis":21}']);
-  }
-  assert.deepEqual((await lab("pay lnbc 21 --amount 22")).ending, { code: 2 });
+  const { requests } = await lab("pay lnbc 21", payment);
+  assert.deepEqual(requests, ['POST invoices/pay {"invoice":"lnbc","satoshis":21}']);
+  assert.deepEqual((await lab("pay lnbc 21 22")).ending, { code: 2 });
 });
 
 test("an action on a node prints the node's status and the leader", async () => {
@@ -162,7 +160,6 @@ test("an action on a member of etcd prints its status and etcd's leader", async 
     await assertExchange("stop etcd-1", "POST nodes/etcd-1/stop", snapshot, printed);
   }
   const etcd = (isEtcdRunning: boolean) => ({ isEtcdRunning, etcdEndpoints: ["a", "b"] });
-  await assertExchange("etcd-stop", "POST etcd/stop", etcd(false), "etcd at a, b is down");
   const withoutSuchNode = (count: number) =>
     Response.json(etcd(false), { status: count === 1 ? 404 : 200 });
   for (const [verb, sent] of [
@@ -174,12 +171,14 @@ test("an action on a member of etcd prints its status and etcd's leader", async 
     const request = `POST nodes/etcd/${verb}; ${sent}`;
     await assertExchange(`${verb} etcd`, request, withoutSuchNode, "etcd at a, b is down");
   }
-  await assertExchange("etcd-start", "POST etcd/start", etcd(true), "etcd at a, b runs");
+  const started = (count: number) => Response.json(etcd(true), { status: count === 1 ? 404 : 200 });
+  const request = "POST nodes/etcd/start; POST etcd/start";
+  await assertExchange("start etcd", request, started, "etcd at a, b runs");
 });
 
 test("a fault's flags become its fields, and times may be durations", async () => {
   const fault = { id: "fault-1", words: "slow", remainingMs: 1_000_250 };
-  const line = "fault latency --link lnd-1:etcd --latency 1.5s --jitter-ms 20 --for 1m";
+  const line = "fault latency --link lnd-1:etcd --latency 1.5s --jitter 20 --for 1m";
   const { requests, stdout } = await lab(line, fault);
   const body = JSON.parse(requests[0]?.replace("POST faults ", "") ?? "");
   const fields = { link: "lnd-1:etcd", latencyMs: 1500, jitterMs: 20, forMs: 60_000 };
@@ -263,9 +262,10 @@ An invariant was violated.
     invariants,
     windows,
     verdict: "fail",
+    missing: [],
   });
   assert.deepEqual([seen, ending], [printed, { code: 1 }]);
-  const brief = await lab("invariants", { invariants, windows, verdict: "fail" });
+  const brief = await lab("invariants", { invariants, windows, verdict: "fail", missing: [] });
   assert.match(
     brief.seen,
     /^broken .*\n.*two leaders\noverlap.*\nnoLeader.*\nHeld: a\.\nNot exercised: c\.\nSplit brain/,
@@ -278,7 +278,12 @@ test("invariants shows a first window that is still open, and hides one that nev
     { window: "overlap", ...times, open: [] },
     { window: "noLeader", ...times, open: [{ durationMs: 200 }] },
   ];
-  const { seen } = await lab("invariants", { invariants: [], windows });
+  const { seen } = await lab("invariants", {
+    invariants: [],
+    windows,
+    verdict: "inconclusive",
+    missing: ["start a node"],
+  });
   assert.match(seen, /^noLeader: .*open now for 0\.2 s\nInconclusive/);
 });
 
@@ -291,10 +296,21 @@ test("withhold-replies names its own word for no method, and passes other errors
   assert.match((await refuse(404)).stderr, /refused/);
 });
 
+const emptyStatus = {
+  pid: 7,
+  dir: null,
+  height: null,
+  nodes: [],
+  channels: [],
+  pendingCloses: [],
+  missedEvents: [],
+  eventCounts: { sent: 0, pending: 0, unresolved: 0, spontaneous: 0, foreign: 0 },
+};
+
 test("a cluster's status is compact only on a terminal, and its JSON is never wrapped", async () => {
   const print = async (versions: string[], columns?: number, ...flags: string[]) => {
     const nodes = versions.map((version) => ({ name: "n", role: "node", version }));
-    const status = { pid: 7, dir: null, height: null, nodes, channels: [], hints: ["a b"] };
+    const status = { ...emptyStatus, nodes, hints: ["a b"] };
     // One reply serves both the status request and the timeline request.
     serve({ ...status, before: { nodes: [] }, events: [] });
     const { terminal, ended } = startAt(["status", "--api=http://lab", ...flags], { columns });
@@ -309,7 +325,7 @@ test("a cluster's status is compact only on a terminal, and its JSON is never wr
 });
 
 test("status --strict prints the lab's details only with --verbose", async () => {
-  const status = { pid: 7, dir: null, height: null, nodes: [], channels: [], hints: ["a"] };
+  const status = { ...emptyStatus, hints: ["a"] };
   const { seen } = await lab("status --strict", status);
   assert.match(seen, /^Inconclusive: .*hint: a\n$/s);
   assert.equal(
@@ -319,12 +335,15 @@ test("status --strict prints the lab's details only with --verbose", async () =>
 });
 
 test("invariants exits with 0 only for a pass, and with 2 when there is no evidence", async () => {
-  const report = { invariants: [{ name: "a", holds: true, violations: [] }], windows: [] };
+  const report = {
+    invariants: [{ name: "a", holds: true, violations: [] }],
+    windows: [],
+    missing: [],
+  };
   for (const [facts, code, status] of [
     [{ verdict: "pass" }, 0, "pass"],
     [{ verdict: "inconclusive" }, 2, "inconclusive"],
-    [{}, 2, "inconclusive"],
-    [{ invariants: [{ name: "a", holds: false, violations: [] }] }, 1, "fail"],
+    [{ invariants: [{ name: "a", holds: false, violations: [] }], verdict: "fail" }, 1, "fail"],
   ] as const) {
     const { stdout, ending } = await lab("invariants --json", { ...report, ...facts });
     assert.deepEqual([JSON.parse(stdout).status, ending], [status, { code }]);
@@ -332,7 +351,7 @@ test("invariants exits with 0 only for a pass, and with 2 when there is no evide
   const cases = [
     [{ ...report, verdict: "pass" }, 0, /1 of 1/],
     [{ ...report, verdict: "inconclusive", missing: ["start a node"] }, 2, /\n {2}start a node/],
-    [report, 2, /upgrade it/],
+    [report, 2, /not an invariant report/],
     [{ ...report, verdict: "maybe" }, 2, /not an invariant report/],
     [{ ...report, invariants: [null] }, 2, /not an invariant report/],
     [{}, 2, /not an invariant report/],
@@ -354,7 +373,7 @@ test("invariants exits with 0 only for a pass, and with 2 when there is no evide
 test("bad arguments are refused with exit code 2, before any request", async () => {
   const refused: readonly (readonly [RegExp, ...string[]])[] = [
     [/expected one node/, "kill", "kill a b"],
-    [/takes no arguments/, "etcd-stop a", "faults a"],
+    [/takes no arguments/, "faults a"],
     [/takes no arguments/, "invariants a"],
     [/expected one kind of fault: partition, /, "fault", "fault reset loss"],
     [/\. Its flags: --link, /, "fault loss", "fault partition"],

@@ -1,6 +1,5 @@
 import { callsCommand } from "./calls-command.ts";
 import { fundCommand, mineCommand, setFeeRateCommand } from "./chain-commands.ts";
-import { createEtcdCommand } from "./etcd-command.ts";
 import { faultsCommand, healCommand } from "./fault-commands.ts";
 import { invariantsCommand } from "./invariants-command.ts";
 import {
@@ -14,7 +13,6 @@ import { createNodeCommand } from "./node-command.ts";
 import {
   createInvoiceActionCommand,
   createInvoiceCommand,
-  createPeerCommand,
   failNextPaymentCommand,
   payCommand,
 } from "./payment-commands.ts";
@@ -71,11 +69,6 @@ export const labCommands = {
     "Expires an open invoice now, without moving the lab's clock.",
   ),
   "fail-next-payment": failNextPaymentCommand,
-  "stop-peer": createPeerCommand(
-    "stop",
-    "Takes a peer offline, which makes its channels inactive.",
-  ),
-  "start-peer": createPeerCommand("start", "Starts a stopped peer on the same ports."),
   calls: callsCommand,
   status: statusCommand,
   down: downCommand,
@@ -84,8 +77,6 @@ export const labCommands = {
   "set-node": setNodeCommand,
   "open-channel": openChannelCommand,
   "close-channel": closeChannelCommand,
-  "etcd-stop": createEtcdCommand("stop"),
-  "etcd-start": createEtcdCommand("start"),
 } as const;
 
 export type LabCommandName = keyof typeof labCommands;

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, parse, relative } from "node:path";
+import { join, parse } from "node:path";
 import { type TestContext, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
 import { lockForOwner } from "@leaderlab/files";
@@ -113,19 +113,6 @@ test("a container that mounts a running lab's folder keeps the URL that it was g
     [withId(ownUrl, id), { pid: 1, dir: join(dir, "on-the-host") }],
   ] as const)
     assert.deepEqual(await locateWith(t, { LEADERLAB_API: api }, reply), { api });
-});
-
-test("the .env of an earlier release, which has no ID, never leads to another lab", async (t) => {
-  const { dir, info } = enterProject(t, "src");
-  writeFileSync(info, JSON.stringify({ ...labInfo, pid: 2 }));
-  const url = { LEADERLAB_API: ownUrl };
-  assert.deepEqual(await locateWith(t, url, rivals["another project's lab"]), ownLab);
-  const env = { ...url, LND_CERT_PATH: join(dir, "nodes", "lnd-1", "tls.cert") };
-  for (const cwd of [join(dir, "..", "src"), parse(dir).root]) {
-    t.mock.method(process, "cwd", () => cwd);
-    for (const reply of Object.values(rivals))
-      assert.deepEqual(await locateWith(t, env, reply), { dir: relative(cwd, dir) });
-  }
 });
 
 test("without a project's lab, LEADERLAB_API comes before the default port", async (t) => {

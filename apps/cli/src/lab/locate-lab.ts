@@ -1,5 +1,5 @@
 import { existsSync, statSync } from "node:fs";
-import { basename, dirname, join, relative, resolve } from "node:path";
+import { basename, dirname, join, relative } from "node:path";
 import {
   getLabId,
   getLabPaths,
@@ -39,7 +39,7 @@ export async function locateLab(
 
   const client = new LabApi(api);
   const paths = getLabPaths(dir);
-  const { apiUrl: ownUrl, id: ownId } = readLabInfo(paths) ?? {};
+  const ownUrl = readLabInfo(paths)?.apiUrl;
   if (namedApi && (ownUrl !== client.url || splitLabId(api).id !== undefined)) return { api };
   const isRunning = await isLabRunning(dir);
   if (isRunning && !namedApi && ownUrl !== undefined) return { dir };
@@ -49,9 +49,8 @@ export async function locateLab(
   // Without its lab.json, the folder does not lead to the running lab.
   if (answer.dir === paths.dir) return ownUrl === undefined ? { api } : { dir };
   const isOtherProject = basename(answer.dir ?? "") === projectLabName;
-  // A URL without an ID was set by hand, unless an earlier release wrote the project's .env.
-  const meansOwn = namedApi ? isOtherProject && ownId === undefined : isOtherProject || isRunning;
-  if (meansOwn) return { dir };
+  // A URL without an ID means whichever lab has the port.
+  if (!namedApi && (isOtherProject || isRunning)) return { dir };
   const location = visibleText(answer.dir === null ? `at ${api}` : `in ${answer.dir}`);
   err(
     `leaderlab: using the lab ${location}. Pass --dir ${dir} for this project's ${isRunning ? "own" : "stopped"} lab.\n`,
@@ -70,13 +69,10 @@ export function readNamedApi(env: Terminal["env"]): string {
 
 /** Returns the relative path of the lab whose `.env` is loaded, if that can be told. */
 export function findEnvLab(env: Terminal["env"]): string | undefined {
-  const { id, url } = splitLabId(readNamedApi(env));
-  // The .env of an earlier release has no ID, but its paths lead to its folder.
-  const start = id === undefined ? env["LND_CERT_PATH"] : ".";
-  const dir = url && start ? findProjectLab(start) : undefined;
+  const { id } = splitLabId(readNamedApi(env));
+  const dir = id === undefined ? undefined : findProjectLab();
   if (dir === undefined) return undefined;
   const info = readLabInfo(getLabPaths(dir));
-  if (id === undefined) return info?.id === undefined && info?.apiUrl === url ? dir : undefined;
   // A folder that was moved or copied has its old ID in .env and lab.json until it starts.
   return id === info?.id || id === getLabId(dir) ? dir : undefined;
 }
@@ -101,10 +97,10 @@ export async function findRunningProjectLab(): Promise<string | undefined> {
 }
 
 /**
- * Returns the relative path of the lab folder that is nearest to `start`: a `.lab` there or above it,
- * or the lab that contains it.
+ * Returns the relative path of the lab folder that is nearest to the working directory: a `.lab`
+ * there or above it, or the lab that contains it.
  */
-export function findProjectLab(start = "."): string | undefined {
+export function findProjectLab(): string | undefined {
   let cwd: string;
   try {
     cwd = process.cwd();
@@ -112,7 +108,7 @@ export function findProjectLab(start = "."): string | undefined {
     // The working directory was deleted.
     return undefined;
   }
-  for (let folder = resolve(cwd, start); ; folder = dirname(folder)) {
+  for (let folder = cwd; ; folder = dirname(folder)) {
     const dir = [join(folder, projectLabName), folder].find(isOwnLab);
     if (dir !== undefined) return relative(cwd, dir) || ".";
     if (dirname(folder) === folder) return undefined;

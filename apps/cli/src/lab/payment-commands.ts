@@ -1,4 +1,4 @@
-import type { Invoice, Payment, PeerStatus } from "@leaderlab/lnd-sim";
+import type { Invoice, Payment } from "@leaderlab/lnd-sim";
 import { parseMs } from "../command-line/duration.ts";
 import { anyString, flag, toggle } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
@@ -30,12 +30,6 @@ const payFlags = {
   wait: toggle(
     "Wait until your node serves, then pay at once. After a failover, that is before most apps have resubscribed.",
   ),
-  amount: flag({
-    placeholder: "AMOUNT",
-    help: "The old spelling of AMOUNT.",
-    isHidden: true,
-    read: parseAmount,
-  }),
 };
 
 /** Implements `leaderlab pay`. */
@@ -47,13 +41,13 @@ If the payment fails, it prints the actual reason and exits with 1. INVOICE may 
   flags: payFlags,
   examples: ["lnbcrt10u1p…", "lnbcrt1p… 2100 --from bob"],
   async run({ api, args, flags }) {
-    const amount = args.length === 2 && flags.amount === undefined ? args[1] : undefined;
+    const amount = args.length === 2 ? args[1] : undefined;
     const invoice = requireInvoice(amount === undefined ? args : args.slice(0, 1));
     const body = {
       invoice,
       from: flags.from,
       ...(flags.wait && { wait: true }),
-      satoshis: amount === undefined ? flags.amount : parseAmount(amount),
+      satoshis: amount === undefined ? undefined : parseAmount(amount),
     };
     const payment = await api.post<Payment>("invoices/pay", body).catch(rethrowPaymentError);
     const { from, to, satoshis, memo, feeMsat, preimage } = payment;
@@ -140,20 +134,3 @@ REASON is no_route (the default), timeout, insufficient_balance, incorrect_payme
     return { json, text: `the next payment will ${outcome}` };
   },
 };
-
-/** Creates a command that stops or starts a peer. */
-export function createPeerCommand(action: "stop" | "start", about: string): LabCommand {
-  return {
-    form: "PEER",
-    about,
-    flags: {},
-    examples: ["alice"],
-    async run({ api, args }) {
-      const [name, ...extraArgs] = args;
-      if (name === undefined || extraArgs.length > 0)
-        throw new UsageError("expected one peer, such as alice");
-      const json = await api.post<PeerStatus>(`peers/${encodeURIComponent(name)}/${action}`);
-      return { json, text: `${json.name} is ${json.isRunning ? "running" : "stopped"}` };
-    },
-  };
-}

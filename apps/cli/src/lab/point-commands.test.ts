@@ -18,7 +18,7 @@ const run = (...args: string[]) => runAt(args, { env: { LEADERLAB_API: "http://l
 test("fail-at arms or disarms a point, with the fault that comes before it", async () => {
   for (const [args, body] of [
     [["unpaid"], { point: "unpaid", by: "kill" }],
-    [["unpaid", "--stop", "--outage=2s"], { point: "unpaid", by: "stop", outageMs: 2000 }],
+    [["stop", "unpaid", "--outage=2s"], { point: "unpaid", by: "stop", outageMs: 2000 }],
     [["stall", "unpaid"], { point: "unpaid", by: "stall" }],
     [["reboot unpaid"], { point: "unpaid", by: "reboot" }],
     [["none"], {}],
@@ -29,7 +29,7 @@ test("fail-at arms or disarms a point, with the fault that comes before it", asy
 });
 
 test("fail-at refuses a missing point, an unknown fault and a second fault", async () => {
-  for (const args of [[], ["--stop"], ["crash", "unpaid"], ["kill", "unpaid", "--stop"]])
+  for (const args of [[], ["stop"], ["crash", "unpaid"], ["stop", "kill", "unpaid"]])
     assert.deepEqual((await run("fail-at", ...args)).ending, { code: 2 }, args.join(" "));
 });
 

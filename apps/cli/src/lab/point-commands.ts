@@ -1,6 +1,6 @@
 import type { LabFaultName, PointsStatus } from "@leaderlab/lab";
 import { program } from "@leaderlab/options";
-import { duration, flag, toggle } from "../command-line/flag.ts";
+import { duration, flag } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 import type { LabCommand } from "./lab-command.ts";
 
@@ -26,7 +26,6 @@ export const pointsCommand: LabCommand = {
 };
 
 const flags = {
-  stop: { ...toggle("The same as the FAULT stop."), isHidden: true },
   outage: flag({
     placeholder: "DURATION",
     help: "The least time for which the fault lasts. Default: 100ms.",
@@ -55,9 +54,9 @@ export const failAtCommand: LabCommand<typeof flags> = {
 FAULT is one of ${faultList}. \`leaderlab points\` lists the points that your app has passed. The POINT none disarms it.`,
   flags,
   examples: ["unpaid", "stop lost:SendPaymentV2:SUCCEEDED", "stall in-flight --outage 30s"],
-  async run({ api, args, flags: { stop, outage } }) {
+  async run({ api, args, flags: { outage } }) {
     // A sweep's report quotes the fault and the point as one argument.
-    const words = [...(stop ? ["stop"] : []), ...args.flatMap((arg) => arg.trim().split(/\s+/))];
+    const words = args.flatMap((arg) => arg.trim().split(/\s+/));
     const [by = "kill", point] = words.length === 1 ? [undefined, ...words] : words;
     const effect = effects.get(by);
     if (effect === undefined || point === undefined || effects.has(point) || words.length > 2) {

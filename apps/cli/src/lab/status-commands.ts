@@ -156,11 +156,7 @@ function formatChannels(channels: LabStatus["channels"], columns: number | undef
   );
 }
 
-/** A lab of an earlier version does not report them. */
-function formatPendingCloses(
-  { pendingCloses = [] }: Partial<LabStatus>,
-  columns: number | undefined,
-): string[] {
+function formatPendingCloses({ pendingCloses }: LabStatus, columns: number | undefined): string[] {
   const rows = pendingCloses.map(({ from, to, isForceClosed, blocksLeft, channelPoint }) => [
     `${from} → ${to}`,
     isForceClosed ? "force" : "cooperative",
@@ -177,12 +173,9 @@ function withVerdict(
   return { json: { version: 1, status, ...json }, text, code: verdictCodes[status] };
 }
 
-/** Returns the verdict on the app, and its lines. A lab of an earlier version has neither field. */
-function describeEvents(
-  { missedEvents = [], eventCounts }: Partial<LabStatus>,
-  hasWaited: boolean,
-) {
-  const { sent = 0, pending = 0, unresolved = 0, spontaneous = 0, foreign = 0 } = eventCounts ?? {};
+/** Returns the verdict on the app, and its lines. */
+function describeEvents({ missedEvents, eventCounts }: LabStatus, hasWaited: boolean) {
+  const { sent, pending, unresolved, spontaneous, foreign } = eventCounts;
   const { status, message } = judgeEvents({
     missed: missedEvents,
     sentCount: sent,

@@ -42,7 +42,6 @@ export function describeNode(node: LndNode, { tls, macaroons, rest }: LndConfig)
   return {
     state: node.state,
     grpcHost: rpcAddress && toGrpcHost(rpcAddress),
-    rpcAddress,
     restUrl: restAddress === undefined ? null : `http${rest.isTls ? "s" : ""}://${restAddress}`,
     certPath: tls.certPath,
     cert: tryReadText(tls.certPath, "utf8"),

@@ -63,7 +63,6 @@ const flags = {
   node: repeatedFlag({
     placeholder: nodeAddressForm,
     help: "Repeat for each node. HOST alone has lnd's default ports, and HOST:GRPC has no REST. For REST on another host: HOST:GRPC,HOST:REST. NAME (default: the gRPC address) must be the node's --cluster.id with --etcd.",
-    aliases: ["backend"],
     read: anyString,
   }),
   grpc: flag({
@@ -85,7 +84,6 @@ const flags = {
   }),
   contract: contractFlag,
   "node-ca": flag({
-    aliases: ["backend-ca"],
     placeholder: "FILE",
     help: "Verify the nodes against their shared tls.cert, CA or concatenated certificates. Default: accept any, since they are self-signed.",
     read: readPem,

@@ -22,16 +22,16 @@ const refused: readonly (readonly [argv: readonly string[], words: RegExp])[] = 
   [["--node", "10009:8080:1:2"], /--node takes/],
   [["--node", "10009"], /--node takes/],
   [["--node", "h:1:65536"], /65536 is not a valid port/],
-  [["--backend", "a=h:1", "--backend", "a=h:2"], /two nodes are called "a"/],
-  [["--backend", "a=h:1", "--backend", "b=h:1"], /two nodes are at h:1/],
-  [["--backend", "a=h:1", "--rest", "0"], /--rest needs the REST address of every node; a has/],
-  [["--backend", "h:1", "--etcd", "http://h:2379"], /every node needs a name/],
-  [["--backend", "h:1", "--etcd-prefix", "x"], /--etcd-prefix requires --etcd/],
-  [["--backend", "h:1", "--contract", "x"], /--contract takes serving or leader, not "x"/],
-  [["--backend", "h:1", "--grpc", "off"], /no client could connect/],
-  [["--backend", "h:1", "--grpc", "x"], /--grpc takes HOST:PORT, PORT or off, not "x"/],
-  [["--backend", "h:1", "--check-timeout", "0"], /--check-timeout takes a duration from 10ms/],
-  [["--backend", "h:1", "--backend-ca", "/nope"], /--backend-ca: cannot read/],
+  [["--node", "a=h:1", "--node", "a=h:2"], /two nodes are called "a"/],
+  [["--node", "a=h:1", "--node", "b=h:1"], /two nodes are at h:1/],
+  [["--node", "a=h:1", "--rest", "0"], /--rest needs the REST address of every node; a has/],
+  [["--node", "h:1", "--etcd", "http://h:2379"], /every node needs a name/],
+  [["--node", "h:1", "--etcd-prefix", "x"], /--etcd-prefix requires --etcd/],
+  [["--node", "h:1", "--contract", "x"], /--contract takes serving or leader, not "x"/],
+  [["--node", "h:1", "--grpc", "off"], /no client could connect/],
+  [["--node", "h:1", "--grpc", "x"], /--grpc takes HOST:PORT, PORT or off, not "x"/],
+  [["--node", "h:1", "--check-timeout", "0"], /--check-timeout takes a duration from 10ms/],
+  [["--node", "h:1", "--node-ca", "/nope"], /--node-ca: cannot read/],
   [["--zzzz"], /Unknown option '--zzzz'/],
 ];
 
@@ -44,7 +44,7 @@ test("an invalid command line is reported with what to do, and exit code 2", asy
   }
 });
 
-test("--node takes the addresses that check and generate take, and those of the old --backend", () => {
+test("--node takes the addresses that check and generate take, and separate ones for gRPC and REST", () => {
   for (const [text, name, grpcAddress, restAddress] of [
     ["a=h:1:2", "a", "h:1", "h:2"],
     ["h", "h:10009", "h:10009", "h:8080"],
@@ -59,9 +59,9 @@ test("--node takes the addresses that check and generate take, and those of the 
 
 test("a backend's default name is its gRPC address, and a port without a host means loopback", () => {
   const options = readCommandLine(proxyCommandLine, [
-    "--backend",
+    "--node",
     "h:1",
-    "--backend",
+    "--node",
     "b=h:2,h:3",
     "--grpc",
     "7",
@@ -78,14 +78,7 @@ test("a backend's default name is its gRPC address, and a port without a host me
 
 test("it prints its addresses and the leader, and exits with 0 on a signal", async (t) => {
   const terminal = createFakeTerminal({ clock: createRealClock() });
-  const argv = [
-    "--backend",
-    `lnd-1=127.0.0.1:${await occupyPort(t)}`,
-    "--grpc",
-    "0",
-    "--admin",
-    "0",
-  ];
+  const argv = ["--node", `lnd-1=127.0.0.1:${await occupyPort(t)}`, "--grpc", "0", "--admin", "0"];
   const ended = runProxy(argv, terminal);
   await terminal.shows("Press Ctrl-C to stop.");
   await terminal.shows("lnd-1: unreachable");
@@ -102,7 +95,7 @@ test("a taken port is reported with the flag that chooses another one, and exit 
   const address = `127.0.0.1:${port}`;
   for (const flag of ["--grpc", "--rest", "--admin"]) {
     const terminal = createFakeTerminal();
-    const argv = [`--backend=${address},${address}`, "--grpc=0", "--rest=0", "--admin=0"];
+    const argv = [`--node=${address},${address}`, "--grpc=0", "--rest=0", "--admin=0"];
     assert.deepEqual(await runProxy([...argv, `${flag}=${port}`], terminal), { code: 1 });
     const message = `leaderlab proxy: ${address} is in use; choose another one with ${flag}\n`;
     assert.equal(terminal.stderr, message);
@@ -111,11 +104,7 @@ test("a taken port is reported with the flag that chooses another one, and exit 
 
 /** The lines of a proxy whose node is heard twice, leads, is lost, and changes again after the report has ended. */
 function reportOf(...flags: readonly string[]): readonly string[] {
-  const options = readCommandLine(proxyCommandLine, [
-    "--backend=a=a:1,a:2",
-    "--backend=b=b:1",
-    ...flags,
-  ]);
+  const options = readCommandLine(proxyCommandLine, ["--node=a=a:1,a:2", "--node=b=b:1", ...flags]);
   assert.ok(options !== "help");
   const [a, b] = options.backends;
   const status = { backend: a, isHeard: true, state: "LOCKED" as string | undefined };
@@ -185,7 +174,7 @@ test("a proxy that watches etcd closes its connection when it stops", async (t) 
   t.after(() => etcd.close());
   const terminal = createFakeTerminal();
   const flags = [
-    `--backend=a=127.0.0.1:${await occupyPort(t)}`,
+    `--node=a=127.0.0.1:${await occupyPort(t)}`,
     `--etcd=127.0.0.1:${(etcd.address() as AddressInfo).port}`,
   ];
   const ended = runProxy([...flags, "--grpc=0", "--admin=off"], terminal);

@@ -6,14 +6,10 @@ export function formatFaultNames(kinds: Iterable<string>, separator = ", "): str
   return [...kinds].map(preferredRaceFaultName).join(separator);
 }
 
-/** Parses a comma-separated list of faults, in their preferred or old names. */
+/** Parses a comma-separated list of faults, by the names that `--faults` documents. */
 export function parseFaultNames(text: string, flagName: string): readonly RaceFaultKind[] {
   const names = raceFaultKinds.map(preferredRaceFaultName);
   return text
     .split(",")
-    .map(
-      (name) =>
-        raceFaultKinds.find((kind) => kind === name) ??
-        (raceFaultKinds[names.indexOf(oneOf(names)(name, flagName))] as RaceFaultKind),
-    );
+    .map((name) => raceFaultKinds[names.indexOf(oneOf(names)(name, flagName))] as RaceFaultKind);
 }

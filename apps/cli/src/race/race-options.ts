@@ -139,7 +139,7 @@ const flags = {
     help: "Record the race for `leaderlab replay --page FILE`.",
     read: anyString,
   }),
-  verbose: { ...toggle("Show the copies' output on stderr."), aliases: ["output"] },
+  verbose: toggle("Show the copies' output on stderr."),
   json: toggle("Print the result as one JSON object."),
 };
 

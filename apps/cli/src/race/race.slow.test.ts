@@ -138,8 +138,8 @@ test("bad input is rejected with a hint", async () => {
     [["--key=leader", "--", "w"], "--key takes a key with the copy's name, such as working/{name}"],
     [["--http=8080", "--", "w"], "--http takes a path such as /leader"],
     [["--ends=x", "--", "w"], "--ends needs --begins"],
-    [["--faults=cut,fire", "--", "w"], "--faults takes partition, reset, slow"],
-    [["--faults=memberAway", "--", "w"], "Pass --etcd-members 3."],
+    [["--faults=partition,fire", "--", "w"], "--faults takes partition, reset, slow"],
+    [["--faults=cut", "--", "w"], "--faults takes partition, reset, slow"],
     [["--faults=memberDown", "--", "w"], "Pass --etcd-members 3."],
     [["--start-timeout=0s", "--", "w"], "--start-timeout takes a duration from 1s to 1h"],
     [["--backend=127.0.0.1:1", "--faults=revoke", "--", "w"], "choose from partition, reset"],
@@ -165,7 +165,7 @@ test("Ctrl-C ends a race by that signal, and a second one ends the process at on
   const printed = new Promise<string>((resolve) => {
     onOutput = (text) => text.includes("|") && resolve(text);
   });
-  const argv = ["race", "--copies=2", "--output", "--", "sh", "-c", "echo hi; tail -f /dev/null"];
+  const argv = ["race", "--copies=2", "--verbose", "--", "sh", "-c", "echo hi; tail -f /dev/null"];
   const { terminal, interrupt } = startAt(argv, { clock: createRealClock(), err: onOutput });
   assert.match(await printed, /^copy-\d \| hi\n$/);
   const ended = interrupt();

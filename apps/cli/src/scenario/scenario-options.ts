@@ -60,7 +60,6 @@ const flags = {
     placeholder: "NAME",
     help: "memory: simulated, in virtual time; sockets: real ports, in real time. Default: memory, or sockets with --etcd.",
     names: runtimes,
-    aliases: ["fabric"],
   }),
   ...realFlags,
   ...compareFlags,

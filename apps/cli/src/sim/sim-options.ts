@@ -66,12 +66,10 @@ const flags = {
     placeholder: "DURATION",
     help: "The virtual time to simulate.",
     initial: "1h",
-    aliases: ["hours"],
     read: readLength,
   }),
   profile: choice({
     placeholder: "NAME",
-    aliases: ["faults"],
     help: "The faults: chaos, failovers (the leader is killed every ten minutes) or none.",
     names: faultProfiles,
     initial: "chaos",
@@ -86,7 +84,6 @@ const flags = {
     read: integerBetween(1, 7),
   }),
   timeout: flag({
-    aliases: ["limit"],
     placeholder: "DURATION",
     help: "The real-time limit.",
     initial: "10m",
@@ -100,7 +97,6 @@ const flags = {
   output: flag({
     placeholder: "FOLDER",
     short: "o",
-    aliases: ["out"],
     help: "Where failing runs' timelines go. Default: this folder.",
     read: anyString,
   }),
@@ -144,9 +140,9 @@ export const simCommandLine: CommandLine<typeof flags, SimOptions> = {
   },
 };
 
-/** Parses the length of a run. Only the old spelling, `--hours`, takes a bare number. */
+/** Parses the length of a run. */
 function readLength(text: string, name: string): number {
-  const ms = parseMs(`--${name}`, text, name === "hours" ? "h" : undefined);
+  const ms = parseMs(`--${name}`, text);
   if (ms > 0 && ms <= maxHours * msPerHour) return Math.round(ms);
   throw new UsageError(
     `--${name} takes a duration above 0 and up to ${maxHours}h, not ${quoteInput(text)}`,

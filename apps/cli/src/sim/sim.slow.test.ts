@@ -22,7 +22,7 @@ async function run(...argv: string[]) {
 
 test("a simulation prints what happened, and its timeline is replayed event by event", async () => {
   const path = join(folder, "run.jsonl");
-  const { ending, out } = await run("sim", "--nodes=3", "--hours=0.1", "--timeline", path);
+  const { ending, out } = await run("sim", "--nodes=3", "--for=6m", "--timeline", path);
   assert.deepEqual(ending, { code: 0 });
   assert.match(out, /^seed 1: 3 nodes, TTL 10 s, faults: chaos; /);
   assert.match(out, /, timeline [0-9a-f]{16}\n/);
@@ -49,7 +49,7 @@ test("a simulation prints what happened, and its timeline is replayed event by e
 
 test("several seeds run on all cores, with the results of each by itself", async () => {
   const resultOf = async (...argv: string[]) => {
-    const { ending, out } = await run("sim", "--nodes=2", "--hours=0.05", "--json", ...argv);
+    const { ending, out } = await run("sim", "--nodes=2", "--for=3m", "--json", ...argv);
     assert.deepEqual(ending, { code: 0 });
     const { tookMs: _tookMs, evidence: _evidence, ...outcome } = JSON.parse(out);
     return outcome;
@@ -65,8 +65,8 @@ test("what cannot be simulated or replayed is refused with exit code 2", async (
   const live = join(folder, "live.jsonl");
   writeFileSync(live, '{"format":"leaderlab-timeline","version":1}\n');
   for (const [argv, said] of [
-    [["sim", "--hours=0"], /--hours takes a duration above 0/],
-    [["sim", "--faults=some"], /--faults takes none, failovers or chaos, not "some"/],
+    [["sim", "--for=0s"], /--for takes a duration above 0/],
+    [["sim", "--profile=some"], /--profile takes none, failovers or chaos, not "some"/],
     [["sim", "--nodes=0"], /--nodes takes a whole number from 1 to 10000/],
     [["sim", "--runs=2", "--timeline=x"], /--timeline cannot be combined with --runs/],
     [["replay"], /expected exactly one file/],
@@ -80,7 +80,7 @@ test("what cannot be simulated or replayed is refused with exit code 2", async (
   }
 });
 
-const brief = ["sim", "--nodes=1", "--hours=0.001", "--faults=none", "--ttl=3"];
+const brief = ["sim", "--nodes=1", "--for=3600ms", "--profile=none", "--ttl=3"];
 const briefShape = { nodes: 1, ttlSeconds: 3, durationMs: 3600 };
 
 test("on one core the seeds are tried in order, and seed 0 is a seed like any other", async (t) => {
@@ -111,7 +111,7 @@ test("a long run reports its progress each second, and is cut short after its li
     ...createVirtualClock(),
     now: () => (lines.length === 0 ? ++seconds * 1000 : 1_000_000),
   };
-  const { terminal, ended } = startAt([...brief, "--hours=9"], {
+  const { terminal, ended } = startAt([...brief, "--for=9h"], {
     clock,
     err: (text) => lines.push(text),
   });
@@ -180,7 +180,7 @@ test("of several failing seeds the first counts, even when it ends last; it is w
   const workers = scriptWorkers(t);
   const clock = createVirtualClock();
   const out = join(tempFolder(t), "a", "b");
-  const { terminal, ended } = startAt([...brief, "--runs=9", `--out=${out}`], { clock });
+  const { terminal, ended } = startAt([...brief, "--runs=9", `--output=${out}`], { clock });
   await workers.answer(1, "message", passing);
   await clock.advance(1000);
   await workers.answer(3, "message", failing);
@@ -207,7 +207,7 @@ Run it again:
 test("at the time limit the workers are stopped, and no further seed is tried", async (t) => {
   const workers = scriptWorkers(t);
   const clock = createVirtualClock();
-  const { terminal, ended } = startAt([...brief, "--runs=9", "--limit=5"], { clock });
+  const { terminal, ended } = startAt([...brief, "--runs=9", "--timeout=5"], { clock });
   await workers.answer(1, "message", passing);
   await clock.advance(4999);
   assert.equal(workers.isOver(), false);
@@ -223,7 +223,7 @@ test("at the time limit the workers are stopped, and no further seed is tried", 
 
 test("the summary of a single seed has the spread of its failovers, and each kind of window", async (t) => {
   const workers = scriptWorkers(t);
-  const { terminal, ended } = startAt([...brief, "--runs=2", `--out=${tempFolder(t)}`]);
+  const { terminal, ended } = startAt([...brief, "--runs=2", `--output=${tempFolder(t)}`]);
   await workers.answer(1, "message", failing);
   await workers.answer(2, "message", passing);
   await ended;
@@ -268,7 +268,7 @@ test("a timeline names the shape of its run, and Ctrl-C discards one that is not
 });
 
 test("a search that is too short for any fault is inconclusive", async () => {
-  for (const flag of ["--faults=chaos", "--faults=failovers", "--hours=0.0000001"]) {
+  for (const flag of ["--profile=chaos", "--profile=failovers", "--for=0.36ms"]) {
     const { ending, out } = await run(...brief, flag);
     assert.deepEqual(ending, { code: 2 }, flag);
     assert.match(out, /\nInconclusive:\n.*(raise --for|simulate for longer).*\n$/);
@@ -279,7 +279,7 @@ test("a violation is reported although its timeline cannot be written", async (t
   const workers = scriptWorkers(t);
   const notAFolder = join(tempFolder(t), "file");
   writeFileSync(notAFolder, "");
-  const { terminal, ended } = startAt([...brief, "--runs=2", `--out=${notAFolder}`]);
+  const { terminal, ended } = startAt([...brief, "--runs=2", `--output=${notAFolder}`]);
   for (const seed of [1, 2]) await workers.answer(seed, "message", failing);
   assert.deepEqual(await ended, { code: 1 });
   assert.match(terminal.seen, /Broken: oneLeader.*the timeline could not be written/s);

@@ -87,8 +87,6 @@ function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): 
   const webUrl = options.hasWeb ? apiUrl : undefined;
   if (options.isJson) {
     const times = { version, readyInMs: Math.round(readyInMs) };
-    const peerDetails = peers.map(describePeer);
-    const [peer] = peerDetails;
     const ready = {
       kind: "ready",
       ...times,
@@ -104,8 +102,7 @@ function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): 
         grpcHost: snapshot.proxy.grpcAddress && toGrpcHost(snapshot.proxy.grpcAddress),
         restUrl: cluster.proxy?.restUrl,
       },
-      peer,
-      peers: peerDetails,
+      peers: peers.map(describePeer),
     };
     terminal.out(`${JSON.stringify(ready)}\n`);
     return;

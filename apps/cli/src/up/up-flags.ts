@@ -151,7 +151,6 @@ export const upFlags = {
     help: `The in-memory etcd's members, from 1 to ${maxMembers}, on consecutive ports. They elect a Raft leader; each node connects to one.`,
     initial: "1",
     // This is the flag's name in `leaderlab etcd`.
-    aliases: ["members"],
     read: integerBetween(1, maxMembers),
   }),
   "rest-port": nodePortsFlag("REST", usualPorts.restPort),

@@ -3,8 +3,6 @@ import { toGrpcHost } from "@leaderlab/rpc";
 
 const placeholders = new Map<string, (node: ClusterNode) => string>([
   ["grpc-host", (node) => toGrpcHost(node.rpcAddress)],
-  // The old spelling of grpc-host, which is not documented.
-  ["address", (node) => node.rpcAddress],
   ["host", (node) => node.rpcAddress.replace(/:\d+$/, "")],
   ["port", (node) => node.rpcAddress.replace(/.*:/, "")],
   ["rest-url", (node) => node.restUrl],
@@ -18,21 +16,16 @@ const placeholders = new Map<string, (node: ClusterNode) => string>([
 const pattern = /\{(peer-)?([a-z][a-z0-9-]*)\}/g;
 
 /** The placeholders for the program's node, as a list for help texts. A `peer-` prefix selects the peer. */
-export const nodePlaceholders = [...placeholders.keys()]
-  .filter((name) => name !== "address")
-  .map((name) => `{${name}}`)
-  .join(", ");
+export const nodePlaceholders = [...placeholders.keys()].map((name) => `{${name}}`).join(", ");
 
 /**
  * The variables that the program receives besides those of a lab's `.env`: LND_PEER_GRPC_HOST and
- * so on, and the old LND_ADDRESS.
+ * so on.
  */
-export const defaultVariables = [
-  "address",
-  ...[...placeholders.keys()]
-    .filter((name) => !/^(host|port)$/.test(name))
-    .map((name) => `peer-${name}`),
-].map((name) => [`LND_${name.toUpperCase().replaceAll("-", "_")}`, `{${name}}`] as const);
+export const defaultVariables = [...placeholders.keys()]
+  .filter((name) => !/^(host|port)$/.test(name))
+  .map((name) => `peer-${name}`)
+  .map((name) => [`LND_${name.toUpperCase().replaceAll("-", "_")}`, `{${name}}`] as const);
 
 /** Returns the first `{word}` that is not a known placeholder. */
 export function unknownPlaceholder(text: string): string | undefined {

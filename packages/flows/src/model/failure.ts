@@ -54,12 +54,9 @@ export class KnownFailures {
 
   /** Whether a failure is known. An entry may leave out the flow, and end after any word. */
   accepts(flow: string, result: string): boolean {
-    // The file that users once copied reported the failures of `restart` as those of `withdrawal`.
-    const prefixes = (flow === "restart" ? [flow, "withdrawal"] : [flow]).map(
-      (name) => `${name}: `,
-    );
+    const prefix = `${flow}: `;
     const entry = [...this.#entries, ...this.#temporary].find((known) => {
-      const words = known.slice(prefixes.find((prefix) => known.startsWith(prefix))?.length);
+      const words = known.startsWith(prefix) ? known.slice(prefix.length) : known;
       return `${result} `.startsWith(`${words} `);
     });
     if (entry !== undefined) this.used.add(entry);

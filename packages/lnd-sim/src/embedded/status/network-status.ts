@@ -105,11 +105,11 @@ export interface NetworkStatus {
     readonly sent: number;
     readonly pending: number;
     /** How many of its invoices and payments are held or in flight. */
-    readonly unresolved?: number;
+    readonly unresolved: number;
     /** How many keysend and AMP payments arrived without an invoice. They are not judged. */
-    readonly spontaneous?: number;
+    readonly spontaneous: number;
     /** How many other paid invoices and final payments are not known as the app's, and not judged. */
-    readonly foreign?: number;
+    readonly foreign: number;
   };
   /** The code with which the next payment will fail, or `IN_FLIGHT` if it will get stuck. */
   readonly nextFailure: string | null;
