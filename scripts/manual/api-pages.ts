@@ -54,7 +54,6 @@ function renderOverview(modules: readonly ApiModule[]): string {
   return `# API reference
 
 Each entry point of the package has a page, which is generated from its type declarations.
-[Deprecated names](./compatibility.md#deprecated-names) keep working, but are not listed.
 
 | Import from | For |
 |---|---|
