@@ -1,3 +1,4 @@
+import pLimit from "p-limit";
 import "./node-globals.ts";
 import "./zod-config.ts";
 import type { FromWorker, ToWorker } from "../src/worker/worker-messages.ts";
@@ -12,10 +13,10 @@ Error.stackTraceLimit = 0;
 const simulationPromise = import("../src/worker/simulation.ts").then(
   ({ Simulation }) => new Simulation(),
 );
-let queue: Promise<void> = Promise.resolve();
+const queue = pLimit(1);
 
 addEventListener("message", ({ data }: MessageEvent<ToWorker>) => {
-  queue = queue.then(() => respond(data));
+  void queue(() => respond(data));
 });
 
 async function respond({ id, ...request }: ToWorker): Promise<void> {

@@ -1,7 +1,7 @@
 import { pluralize } from "@leaderlab/options";
+import pLimit from "p-limit";
 import { describeRemovedCalls } from "./harness/flow-lab.ts";
 import { Session } from "./harness/session.ts";
-import { TaskQueue } from "./harness/task-queue.ts";
 import type { PlannedFlow } from "./list-flows.ts";
 import { AdapterError, checkAdapter, type FlowAdapter } from "./model/adapter.ts";
 import { readMessage } from "./model/failure.ts";
@@ -12,7 +12,7 @@ import { type FlowResult, runFlow, SetupFailure } from "./run-flow.ts";
 /** Runs the cases of one contract, one at a time, and reports their results to the test runner. */
 export class CaseRunner {
   readonly #flows: readonly PlannedFlow[];
-  readonly #queue = new TaskQueue();
+  readonly #queue = pLimit(1);
   #session: Session | undefined;
   /** The error that keeps every flow from running with an adapter, and the flow that has reported it. */
   #broken: { readonly adapter: unknown; readonly flow: string; readonly error: Error } | undefined;
@@ -24,7 +24,7 @@ export class CaseRunner {
 
   run(flow: PlannedFlow, adapter: FlowAdapter, context: TestContext | undefined): Promise<void> {
     const stopCount = this.#stopCount;
-    return this.#queue.run(async () => {
+    return this.#queue(async () => {
       // The test runner may have given up on this case while it was waiting for its turn.
       if (stopCount !== this.#stopCount) throw new Error("The flows were stopped.");
       context?.signal?.throwIfAborted();

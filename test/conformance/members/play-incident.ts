@@ -1,5 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
+import pLimit from "p-limit";
 import type { Incident } from "./incident.ts";
 import type { MemberCluster } from "./member-cluster.ts";
 import { type Fact, Scene } from "./scene.ts";
@@ -44,19 +45,17 @@ async function lookAt({ sentence, check }: Fact): Promise<Finding> {
   }
 }
 
-let lastStart: Promise<unknown> = Promise.resolve();
+const startQueue = pLimit(1);
 
 /**
  * Starts clusters one at a time. Startup is CPU-heavy, and would make other members miss
  * heartbeats.
  */
 function startNext(incident: Incident, signal: AbortSignal): Promise<MemberCluster> {
-  const started = lastStart.then(async () => {
+  return startQueue(async () => {
     const cluster = await startMembers(signal, incident);
     using scene = new Scene(cluster);
     await scene.roles();
     return cluster;
   });
-  lastStart = started.catch(() => {});
-  return started;
 }

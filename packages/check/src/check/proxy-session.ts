@@ -2,6 +2,7 @@ import { rm } from "node:fs/promises";
 import type { Clock, Random } from "@leaderlab/clock";
 import { requirePosix } from "@leaderlab/files/system";
 import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
+import pLimit from "p-limit";
 import { type ProxyEngineName, proxyEngines } from "../formats/proxies/proxy-formats.ts";
 import { findOutsideAccess } from "../harness/proxies/find-outside-access.ts";
 import { measureStalls, type Stalls } from "../harness/proxies/lab-health.ts";
@@ -75,15 +76,13 @@ const warmUpResponses = 6;
 const recoveredResponses = 20;
 
 /** Starting nodes is the most CPU-intensive step, so clusters start one at a time. */
-let lastStart: Promise<unknown> = Promise.resolve();
+const startQueue = pLimit(1);
 
 function startSequentially(options: ProxyLabOptions, signal: AbortSignal | undefined) {
-  const start = lastStart.then(() => {
+  return startQueue(() => {
     signal?.throwIfAborted();
     return startProxyLab(options);
   });
-  lastStart = start.catch(() => {});
-  return start;
 }
 
 /** Starts a cluster and the proxy. Rejects with a ProxyError if that is not possible. */

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { formatSeconds, ignoreTimeout, withTimeout } from "@leaderlab/clock";
 import type { Lab } from "@leaderlab/lab";
+import pLimit from "p-limit";
 import {
   AdapterError,
   type CheckedUser,
@@ -11,7 +12,6 @@ import {
   type FlowAdapter,
 } from "../model/adapter.ts";
 import { clock } from "./real-time.ts";
-import { TaskQueue } from "./task-queue.ts";
 
 /** How long a request may take that only asks whether the app runs. An adapter may wait for its return. */
 const probeTimeoutMs = 5000;
@@ -26,7 +26,7 @@ export class App {
   readonly #lab: Lab;
   readonly #timeoutMs: number;
   readonly #dir = mkdtempSync(join(tmpdir(), "flows-"));
-  readonly #queue = new TaskQueue();
+  readonly #queue = pLimit(1);
   readonly #removed = new AbortController();
   /** The current process. It is undefined while the app is meant to be down. */
   #process: { hasLostConnection: boolean } | undefined;
@@ -47,7 +47,7 @@ export class App {
 
   /** Starts the app. If it was started before, it is killed first. */
   start(): Promise<void> {
-    return this.#queue.run(async () => {
+    return this.#queue(async () => {
       if (this.#process) await this.#kill();
       await this.#call("start", () => {
         this.#starting = Promise.resolve(this.#adapter.start(this.#lab, this.#dir));
@@ -58,7 +58,7 @@ export class App {
   }
 
   kill(): Promise<void> {
-    return this.#queue.run(() => this.#kill());
+    return this.#queue(() => this.#kill());
   }
 
   /** Kills the app, and deletes its data. */

@@ -1,6 +1,7 @@
 import { constants } from "node:os";
 import { withTimeout } from "@leaderlab/clock";
 import type { Lab } from "@leaderlab/lab";
+import pLimit from "p-limit";
 import type { FlowAdapter } from "../model/adapter.ts";
 import { KnownFailures, readMessage } from "../model/failure.ts";
 import type { Settings } from "../model/settings.ts";
@@ -8,7 +9,6 @@ import { App } from "./app.ts";
 import { startFlowLab } from "./flow-lab.ts";
 import { Harness } from "./harness.ts";
 import { clock } from "./real-time.ts";
-import { TaskQueue } from "./task-queue.ts";
 
 const stopSignals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 /** How long Ctrl-C waits for the adapter, whose `start` or `kill` may hang. */
@@ -28,7 +28,7 @@ export class Session {
   /** An uncaught error fails the whole run, but does not stop the flow during which it occurs. */
   hasUncaughtError = false;
   /** Labs start and stop one at a time, so that Ctrl-C can wait for one that is starting. */
-  readonly #queue = new TaskQueue();
+  readonly #queue = pLimit(1);
   #lab: Lab | undefined;
   #harness: Harness | undefined;
 
@@ -46,7 +46,7 @@ export class Session {
   /** Starts the lab and the app, unless they are running. */
   async open(): Promise<Harness> {
     if (this.#harness) return this.#harness;
-    const harness = await this.#queue.run(async () => {
+    const harness = await this.#queue(async () => {
       this.#listen("on");
       this.#lab ??= await startFlowLab(this.settings.lab);
       const { settings, known } = this;
@@ -65,12 +65,12 @@ export class Session {
 
   /** Removes the app with its data, so that the next flow gets a new one. The lab keeps its history. */
   removeApp(): Promise<void> {
-    return this.#queue.run(() => this.#removeApp());
+    return this.#queue(() => this.#removeApp());
   }
 
   /** Stops the app and the lab. */
   close(): Promise<void> {
-    return this.#queue.run(async () => {
+    return this.#queue(async () => {
       try {
         await this.#removeApp();
       } finally {
@@ -106,7 +106,7 @@ export class Session {
     const exit = () => process.exit(128 + constants.signals[signal]);
     const closed = this.close();
     // No later flow may start anything.
-    void this.#queue.run(async () => exit());
+    void this.#queue(async () => exit());
     withTimeout(clock, stopTimeoutMs, closed).catch(exit);
   };
 }

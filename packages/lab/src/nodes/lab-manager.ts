@@ -1,5 +1,6 @@
 import type { Channel, Ledger } from "@leaderlab/ledger";
 import { formatInput } from "@leaderlab/options";
+import pLimit from "p-limit";
 import type { NodeSettings } from "../folder/lab-manifest.ts";
 import { LabFolderError } from "../folder/lab-paths.ts";
 import { OptionError } from "../messages/lab-error.ts";
@@ -31,8 +32,7 @@ export class LabManager {
   /** Called after each change, before it is acknowledged. */
   onChange: () => Promise<void> = async () => {};
   readonly #nodes: LabNodes;
-  #queue: Promise<unknown> = Promise.resolve();
-  #waiting = 0;
+  readonly #queue = pLimit(1);
 
   constructor(nodes: LabNodes) {
     this.#nodes = nodes;
@@ -223,18 +223,14 @@ export class LabManager {
     work: () => Promise<T>,
     precondition?: Precondition,
   ): Promise<T> {
-    if (this.#waiting >= maxWaitingChanges) throw conflict("too many changes are waiting");
-    this.#waiting += 1;
+    if (this.#queue.pendingCount >= maxWaitingChanges)
+      throw conflict("too many changes are waiting");
     const act = async () => {
       const result = await work();
       await this.onChange();
       return result;
     };
-    const done = this.#queue.then(() => {
-      this.#waiting -= 1;
-      return this.#nodes.lifecycle.run(description, { precondition, act });
-    });
-    this.#queue = done.catch(() => {});
+    const done = this.#queue(() => this.#nodes.lifecycle.run(description, { precondition, act }));
     return done.catch((error) => {
       const problem = this.#nodes.deps.stored?.explainFailure(error);
       throw problem === undefined ? error : conflict(problem, error);

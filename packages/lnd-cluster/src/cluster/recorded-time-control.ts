@@ -1,4 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
+import pLimit from "p-limit";
 import type { TimeControl } from "../time/time-control.ts";
 import { TimeError } from "../time/time-error.ts";
 import type { Timeline } from "../timeline/timeline.ts";
@@ -31,16 +32,15 @@ export function createRecordingTimeControl(
     await advanceClock();
     timeline.append({ kind: "timeAdvanced", ms: Math.round(clock.now() - fromMs) });
   };
-  let pendingCount = 0;
-  let lastAdvance: Promise<unknown> = Promise.resolve();
+  const queue = pLimit(1);
   const enqueueAdvance = async (advanceClock: () => Promise<void>) => {
+    const pendingCount = queue.activeCount + queue.pendingCount;
     if (pendingCount >= maxPendingAdvances) {
       throw new TimeError(`${maxPendingAdvances} advances are pending. Await them first.`);
     }
-    const run = () => recordAdvance(advanceClock).finally(() => pendingCount--);
-    const advanced = pendingCount++ === 0 ? run() : lastAdvance.then(run);
-    lastAdvance = advanced.catch(() => {});
-    await advanced;
+    // The queue starts a task asynchronously, but a `stop` right after this call must find it running.
+    const started = pendingCount === 0 ? recordAdvance(advanceClock) : undefined;
+    await queue(() => started ?? recordAdvance(advanceClock));
   };
   return {
     get mode() {

@@ -7,6 +7,7 @@ import {
   updateBuckets,
   viewBuckets,
 } from "@leaderlab/lnd-node";
+import pLimit from "p-limit";
 import { type AddressKind, publicKeyToAddress } from "../chain/address.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { addressToScript } from "../chain/script.ts";
@@ -60,10 +61,10 @@ export function createAddressBook(
   // `advance` continues from a counter as it was first read. Unlike `lastIndexes`, this does not
   // answer `getLastIndex`, which must see other nodes' addresses until this process issues one.
   const loadedIndexes = new Map<string, number>();
-  let queue: Promise<unknown> = Promise.resolve();
+  const queue = pLimit(1);
   /** Advances a counter by `step`, but to at least `min`, and returns the new index. */
-  const advance = (counter: string, step: 0 | 1, min = 0): Promise<number> => {
-    const newIndex = queue.then(async () => {
+  const advance = (counter: string, step: 0 | 1, min = 0): Promise<number> =>
+    queue(async () => {
       const path: BucketPath = ["walletdb", "waddrmgr", "scope", `last-${counter}`];
       const cached = lastIndexes.get(counter) ?? loadedIndexes.get(counter);
       const index = await updateBuckets(store, async (tx) => {
@@ -77,12 +78,10 @@ export function createAddressBook(
       lastIndexes.set(counter, index);
       return index;
     });
-    queue = newIndex.catch(() => {});
-    return newIndex;
-  };
   /** Returns a counter's last index, or -1 if nothing has been issued. */
   const getLastIndex = async (counter: string): Promise<number> => {
-    await queue;
+    // Wait for the counters that are being advanced.
+    await queue(() => {});
     const cached = lastIndexes.get(counter);
     if (cached !== undefined) return cached;
     const path: BucketPath = ["walletdb", "waddrmgr", "scope", `last-${counter}`];

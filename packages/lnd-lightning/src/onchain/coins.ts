@@ -12,6 +12,7 @@ import type {
   TxOutput,
 } from "@leaderlab/ledger";
 import { LndError, type NodeKeys } from "@leaderlab/lnd-node";
+import pLimit from "p-limit";
 import type { AddressKind } from "../chain/address.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { addressToScript } from "../chain/script.ts";
@@ -91,7 +92,7 @@ export class Coins {
   readonly #deps: CoinsDeps;
   readonly scripts: WalletScripts;
   readonly published: PublishedTransactions;
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #queue = pLimit(1);
   /** Watch-only scripts. */
   readonly imported: Set<string>;
 
@@ -228,9 +229,7 @@ export class Coins {
 
   /** Runs `work` under the coin selection lock. Mirrors: lnd WithCoinSelectLock. */
   withCoinSelectLock<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.#queue.then(work);
-    this.#queue = done.catch(() => {});
-    return done;
+    return this.#queue(work);
   }
 
   /**

@@ -1,6 +1,7 @@
 import type { Clock, Timer } from "@leaderlab/clock";
 import { type LockOptions, lockForOwner, realPathForWriting } from "@leaderlab/files";
 import { goFileError } from "@leaderlab/golang";
+import pLimit from "p-limit";
 import { boltTexts } from "../errors/bolt-texts.ts";
 import {
   DatabaseError,
@@ -61,8 +62,8 @@ class FileStore implements KeyValueStore {
   readonly #deferredSync: FileStoreOptions["deferredSync"];
   #syncTimer: Timer | undefined;
   #entries: SortedEntries;
-  /** Settles when the next transaction may use the file. */
-  #queue: Promise<void> = Promise.resolve();
+  /** Lets one operation at a time use the file. */
+  readonly #queue = pLimit(1);
   #closed: Promise<void> | undefined;
 
   constructor(
@@ -78,10 +79,13 @@ class FileStore implements KeyValueStore {
 
   async update<T>(work: (tx: KeyValueTx) => Promise<T>): Promise<T> {
     this.#checkOpen();
-    const committed = this.#queue.then(() => this.#commit(work));
-    this.#queue = committed.then(
-      () => this.#log.afterCommit(this.#entries),
-      () => {},
+    const committed = this.#queue(() => this.#commit(work));
+    // The caller does not wait for the log's upkeep, but the next transaction does.
+    void this.#queue(() =>
+      committed.then(
+        () => this.#log.afterCommit(this.#entries),
+        () => {},
+      ),
     );
     return committed;
   }
@@ -93,7 +97,7 @@ class FileStore implements KeyValueStore {
 
   close(): Promise<void> {
     this.#syncTimer?.cancel();
-    this.#closed ??= this.#queue.then(() => this.#log.close()).finally(this.#release);
+    this.#closed ??= this.#queue(() => this.#log.close()).finally(this.#release);
     return this.#closed;
   }
 
@@ -119,7 +123,7 @@ class FileStore implements KeyValueStore {
     const { clock, delayMs } = this.#deferredSync;
     this.#syncTimer ??= clock.setTimer(delayMs, () => {
       this.#syncTimer = undefined;
-      this.#queue = this.#queue.then(() => this.#log.sync());
+      void this.#queue(() => this.#log.sync());
     });
   }
 

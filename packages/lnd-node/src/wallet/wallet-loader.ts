@@ -1,5 +1,6 @@
 import type { Clock, Timer } from "@leaderlab/clock";
 import { RpcError } from "@leaderlab/rpc";
+import pLimit from "p-limit";
 import { Deferred } from "../async/deferred.ts";
 import { DatabaseError, type KeyValueStore } from "../db/key-value-store.ts";
 import { LndError, startupTexts } from "../errors/index.ts";
@@ -71,7 +72,7 @@ export interface WalletLoaderDeps extends WalletCryptoDeps {
 export class WalletLoader {
   readonly #deps: WalletLoaderDeps;
   readonly #store: Promise<KeyValueStore>;
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #queue = pLimit(1);
   #isUnlocked = false;
   #isClosed = false;
   #replyTimer: Timer | undefined;
@@ -196,11 +197,9 @@ export class WalletLoader {
    * call fails with "wallet already unlocked".
    */
   #enqueue<T>(work: (store: KeyValueStore) => Promise<T>): Promise<T> {
-    const result = this.#queue.then(async () => {
+    return this.#queue(async () => {
       if (this.#isUnlocked) throw new LndError("walletUnlocked");
       return work(await this.#store);
     });
-    this.#queue = result.catch(() => {});
-    return result;
   }
 }

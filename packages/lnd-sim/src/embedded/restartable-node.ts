@@ -1,6 +1,7 @@
 import type { ScaledClock } from "@leaderlab/clock";
 import type { LndConfig, LndNode, OverrideSettings } from "@leaderlab/lnd-node";
 import { PortReservations } from "@leaderlab/rpc/ports";
+import pLimit from "p-limit";
 import { type StartUntilParts, startLndNodeUntil } from "../node/start-lnd-node-until.ts";
 import { whileRunning } from "./lab-clock.ts";
 
@@ -27,8 +28,8 @@ export class RestartableNode {
   readonly #reservations: PortReservations;
   #overrides: OverrideSettings;
   #process: LndNode;
-  /** Settles when the latest `restart`, `kill` or `dispose` has finished. */
-  #queue: Promise<unknown> = Promise.resolve();
+  /** Runs `restart`, `kill` and `dispose` one at a time. */
+  readonly #queue = pLimit(1);
   #isDisposed = false;
   #isRunning = false;
 
@@ -91,14 +92,14 @@ export class RestartableNode {
 
   /** Kills the process, as SIGKILL does. */
   kill(): Promise<void> {
-    return this.#enqueue(async () => {
+    return this.#queue(async () => {
       await this.#process.kill();
     });
   }
 
   /** Stops the process gracefully, as SIGTERM does. A paused clock runs in the meantime. */
   stop(): Promise<void> {
-    return this.#enqueue(async () => {
+    return this.#queue(async () => {
       await whileRunning(this.#options.clock, () => this.#process.stop());
     });
   }
@@ -108,7 +109,7 @@ export class RestartableNode {
    * restart.
    */
   restart(): Promise<void> {
-    return this.#enqueue(async () => {
+    return this.#queue(async () => {
       if (this.#isDisposed)
         throw new Error("restart: the node was stopped, and its files were deleted");
       await whileRunning(this.#options.clock, async () => {
@@ -125,13 +126,6 @@ export class RestartableNode {
     this.#isDisposed = true;
     this.#reservations.release();
     return this.kill();
-  }
-
-  /** Serializes operations. */
-  #enqueue(work: () => Promise<void>): Promise<void> {
-    const done = this.#queue.then(work);
-    this.#queue = done.catch(() => {});
-    return done;
   }
 }
 

@@ -1,5 +1,6 @@
 import { is } from "@leaderlab/options";
 import { PortReservations } from "@leaderlab/rpc/ports";
+import pLimit from "p-limit";
 import { type HeldState, heldStates } from "../../model/check-report.ts";
 import type { HeldNodeSlot, HeldPorts } from "./held-node.ts";
 import type { HeldProcess } from "./hold-state.ts";
@@ -42,12 +43,7 @@ async function startSlot(
   let state = initialState;
   let isReleased = false;
   /** Serializes state changes and the release. */
-  let queueTail = Promise.resolve();
-  const enqueue = (work: () => Promise<void>) => {
-    const done = queueTail.then(work);
-    queueTail = done.catch(() => {});
-    return done;
-  };
+  const enqueue = pLimit(1);
   const restart = async (targetState: HeldState) => {
     await heldProcess.release();
     heldProcess = { ports, release: async () => {} };

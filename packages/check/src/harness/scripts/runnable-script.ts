@@ -1,3 +1,4 @@
+import pLimit from "p-limit";
 import type { Block, SimpleCommand } from "../../model/scripts/syntax.ts";
 import { adaptScript, setOptions } from "./adapt-script.ts";
 import { analyzeUses } from "./command-uses.ts";
@@ -29,7 +30,7 @@ export class RunnableScript implements PreparedScript {
   readonly functions: readonly StatementNode[];
   readonly jobs: readonly StatementNode[];
   readonly script: ScriptNode;
-  #queueTail: Promise<unknown> = Promise.resolve();
+  readonly #queue = pLimit(1);
   #listener: ((started: StartedCommand | undefined) => void) | undefined;
 
   private constructor(
@@ -76,9 +77,7 @@ export class RunnableScript implements PreparedScript {
 
   /** Runs the script against a node. Runs are queued, since they share the syntax tree. */
   run(options: ScriptRunOptions): Promise<ScriptRun> {
-    const run = this.#queueTail.then(() => this.#run(options));
-    this.#queueTail = run.catch(() => {});
-    return run;
+    return this.#queue(() => this.#run(options));
   }
 
   async #run(options: ScriptRunOptions): Promise<ScriptRun> {

@@ -15,6 +15,7 @@ import {
 } from "@leaderlab/etcd-member";
 import { is, type WithDurations } from "@leaderlab/options";
 import { PortReservations } from "@leaderlab/rpc/ports";
+import pLimit from "p-limit";
 import { listInitialMembers, memberName } from "../../common/initial-members.ts";
 import { computeClusterId, memberIdentity } from "../../common/member-identity.ts";
 import { computeMinLeaseTtl } from "../../common/min-lease-ttl.ts";
@@ -103,8 +104,8 @@ class RaftCluster implements EtcdCluster {
   readonly #reservations = new PortReservations();
   readonly #stopController = new AbortController();
   #durableState: DurableState | undefined;
-  /** Settles when every pending `load` has finished. */
-  #pendingLoads: Promise<unknown> = Promise.resolve();
+  /** Runs one `load` at a time. */
+  readonly #loadQueue = pLimit(1);
 
   constructor(options: EtcdClusterOptions, time: ServerTime, hooks: ClusterHooks) {
     const { heartbeatIntervalMs, electionTimeoutMs } = options;
@@ -185,14 +186,12 @@ class RaftCluster implements EtcdCluster {
       this.#initialMembers,
     );
     const { signal } = this.#stopController;
-    const loading = this.#pendingLoads.then(async () => {
+    await this.#loadQueue(async () => {
       await Promise.all(this.#members.map((member) => member.kill()));
       signal.throwIfAborted();
       this.#restore(state);
       await this.#startMembers(signal);
     });
-    this.#pendingLoads = loading.catch(() => {});
-    await loading;
   }
 
   /** Loads any saved state and starts every member. If that fails, nothing stays open. */
@@ -221,7 +220,8 @@ class RaftCluster implements EtcdCluster {
   async stop(given?: WithDurations<StopOptions>): Promise<void> {
     const options = readStopOptions(given);
     this.#stopController.abort(new Error("the cluster is stopped"));
-    await this.#pendingLoads;
+    // Wait for the loads that are pending.
+    await this.#loadQueue(() => {});
     const stopMember = (member: MemberHost) =>
       options.graceMs === undefined ? member.kill() : member.stopWithoutTransfer(options);
     await Promise.all(this.#members.map(stopMember));

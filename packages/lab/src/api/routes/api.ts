@@ -1,5 +1,6 @@
 import { createClusterCounterparty } from "@leaderlab/lnd-cluster";
 import express, { type Request, type Response, type Router } from "express";
+import pLimit from "p-limit";
 import { LabLifecycle } from "../../nodes/lab-lifecycle.ts";
 import { parseBody, readText } from "../http/read-body.ts";
 import { readInput } from "../http/read-input.ts";
@@ -48,7 +49,7 @@ export function createApi(deps: ApiDeps): Api {
     counterparty: lab?.counterparty ?? createClusterCounterparty(cluster, network),
     eventStreams: createEventStreams(cluster, clock),
     programs: new Map(),
-    dumpLoads: { pending: 0, last: Promise.resolve() },
+    dumpLoads: { pending: 0, queue: pLimit(1) },
     sweep: { id: 0 },
     renderMetrics: collectMetrics(cluster),
   };

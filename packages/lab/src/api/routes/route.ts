@@ -2,6 +2,7 @@ import type { Clock } from "@leaderlab/clock";
 import type { Cluster, ProgramLink } from "@leaderlab/lnd-cluster";
 import type { Counterparty, LabNetwork } from "@leaderlab/lnd-sim";
 import type { Request, Response } from "express";
+import type { LimitFunction } from "p-limit";
 import type * as z from "zod";
 import type { LabLifecycle } from "../../nodes/lab-lifecycle.ts";
 import type { RunningLab } from "../../running/running-lab.ts";
@@ -28,7 +29,7 @@ export interface ApiContext extends ApiDeps {
   readonly counterparty: Counterparty;
   readonly eventStreams: EventStreams;
   readonly programs: Map<string, ProgramLink>;
-  readonly dumpLoads: { pending: number; last: Promise<unknown> };
+  readonly dumpLoads: { pending: number; readonly queue: LimitFunction };
   /** The latest sweep that a client has started. */
   readonly sweep: { id: number; current?: RemoteSweep };
   renderMetrics(): string;

@@ -94,13 +94,11 @@ export const storeRoutes = [
       });
       const dump = await readText(request, response, maxDumpSize);
       // Dumps load one at a time, so that each response reflects the dump from its own request.
-      const loaded = dumpLoads.last.then(async () => {
+      return dumpLoads.queue(async () => {
         await etcd.load(dump);
         // Another request may have stopped etcd right after the load.
         return etcd.isRunning ? listLeases(etcd) : [];
       });
-      dumpLoads.last = loaded.catch(() => {});
-      return loaded;
     },
   }),
 ];

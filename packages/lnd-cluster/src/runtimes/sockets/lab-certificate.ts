@@ -6,6 +6,7 @@ import {
   type CertificateRequest,
   createCertificate,
 } from "@leaderlab/rpc/certificate";
+import pLimit from "p-limit";
 
 /** The validity of a fixed certificate. Users commit such certificates, so it must never change. */
 const fixedValidity = { notBefore: Date.UTC(2025, 0, 1), notAfter: Date.UTC(2049, 11, 31) };
@@ -18,7 +19,7 @@ const fixedValidity = { notBefore: Date.UTC(2025, 0, 1), notAfter: Date.UTC(2049
 export class LabCertificate {
   /** The TLS configuration of each node, by name. */
   readonly #nodes = new Map<string, LndConfig["tls"]>();
-  #lastCreation: Promise<unknown> = Promise.resolve();
+  readonly #queue = pLimit(1);
 
   /** Registers a node's certificate paths and host names. */
   setNode(name: string, tls: LndConfig["tls"]): void {
@@ -30,11 +31,7 @@ export class LabCertificate {
    * covers all nodes' names.
    */
   create(request: CertificateRequest, nowMs: number): Promise<CertificateFiles> {
-    const created = this.#lastCreation.then(
-      () => this.#find(request, nowMs) ?? this.#createNew(request),
-    );
-    this.#lastCreation = created.catch(() => {});
-    return created;
+    return this.#queue(() => this.#find(request, nowMs) ?? this.#createNew(request));
   }
 
   /** Creates a certificate that depends only on `fixedRandom` and on the names that it covers. */

@@ -2,6 +2,7 @@ import { expireCallKey } from "@leaderlab/lnd-lightning";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { CallSettings, RpcClient } from "@leaderlab/rpc/client";
+import pLimit from "p-limit";
 import { invalidArgument, maxSatoshis, requireInteger, requireString } from "./arguments.ts";
 import type { Invoice, InvoiceOptions } from "./counterparty.ts";
 import { CounterpartyError } from "./errors.ts";
@@ -35,8 +36,8 @@ const holdPreimage = (payeeKey: string, previousIndex: number) =>
 export class LabInvoices {
   readonly #directory: NodeDirectory;
   #addingPeer: Promise<unknown> | undefined;
-  /** Settles when the latest hold invoice has been created. */
-  #holdQueue: Promise<unknown> = Promise.resolve();
+  /** Creates one hold invoice at a time. */
+  readonly #holdQueue = pLimit(1);
 
   constructor(directory: NodeDirectory) {
     this.#directory = directory;
@@ -59,9 +60,7 @@ export class LabInvoices {
     const request = await this.#directory.call(payee, signal, async (client, settings) => {
       if (outcome === "hold") {
         const payeeKey = (await this.#directory.identify(payee, signal)) ?? "";
-        const added = this.#holdQueue.then(() => addHoldInvoice(client, settings, payeeKey, terms));
-        this.#holdQueue = added.catch(() => {});
-        return added;
+        return this.#holdQueue(() => addHoldInvoice(client, settings, payeeKey, terms));
       }
       const added = await client.unary(lnd.lightning.methods.AddInvoice, terms, settings);
       if (outcome === "fail") {
