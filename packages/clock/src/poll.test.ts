@@ -11,6 +11,16 @@ test("poll resolves with the first result, even a zero, and tries once more at t
   assert.deepEqual(await results, [0, 0, undefined]);
 });
 
+test("poll doubles its pause up to maxIntervalMs", async () => {
+  const clock = createVirtualClock();
+  const attemptTimes: number[] = [];
+  const find = () => void attemptTimes.push(clock.now());
+  const polling = poll(clock, find, { timeoutMs: 100, intervalMs: 10, maxIntervalMs: 30 });
+  await clock.advance(1000);
+  await polling;
+  assert.deepEqual(attemptTimes, [0, 10, 30, 60, 90, 120]);
+});
+
 test("poll rejects with the signal's reason", async () => {
   const controller = new AbortController();
   const { signal } = controller;

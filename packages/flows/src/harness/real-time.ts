@@ -1,3 +1,4 @@
+import { poll } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { AdapterError } from "../model/adapter.ts";
 
@@ -10,15 +11,24 @@ export async function eventually<T>(
   timeoutMs: number,
   signal: AbortSignal,
 ): Promise<T> {
-  const endMs = clock.now() + timeoutMs;
-  for (let delayMs = 20; ; delayMs = Math.min(1.5 * delayMs, 500)) {
+  let lastError: unknown;
+  const tryOnce = async () => {
     try {
-      return await attempt();
+      return { value: await attempt() };
     } catch (error) {
-      if (error instanceof AdapterError || clock.now() >= endMs) throw error;
+      if (error instanceof AdapterError) throw error;
+      lastError = error;
+      return undefined;
     }
-    await clock.sleep(delayMs, signal);
-  }
+  };
+  const result = await poll(clock, tryOnce, {
+    timeoutMs,
+    intervalMs: 20,
+    maxIntervalMs: 500,
+    signal,
+  });
+  if (result === undefined) throw lastError;
+  return result.value;
 }
 
 /** Ignores a request's error. The check of the balances decides whether the app has acted correctly. */

@@ -1,3 +1,4 @@
+import { poll } from "@leaderlab/clock";
 import { pluralize } from "@leaderlab/options";
 import { type ArmedFault, type Fault, nameFault } from "../points/faults/fault-kind.ts";
 import type { Injection } from "../points/injection.ts";
@@ -149,17 +150,23 @@ export class TrialRunner {
       signal,
     });
     const untilMs = realClock.now() + this.#settings.patienceMs;
-    for (let delayMs = firstRetryMs; ; delayMs = Math.min(2 * delayMs, maxRetryMs)) {
+    const runOnce = async () => {
+      // A run can take longer than the patience, so the last one has to start after the deadline.
       const isLast = realClock.now() >= untilMs;
       const { finding } = await this.#path.run(this.#runTimeoutMs);
       const findings = await this.#path.judge();
-      if (finding === undefined || findings.length > 0) return inLaterRun(findings);
-      if (isLast) {
-        const isGone = points.injection !== undefined && hasStayedAway(points.injection);
-        return inLaterRun([isGone ? { ...finding, kind: "disconnected" } : finding]);
-      }
-      await realClock.sleep(delayMs, signal);
-    }
+      if (finding === undefined || findings.length > 0) return findings;
+      if (!isLast) return undefined;
+      const isGone = points.injection !== undefined && hasStayedAway(points.injection);
+      return [isGone ? { ...finding, kind: "disconnected" as const } : finding];
+    };
+    const findings = await poll(realClock, runOnce, {
+      timeoutMs: Infinity,
+      intervalMs: firstRetryMs,
+      maxIntervalMs: maxRetryMs,
+      signal,
+    });
+    return inLaterRun(findings ?? []);
   }
 
   get #runTimeoutMs(): number {
