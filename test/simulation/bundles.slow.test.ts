@@ -29,7 +29,7 @@ async function bundleForBrowsers(entry: string) {
 }
 
 test("the file checker bundles for a browser, and only its shell's gzip needs Node", async () => {
-  const { modules } = await bundleForBrowsers("@leaderlab/check/lint");
+  const { modules } = await bundleForBrowsers("../apps/public-api/src/contract-lint.ts");
   assert.deepEqual(modules, ["buffer", "zlib"]);
 });
 

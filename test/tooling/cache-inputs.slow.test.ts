@@ -78,7 +78,7 @@ test("an edit to check, the lab or the page does not rerun the conformance tests
   const hashed = [...listHashedFiles("@leaderlab/test#test")];
   assert.ok(hashed.includes("packages/etcd-core/src/index.ts"));
   // Every command uses these files to print its errors.
-  const shared = /lab\/src\/messages\/|visible-text/;
+  const shared = /lab\/src\/messages\//;
   assert.deepEqual(
     hashed.filter(
       (file) => /^(packages\/(check|lab)|apps\/page)\//.test(file) && !shared.test(file),

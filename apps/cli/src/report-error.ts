@@ -1,5 +1,4 @@
-import { visibleText } from "@leaderlab/check/visible-text";
-import { maskMessage } from "@leaderlab/options";
+import { maskMessage, visibleText } from "@leaderlab/options";
 import { CommandError, SaveError, UsageError } from "./command-line/usage-error.ts";
 import { getStderrColumns } from "./terminal/stderr-columns.ts";
 import type { ExitStatus, Terminal } from "./terminal/terminal.ts";

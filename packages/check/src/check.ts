@@ -20,6 +20,3 @@ export {
   overallOutcome,
   shortConclusionOf,
 } from "./report/index.ts";
-
-/** Lazily loads `askProxy`, which runs an installed proxy's configuration test. */
-export const loadAskProxy = async () => (await import("./check/fix/ask-proxy.ts")).askProxy;

@@ -18,6 +18,7 @@ export type { LintedFile, LintFileSettings } from "./check/linted-file.ts";
 export { explainEncoding } from "./formats/explain-encoding.ts";
 export { fileKinds } from "./formats/file-kinds.ts";
 export { readConf } from "./formats/manifests/lnd-conf/read-conf.ts";
+export type { ProbeVerdict } from "./harness/scripts/script-verdict.ts";
 export {
   breaks,
   type CheckContract,
@@ -69,4 +70,4 @@ export { sourceOf } from "./model/files/source-of.ts";
 export { SourcePositions } from "./model/files/source-positions.ts";
 export { restoreBom, type SourceText } from "./model/files/source-text.ts";
 export type { Edit, Finding, Notice, Position } from "./model/finding.ts";
-export { visibleText } from "./report/visible-text.ts";
+export { visibleText } from "./report/short-text.ts";

@@ -119,7 +119,7 @@ async function readDeployments({
   toTimedNode,
 }: TimingOptions): Promise<TimingOptions["nodes"]> {
   if (deployments.length === 0) return [];
-  const { readConfiguredNodes } = await import("@leaderlab/check/check");
+  const { readConfiguredNodes } = await import("@leaderlab/check/read-configured-nodes");
   const nodes = await Promise.all(deployments.map(readConfiguredNodes)).catch((error: unknown) => {
     if ((error as Error).name !== "SourceError") throw error;
     throw new InputError(

@@ -5,7 +5,6 @@ import {
   createSiblingReader,
   describeEmptyInput,
   findChartPart,
-  loadAskProxy,
   readRestApi,
 } from "@leaderlab/check/check";
 import {
@@ -165,7 +164,7 @@ async function validateFix(
   settings: LintFileSettings,
   terminal: Terminal,
 ): Promise<void> {
-  const askProxy = await loadAskProxy();
+  const { askProxy } = await import("@leaderlab/check/ask-proxy");
   const answer = await askProxy({ ...source, text }, settings, terminal.clock);
   if (answer?.status === "not-asked")
     printMessage(`${source.file} was not tested by its proxy: ${answer.reason}`, terminal);

@@ -1,4 +1,4 @@
-import { visibleText } from "@leaderlab/check/visible-text";
+import { visibleText } from "@leaderlab/options";
 import type { Terminal } from "./terminal.ts";
 
 /**

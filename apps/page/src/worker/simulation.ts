@@ -41,7 +41,10 @@ export class Simulation {
       case "ping":
         return undefined;
       case "probe":
-        return (await import("@leaderlab/check/shell")).runProbeIn(request.state, request.command);
+        return (await import("@leaderlab/check/judge-in")).runProbeIn(
+          request.state,
+          request.command,
+        );
       case "timeline":
         return this.#timeline.read(
           legacyHookDecode(await request.file.arrayBuffer()),

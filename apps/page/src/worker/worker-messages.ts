@@ -1,4 +1,4 @@
-import type { ProbeOutput } from "@leaderlab/check/shell";
+import type { ProbeOutput } from "@leaderlab/check/judge-in";
 import type { ExpectationResult } from "@leaderlab/experiments/scenarios";
 import type { EtcdSample, TraceRecord } from "@leaderlab/lnd-cluster/memory";
 import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";

@@ -1,4 +1,11 @@
-import type { CheckOutcome, CheckReport, Finding, StateVerdict } from "@leaderlab/check/browser";
+import {
+  breaks,
+  type CheckOutcome,
+  type CheckReport,
+  type Finding,
+  outcomeOf,
+  type StateVerdict,
+} from "@leaderlab/check/lint";
 import type { ProbeSettings } from "@leaderlab/lnd-timing";
 import { program } from "@leaderlab/options";
 import { parse, stringify } from "yaml";
@@ -45,7 +52,7 @@ export async function judgeProbe(text: string): Promise<ProbeVerdict | undefined
 }
 
 async function check(text: string): Promise<ProbeVerdict> {
-  const { breaks, checkProbe, outcomeOf } = await import("@leaderlab/check/browser");
+  const { checkProbe } = await import("@leaderlab/check/check-probe");
   const report: CheckReport = await checkProbe(
     yamlPattern.test(text) ? { values: toValues(text) } : { command: text.trim() },
   );

@@ -7,7 +7,7 @@ import type { TruthTable } from "../model/check-report.ts";
 import type { Probe, ProbedContainer } from "../model/deployment/probe.ts";
 import type { Notice } from "../model/finding.ts";
 import { formatAction } from "../model/format.ts";
-import { shortText } from "../report/visible-text.ts";
+import { shortText } from "../report/short-text.ts";
 import type { RuleInput } from "../rules/rule-inputs.ts";
 import { type CheckSettings, getContract } from "./check-settings.ts";
 import { emptyResult, type RunResults } from "./run-results.ts";

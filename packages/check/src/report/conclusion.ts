@@ -11,12 +11,12 @@ import {
 import type { Finding } from "../model/finding.ts";
 import { formatList } from "../model/format.ts";
 import { isTimed } from "../model/requirement.ts";
+import { shortText, visibleText } from "./short-text.ts";
 import { listSilenced } from "./silenced.ts";
 import type { Style } from "./style.ts";
 import { describeTraffic } from "./traffic.ts";
 import { describeUnchecked, summarizeUnchecked } from "./unchecked.ts";
 import { describeUnrunProxies } from "./unrun-proxies.ts";
-import { shortText, visibleText } from "./visible-text.ts";
 
 /** The exit code for each outcome. */
 export const exitCodes: { readonly [Outcome in CheckOutcome]: 0 | 1 | 2 } = {

@@ -3,9 +3,9 @@ import type { Finding } from "../model/finding.ts";
 import { formatPosition } from "../model/format.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
 import type { ReportContext } from "./report-format.ts";
+import { visibleText } from "./short-text.ts";
 import { getExcerpt } from "./source-excerpt.ts";
 import type { Style } from "./style.ts";
-import { visibleText } from "./visible-text.ts";
 
 const severityOrder = { error: 0, warning: 1, note: 2 } as const;
 

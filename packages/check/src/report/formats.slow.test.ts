@@ -10,7 +10,7 @@ import type { CheckReport } from "../model/check-report.ts";
 import { hostileReports } from "../testing/hostile-reports.ts";
 import { brokenReport, goodReport, sampleSource } from "../testing/sample-reports.ts";
 import { casesOf, formatReports, reportFormats } from "./index.ts";
-import { visibleText } from "./visible-text.ts";
+import { visibleText } from "./short-text.ts";
 
 const both = [brokenReport, goodReport];
 const sourceOf = (file: string) => (file === "deploy/lnd.yaml" ? sampleSource : undefined);

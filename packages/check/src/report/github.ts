@@ -5,7 +5,7 @@ import { conclusionOf, shortConclusionOf } from "./conclusion.ts";
 import { joinEffects, listEffects } from "./effects.ts";
 import { listRatedCases, listRunCases, type RatedCase } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
-import { visibleText } from "./visible-text.ts";
+import { visibleText } from "./short-text.ts";
 
 /**
  * Formats reports as GitHub Actions annotations, one for each mistake, followed by one log line per

@@ -9,7 +9,7 @@ import { assertRows } from "../testing/assert-rows.ts";
 import { onLine } from "../testing/source-ranges.ts";
 import { conclusionOf, overallOutcome } from "./conclusion.ts";
 import { casesOf, formatReports, type ReportFormatName } from "./index.ts";
-import { shortText, visibleText } from "./visible-text.ts";
+import { shortText, visibleText } from "./short-text.ts";
 
 const reportOf = (parts: Partial<CheckReport>): CheckReport => ({
   ...{ target: "a.yaml", contract: "serving", probes: [], findings: [], notices: [] },

@@ -1,4 +1,4 @@
-import { visibleLines } from "./visible-text.ts";
+import { visibleLines } from "./short-text.ts";
 
 /**
  * How each format escapes `#` and `:`. GitHub's runner treats any log line that starts with `::`,

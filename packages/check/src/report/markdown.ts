@@ -11,9 +11,9 @@ import { listRemarks } from "./remarks.ts";
 import { formatMeasure, isWithinLimit } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
 import { formatRoute, listMissingParts } from "./route-text.ts";
+import { visibleText } from "./short-text.ts";
 import { describeSilencing, markSilenced } from "./silenced.ts";
 import { stateTable } from "./state-table.ts";
-import { visibleText } from "./visible-text.ts";
 
 /** Formats reports as GitHub Markdown, for a pull request comment or a job summary. */
 export const formatMarkdown: ReportFormat = (reports) =>

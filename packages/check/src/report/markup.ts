@@ -1,4 +1,4 @@
-import { visibleLines, visibleText } from "./visible-text.ts";
+import { visibleLines, visibleText } from "./short-text.ts";
 
 const entities: { readonly [character: string]: string } = {
   "&": "&amp;",

@@ -3,8 +3,8 @@ import { formatSample } from "../model/format.ts";
 import type { Route } from "../model/route/route.ts";
 import { overallOutcome } from "./conclusion.ts";
 import { isWithinLimit } from "./report-case.ts";
+import { visibleText } from "./short-text.ts";
 import { describeClusterRequirements } from "./unchecked.ts";
-import { visibleText } from "./visible-text.ts";
 
 const newNodeRemark =
   "The failover times are rounded up from one run each, for a new node with no graph. For a failover's upper bound, see leaderlab timing.";

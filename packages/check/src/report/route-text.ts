@@ -1,6 +1,6 @@
 import type { Route, RouteLink } from "../model/route/route.ts";
+import { shortText, visibleText } from "./short-text.ts";
 import type { Style } from "./style.ts";
-import { shortText, visibleText } from "./visible-text.ts";
 
 const marks = { sound: "", broken: "✗ ", unknown: "? " } as const;
 const firstHop = "clients";

@@ -5,9 +5,9 @@ import { type RuleId, ruleTable } from "../rules/index.ts";
 import { exitCodes, overallOutcome } from "./conclusion.ts";
 import { casesOf, type ReportCase } from "./report-case.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
+import { visibleText } from "./short-text.ts";
 import { getExcerpt } from "./source-excerpt.ts";
 import { describeUnrunProxies } from "./unrun-proxies.ts";
-import { visibleText } from "./visible-text.ts";
 
 /** Synthetic rules for state and scenario failures, because SARIF requires a rule for every result. */
 const syntheticRules = {

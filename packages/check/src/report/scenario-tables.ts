@@ -1,9 +1,9 @@
 import { displayWidth, formatTable } from "@leaderlab/options";
 import { type Measure, rateScenario, type ScenarioVerdict } from "../model/check-report.ts";
 import { formatAmount, formatMeasure, isWithinLimit } from "./report-case.ts";
+import { visibleText } from "./short-text.ts";
 import { markSilenced } from "./silenced.ts";
 import type { Style } from "./style.ts";
-import { visibleText } from "./visible-text.ts";
 
 /** A wider table is rendered as a list instead. */
 const maxTableWidth = 130;

@@ -16,10 +16,10 @@ import {
   overallOutcome,
 } from "./conclusion.ts";
 import { routeLines } from "./route-text.ts";
+import { shortText, visibleText } from "./short-text.ts";
 import { describeSilencing } from "./silenced.ts";
 import { stateTable } from "./state-table.ts";
 import type { Style } from "./style.ts";
-import { shortText, visibleText } from "./visible-text.ts";
 
 /** Joins lines into a section of a terminal report. Without lines, there is no section. */
 export const toSection = (lines: readonly string[]) =>

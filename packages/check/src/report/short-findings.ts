@@ -5,8 +5,8 @@ import { joinEffects, listEffects } from "./effects.ts";
 import { compareSeverity, findingHeadline, locateFinding, renderFinding } from "./finding-text.ts";
 import type { ReportContext } from "./report-format.ts";
 import { formatFirst, toSection } from "./sections.ts";
+import { visibleText } from "./short-text.ts";
 import type { Style } from "./style.ts";
-import { visibleText } from "./visible-text.ts";
 
 /** Returns the findings of several reports, errors first and without duplicates. */
 export function collectFindings(reports: readonly CheckReport[]): readonly Finding[] {

@@ -35,10 +35,10 @@ import {
   unrelatedSection,
 } from "./sections.ts";
 import { collectFindings, noteLines, renderMistakes } from "./short-findings.ts";
+import { shortText } from "./short-text.ts";
 import type { Style } from "./style.ts";
 import { summarizeUnchecked } from "./unchecked.ts";
 import { describeUnrunProxies } from "./unrun-proxies.ts";
-import { shortText } from "./visible-text.ts";
 
 /** This limit allows one problem for each link of a route. */
 const maxProblems = 6;

@@ -18,8 +18,8 @@ import {
   unrelatedSection,
 } from "./sections.ts";
 import { renderShortReport } from "./short-report.ts";
+import { shortText } from "./short-text.ts";
 import { createStyle, type Style } from "./style.ts";
-import { shortText } from "./visible-text.ts";
 
 /** Formats reports for a terminal, either in short or with every note, state and scenario. */
 export const formatTerminal: ReportFormat = (reports, context) => {

@@ -2,8 +2,8 @@ import { pluralize } from "@leaderlab/options";
 import { type CheckReport, isSkipped } from "../model/check-report.ts";
 import { formatList } from "../model/format.ts";
 import { type LinkStatus, linkQuestions } from "../model/route/route.ts";
+import { shortText } from "./short-text.ts";
 import { countUntriedWrites } from "./traffic.ts";
-import { shortText } from "./visible-text.ts";
 
 /** What no check of files can exercise. */
 const realParts = ["images", "secrets", "servers", "network"];

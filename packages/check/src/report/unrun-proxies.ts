@@ -1,5 +1,5 @@
 import type { CheckReport } from "../model/check-report.ts";
-import { shortText } from "./visible-text.ts";
+import { shortText } from "./short-text.ts";
 
 /** Says in one line which proxies were only read, and how to run them. Returns no line if there are none. */
 export function describeUnrunProxies(reports: readonly CheckReport[]): readonly string[] {

@@ -1,7 +1,7 @@
 import { program, quoteForShell } from "@leaderlab/options";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { Redactor } from "../../model/secrets/redactor.ts";
-import { visibleText } from "../../report/visible-text.ts";
+import { visibleText } from "../../report/short-text.ts";
 import type { CheckSettings } from "../check-settings.ts";
 import { resolve } from "./host-path.ts";
 import { planCharts } from "./plan-charts.ts";

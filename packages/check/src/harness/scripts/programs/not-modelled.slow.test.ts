@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { judgeIn } from "../../../shell.ts";
+import { judgeIn } from "../judge-in.ts";
 
 const serves = "lncli state | grep -q SERVER_ACTIVE";
 const url = "https://localhost:8080/v1/state";

@@ -1,13 +1,11 @@
 /** Runs probes against in-memory nodes in the virtual shell, which is sandboxed and also works in browsers. */
 
-import { getSharedNodePool } from "./harness/lab/node-pool.ts";
-import { ScriptEvaluation } from "./harness/scripts/script-evaluation.ts";
-import type { ProbeVerdict } from "./harness/scripts/script-verdict.ts";
-import { IsolatedScript } from "./harness/scripts/worker/isolated-script.ts";
-import type { HeldState } from "./model/check-report.ts";
-import { type Block, ShellSyntaxError } from "./model/scripts/syntax.ts";
-
-export type { ProbeVerdict } from "./harness/scripts/script-verdict.ts";
+import type { HeldState } from "../../model/check-report.ts";
+import { type Block, ShellSyntaxError } from "../../model/scripts/syntax.ts";
+import { getSharedNodePool } from "../lab/node-pool.ts";
+import { ScriptEvaluation } from "./script-evaluation.ts";
+import type { ProbeVerdict } from "./script-verdict.ts";
+import { IsolatedScript } from "./worker/isolated-script.ts";
 
 /** Options for `judgeIn`. */
 export interface CheckAtOptions {

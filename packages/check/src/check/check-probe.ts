@@ -1,19 +1,10 @@
 /** Checks a readiness probe in the virtual shell, with no access to this machine. Works in browsers. */
 
-import { checkCommand } from "./check/check-command.ts";
-import { checkSource } from "./check/check-file.ts";
-import { readSettings } from "./check/check-settings.ts";
-import { Silencer } from "./check/silence/silencer.ts";
-import type { CheckReport } from "./model/check-report.ts";
-
-export {
-  breaks,
-  type CheckOutcome,
-  type CheckReport,
-  outcomeOf,
-  type StateVerdict,
-} from "./model/check-report.ts";
-export type { Finding } from "./model/finding.ts";
+import type { CheckReport } from "../model/check-report.ts";
+import { checkCommand } from "./check-command.ts";
+import { checkSource } from "./check-file.ts";
+import { readSettings } from "./check-settings.ts";
+import { Silencer } from "./silence/silencer.ts";
 
 /** Checks a shell command, or the probe in the text of a chart's values. */
 export async function checkProbe(
