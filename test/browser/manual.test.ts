@@ -73,7 +73,7 @@ describe("the manual", { ...needs(parts.chromium, parts.vitepress), timeout: 900
     await checkLooks();
   });
 
-  test("the API reference links a function to its options, and omits deprecated names", async () => {
+  test("the API reference links a function to its options, and omits internal names", async () => {
     await open("api-lnd.html");
     await page.locator("#startlnd + pre").getByRole("link", { name: "LndOptions" }).click();
     assert.match(
