@@ -16,10 +16,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { FileReplacement, replaceFile } from "./file-replacement.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
-};
+import { posixOnly } from "./testing/posix-only.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "file-replacement-"));
 after(() => rmSync(folder, { recursive: true }));

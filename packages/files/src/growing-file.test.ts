@@ -4,10 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { GrowingFile } from "./growing-file.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
-};
+import { posixOnly } from "./testing/posix-only.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "growing-file-"));
 after(() => rmSync(folder, { recursive: true }));

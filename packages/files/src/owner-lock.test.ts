@@ -8,8 +8,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
 import { isLocked, type LockOptions, lockForOwner } from "./owner-lock.ts";
 import { withSocketAddress } from "./system/socket-address.ts";
-
-const posixOnly = { skip: process.platform === "win32" && "Windows locks without sockets" };
+import { posixOnly } from "./testing/posix-only.ts";
 
 let folder: string;
 let path: string;

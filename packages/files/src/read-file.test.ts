@@ -5,10 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
 import { FileLimitError, readDatabaseFile, readFile, readParts } from "./read-file.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
-};
+import { posixOnly } from "./testing/posix-only.ts";
 
 const mib = 1024 * 1024;
 let folder: string;

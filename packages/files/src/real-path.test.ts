@@ -4,10 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
 import { realPathForWriting } from "./real-path.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
-};
+import { posixOnly } from "./testing/posix-only.ts";
 
 let folder: string;
 beforeEach(() => {

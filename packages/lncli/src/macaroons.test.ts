@@ -4,12 +4,9 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
+import { posixOnly } from "@leaderlab/files/testing";
 import { runAt } from "./testing/fake-terminal.ts";
 import { startSimulatedNode, temporaryFolder } from "./testing/simulated-node.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
-};
 
 const clock = createRealClock();
 

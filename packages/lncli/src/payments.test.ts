@@ -2,14 +2,11 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
+import { posixOnly } from "@leaderlab/files/testing";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { paymentTable } from "./handlers/payment-table.ts";
 import { runAt } from "./testing/fake-terminal.ts";
 import { startSimulatedNode, temporaryFolder } from "./testing/simulated-node.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
-};
 
 const clock = createRealClock();
 

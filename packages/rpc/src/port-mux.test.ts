@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { type ConnectionOptions, connect as connectTls, type TLSSocket } from "node:tls";
+import { posixOnly } from "@leaderlab/files/testing";
 import { createCertificate } from "./certificate.ts";
 import { type ClientTls, createRpcClient } from "./grpc/client.ts";
 import { createGrpcListener } from "./grpc/grpc-listener.ts";
@@ -14,10 +15,6 @@ import { implement } from "./routing/handler.ts";
 import { untilAborted } from "./routing/interceptor.ts";
 import { createRouter } from "./routing/router.ts";
 import { type TextMethods, texts } from "./testing/text-service.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on how POSIX sockets buffer and reset",
-};
 
 const certificateOf = (name: string, ipAddresses: readonly string[]) =>
   createCertificate({

@@ -5,10 +5,9 @@ import net from "node:net";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { getInstallHint } from "@leaderlab/files/system";
+import { posixOnly } from "@leaderlab/files/testing";
 import { runAt, startAt } from "../testing/fake-terminal.ts";
 import { replaceBuiltin, tempFolder } from "../testing/fixtures.ts";
-
-const posixOnly = { skip: process.platform === "win32" && "needs a POSIX shell and its tools" };
 
 /** Replaces this machine's ports: those in `refusals` fail with their code. Returns the ports that are open. */
 function replacePorts(t: TestContext, refusals: Record<number, string>): ReadonlySet<number> {

@@ -4,12 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
+import { posixOnly } from "@leaderlab/files/testing";
 import { parseTimeline, type Timeline, type TimelineEvent } from "@leaderlab/lnd-cluster";
 import { checkTimelineFile, recordTimeline } from "./record-timeline.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
-};
 
 const folder = mkdtempSync(join(tmpdir(), "record-timeline-"));
 after(() => rmSync(folder, { recursive: true }));

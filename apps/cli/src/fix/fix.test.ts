@@ -4,10 +4,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { posixOnly } from "@leaderlab/files/testing";
 import { runCommand } from "../run-command.ts";
 import { createFakeTerminal } from "../testing/fake-terminal.ts";
-
-const posixOnly = { skip: process.platform === "win32" && "needs a POSIX shell and its tools" };
 
 async function run(command: string, ...argv: string[]) {
   const terminal = createFakeTerminal();

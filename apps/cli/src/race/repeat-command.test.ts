@@ -1,12 +1,11 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
+import { posixOnly } from "@leaderlab/files/testing";
 import type { SmallestRace } from "@leaderlab/race/run";
 import { readCommandLine } from "../command-line/command-line.ts";
 import { raceCommandLine } from "./race-options.ts";
 import { formatRepeatCommand } from "./repeat-command.ts";
-
-const posixOnly = { skip: process.platform === "win32" && "needs a POSIX shell and its tools" };
 
 function read(argv: readonly string[]) {
   const options = readCommandLine(raceCommandLine, argv);

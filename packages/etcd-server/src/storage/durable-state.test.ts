@@ -3,12 +3,9 @@ import { lstatSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
+import { posixOnly } from "@leaderlab/files/testing";
 import { startEtcd } from "../start-etcd.ts";
 import { StateFileError } from "./backend/state-file-error.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
-};
 
 let folder: string;
 beforeEach(() => {

@@ -3,13 +3,10 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { after, afterEach, beforeEach, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
+import { posixOnly } from "@leaderlab/files/testing";
 import { FakeNode, fakeStateSource } from "../testing/fake-cluster.ts";
 import { LeaderTracker } from "../tracker/leader-tracker.ts";
 import { type Gate, startGate } from "./gate.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on how POSIX sockets buffer and reset",
-};
 
 const clock = createRealClock();
 const timings = { checkIntervalMs: 50, checkTimeoutMs: 200, longestBackoffMs: 50 };

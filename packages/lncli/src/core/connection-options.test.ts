@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
+import { posixOnly } from "@leaderlab/files/testing";
 import { addCaveat, parseMacaroon, serialiseMacaroon } from "@leaderlab/lnd-sim/macaroon";
 import { createCertificate } from "@leaderlab/rpc/certificate";
 import { thisMachine } from "../machine/this-machine.ts";
@@ -10,10 +11,6 @@ import { readMacaroon } from "./bound-macaroon.ts";
 import { connectionOptions } from "./connection-options.ts";
 import { globalFlags } from "./global-flags.ts";
 import { parseFlags } from "./parse-flags.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
-};
 
 const folder = temporaryFolder();
 const dir = folder.path;

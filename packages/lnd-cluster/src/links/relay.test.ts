@@ -2,11 +2,8 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { connect } from "node:net";
 import { test } from "node:test";
+import { posixOnly } from "@leaderlab/files/testing";
 import { type Peer, type RelayHarness, startRelayHarness } from "./testing/relay-harness.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on how POSIX sockets buffer and reset",
-};
 
 /** An open connection: both ends of it. */
 async function connected(bench: RelayHarness): Promise<{ client: Peer; server: Peer }> {

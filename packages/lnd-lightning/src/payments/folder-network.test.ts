@@ -14,12 +14,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
+import { posixOnly } from "@leaderlab/files/testing";
 import { Deferred, maxFolderBytes, parseLndConfig } from "@leaderlab/lnd-node";
 import type { IncomingPayment } from "../htlc/incoming-payment.ts";
 import type { ReceivePayment, Reply } from "../htlc/lightning-network.ts";
 import { createFolderNetwork } from "./folder-network.ts";
-
-const posixOnly = { skip: process.platform === "win32" && "needs Unix sockets" };
 
 const root = mkdtempSync(join(tmpdir(), "leaderlab-network-"));
 after(() => rmSync(root, { recursive: true }));

@@ -1,13 +1,10 @@
 import assert from "node:assert/strict";
 import { userInfo } from "node:os";
 import { test } from "node:test";
+import { posixOnly } from "@leaderlab/files/testing";
 import { parseLndConfig } from "./config.ts";
 import { ConfigError } from "./config-error.ts";
 import { appDir, systemEnvironment } from "./environment.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
-};
 
 const homeDir = "/home/ann";
 

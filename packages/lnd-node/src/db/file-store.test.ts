@@ -4,14 +4,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
+import { posixOnly } from "@leaderlab/files/testing";
 import { MemoryDisk } from "../testing/memory-disk.ts";
 import { openFileStore } from "./file-store.ts";
 import { DatabaseError, type KeyValueStore } from "./key-value-store.ts";
 import type { StoreDisk } from "./store-disk.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
-};
 
 let folder: string;
 let path: string;

@@ -5,12 +5,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
 import { createSystemRandom, createVirtualClock } from "@leaderlab/clock";
+import { posixOnly } from "@leaderlab/files/testing";
 import { connectEtcd } from "./etcd-connection.ts";
 import { loadTlsFiles } from "./tls-files.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
-};
 
 const dayMs = 86_400_000;
 const startMs = Date.UTC(2026, 0, 1);

@@ -12,12 +12,9 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
+import { posixOnly } from "@leaderlab/files/testing";
 import { createRunFolder, removeRunFolders } from "./create-run-folder.ts";
 import { currentProcessIdentity, type ProcessIdentity } from "./process-identity.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
-};
 
 const before = process.env["TMPDIR"];
 const place = mkdtempSync(join(tmpdir(), "run-folder-test-"));

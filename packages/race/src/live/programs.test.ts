@@ -6,13 +6,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
+import { posixOnly } from "@leaderlab/files/testing";
 import { defaultMarkers } from "../model/work-lines.ts";
 import { runRace } from "../run-race.ts";
 import { startRace } from "../start-race.ts";
 import { LeaseOwners } from "./lease-owners.ts";
 import { startLiveHarness } from "./live-harness.ts";
-
-const posixOnly = { skip: process.platform === "win32" && "needs a POSIX shell and its tools" };
 
 test(
   "each copy gets its own rendered templates and ports, and keeps them when it restarts",

@@ -3,14 +3,11 @@ import { EventEmitter, once } from "node:events";
 import { createServer, request, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { test } from "node:test";
+import { posixOnly } from "@leaderlab/files/testing";
 import * as lnd from "@leaderlab/proto/lnd";
 import { implement } from "../routing/handler.ts";
 import { createRouter } from "../routing/router.ts";
 import { createJsonGateway } from "./json-gateway.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on how POSIX sockets buffer and reset",
-};
 
 test(
   "a stream that waits for its client leaves no listener behind, and ends when the client goes",

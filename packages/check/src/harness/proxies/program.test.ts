@@ -2,9 +2,8 @@ import assert from "node:assert/strict";
 import { tmpdir } from "node:os";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
+import { posixOnly } from "@leaderlab/files/testing";
 import { summarizeRefusal, validate } from "./program.ts";
-
-const posixOnly = { skip: process.platform === "win32" && "needs a POSIX shell and its tools" };
 
 function startValidation(name: string, ...args: readonly string[]) {
   const clock = createVirtualClock();

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { gunzipSync } from "node:zlib";
+import { posixOnly } from "@leaderlab/files/testing";
 import * as etcd from "@leaderlab/proto/etcd";
 import { startEtcd } from "../../start-etcd.ts";
 import { callOutcome, embeddedEtcd } from "../../testing/embedded-etcd.ts";
@@ -12,8 +13,6 @@ import { sendHttpRequest } from "../../testing/http-reply.ts";
 import { untilTrue } from "../../testing/virtual-cluster.ts";
 import { defaultAccessRules } from "./access-control.ts";
 import { createHttpEndpoints } from "./http-endpoints.ts";
-
-const posixOnly = { skip: process.platform === "win32" && "needs Unix sockets" };
 
 const clock = "virtual";
 const key = Buffer.from("k");

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import type { TLSSocket } from "node:tls";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
+import { posixOnly } from "@leaderlab/files/testing";
 import { NoTlsRecordError } from "@leaderlab/rpc";
 import { createCertificate } from "@leaderlab/rpc/certificate";
 import { logRejected } from "../../api/listeners/log-rejected.ts";
@@ -17,10 +18,6 @@ import { makeAutoTls } from "./auto-tls.ts";
 import { clientTls } from "./client-tls.ts";
 import { revokedSerials } from "./revoked-serials.ts";
 import { createClientCheck } from "./verify-client.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
-};
 
 const folder = mkdtempSync(join(tmpdir(), "client-tls-"));
 after(() => rmSync(folder, { recursive: true }));

@@ -12,11 +12,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
 import { createEtcd } from "@leaderlab/etcd-core";
+import { posixOnly } from "@leaderlab/files/testing";
 import { loadStateFile, saveStateFile, stateFileIn } from "./state-file.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
-};
 
 let folder: string;
 beforeEach(() => {

@@ -6,13 +6,10 @@ import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
+import { posixOnly } from "@leaderlab/files/testing";
 import type { CertificateRequest } from "@leaderlab/rpc/certificate";
 import { startCluster } from "../../cluster/cluster.ts";
 import { LabCertificate } from "./lab-certificate.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
-};
 
 const dayMs = 86_400_000;
 const startMs = Date.UTC(2026, 0, 1);

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { createScaledClock, createSeededRandom, createVirtualClock } from "@leaderlab/clock";
+import { posixOnly } from "@leaderlab/files/testing";
 import type { CallableNode } from "@leaderlab/lnd-sim";
 import { createRecordingTimeControl } from "../../cluster/recorded-time-control.ts";
 import { watchPayments } from "../../lightning/watch-payments.ts";
@@ -13,10 +14,6 @@ import { PendingWork } from "./pending-work.ts";
 import { ProgramLinks } from "./program-links.ts";
 import { SocketsRuntime, type SocketsRuntimeOptions } from "./sockets-runtime.ts";
 import { SocketsTime, type SocketsTimeOptions } from "./sockets-time.ts";
-
-const posixOnly = {
-  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
-};
 
 const folder = mkdtempSync(join(tmpdir(), "leaderlab-runtime-"));
 after(() => rmSync(folder, { recursive: true }));

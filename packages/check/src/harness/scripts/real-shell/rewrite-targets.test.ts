@@ -1,11 +1,10 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
+import { posixOnly } from "@leaderlab/files/testing";
 import { describeVariant, execVariants } from "./exec-probe.ts";
 import { lncliArgv } from "./lncli-argv.ts";
 import { rewriteTargets } from "./rewrite-targets.ts";
-
-const posixOnly = { skip: process.platform === "win32" && "needs a POSIX shell and its tools" };
 
 const led = (text: string, known = { rest: 8080, rpc: 10_009 }) =>
   rewriteTargets(text, {

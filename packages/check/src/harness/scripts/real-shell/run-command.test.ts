@@ -5,9 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
+import { posixOnly } from "@leaderlab/files/testing";
 import { runCommand } from "./run-command.ts";
-
-const posixOnly = { skip: process.platform === "win32" && "needs a POSIX shell and its tools" };
 
 const clock = createRealClock();
 const folder = realpathSync(mkdtempSync(join(tmpdir(), "leaderlab-test-")));

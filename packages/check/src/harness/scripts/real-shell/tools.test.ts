@@ -3,10 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
+import { posixOnly } from "@leaderlab/files/testing";
 import { ProbeError } from "../../run/run-settings.ts";
 import { checkPrograms, localProgram } from "./tools.ts";
-
-const posixOnly = { skip: process.platform === "win32" && "needs a POSIX shell and its tools" };
 
 const folder = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
 writeFileSync(join(folder, "jq"), "", { mode: 0o755 });
