@@ -33,7 +33,7 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
   golang: [],
   secrets: [],
   bbolt: [],
-  "etcd-core": [],
+  "etcd-core": ["golang"],
   raft: [],
   "etcd-member": ["clock", "etcd-core", "raft"],
   proto: [],

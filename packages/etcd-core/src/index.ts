@@ -15,7 +15,6 @@ export type { AuthState, RoleRecord, UserRecord } from "./auth/auth-records.ts";
 export type { OnLoginsEnd } from "./auth/auth-store.ts";
 export type { Caller, KnownCaller } from "./auth/caller.ts";
 export type { Permission, PermissionType } from "./auth/permission.ts";
-export { Crc32c } from "./backend/crc32c.ts";
 export type { KvHash } from "./backend/kv-hash.ts";
 export {
   RecordEncoder,

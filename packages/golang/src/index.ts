@@ -5,6 +5,7 @@
  * formatGoDuration(parseGoDuration("90s")); // "1m30s"
  * @module
  */
+export { Crc32c, crc32c } from "./crc32c.ts";
 export { type GoBase64Alphabet, parseGoBase64 } from "./go-base64.ts";
 export { formatGoDuration, formatGoMs, parseGoDuration, toMs } from "./go-duration.ts";
 export { parseGoHex } from "./go-hex.ts";

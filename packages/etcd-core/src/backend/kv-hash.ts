@@ -1,5 +1,5 @@
+import { Crc32c } from "@leaderlab/golang";
 import { isTombstone } from "../common/record.ts";
-import { Crc32c } from "./crc32c.ts";
 import { RecordEncoder, type StoredRecord } from "./stored-record.ts";
 
 /** A hash of the history up to a revision, used to compare the members of a cluster. */

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeededRandom } from "@leaderlab/clock";
+import { crc32c } from "@leaderlab/golang";
 import { LndError } from "../errors/index.ts";
-import { crc32c } from "../seed/crc32c.ts";
 import { nodePublicKey } from "../seed/node-key.ts";
 import { decipherSeed, generateSeed } from "./seed.ts";
 

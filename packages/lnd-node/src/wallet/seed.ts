@@ -1,9 +1,9 @@
 import type { Random } from "@leaderlab/clock";
+import { crc32c } from "@leaderlab/golang";
 import aez from "aez";
 import { scryptKey } from "#crypto";
 import type { DeriveKey } from "../crypto/derive-key.ts";
 import { LndError } from "../errors/index.ts";
-import { crc32c } from "../seed/crc32c.ts";
 import { fromWords, toWords } from "../seed/mnemonic.ts";
 
 /** A newly generated seed. */

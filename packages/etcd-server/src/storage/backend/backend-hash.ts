@@ -1,5 +1,5 @@
 import type { Bucket } from "@leaderlab/bbolt";
-import { Crc32c } from "@leaderlab/etcd-core";
+import { Crc32c } from "@leaderlab/golang";
 
 /** Keys in the meta bucket that may differ between healthy members. */
 const ignoredMetaKeys: ReadonlySet<string> = new Set([

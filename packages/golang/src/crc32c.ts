@@ -24,7 +24,7 @@ function entryAt(entries: Int32Array, byte: number): number {
 
 /**
  * An incremental CRC-32C. Mirrors: Go's hash/crc32 with the Castagnoli table, which etcd uses to
- * compare the stores of its members.
+ * compare the stores of its members, and lnd to check a seed.
  */
 export class Crc32c {
   #state = -1;
@@ -54,6 +54,13 @@ export class Crc32c {
   get value(): number {
     return ~this.#state >>> 0;
   }
+}
+
+/** Returns the CRC-32C of `bytes`, as an unsigned number. */
+export function crc32c(bytes: Uint8Array): number {
+  const crc = new Crc32c();
+  crc.update(bytes);
+  return crc.value;
 }
 
 /** The cast is safe because callers stay within the length. */
