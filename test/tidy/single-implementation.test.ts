@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { shippedFiles } from "./source-files.ts";
+import { shippedFiles, typeScriptFiles } from "./source-files.ts";
 
 /** Helpers that are quicker to write again than to find, each with the signs of a second copy. */
 const helpers = [
@@ -41,6 +41,16 @@ const helpers = [
     // The ledger imports no other package.
     exempt: ["packages/ledger/"],
   },
+  {
+    home: "packages/options/src/near-names.ts",
+    use: "nearest from @leaderlab/options",
+    sign: /(?:function|const) (?:editDistance|levenshtein\w*)\b/,
+  },
+  {
+    home: "packages/golang/src/crc32c.ts",
+    use: "crc32c or Crc32c from @leaderlab/golang",
+    sign: /0x82f63b78/i,
+  },
 ];
 
 for (const { home, use, sign, exempt = [] } of helpers) {
@@ -51,6 +61,52 @@ for (const { home, use, sign, exempt = [] } of helpers) {
     assert.deepEqual(paths, [home], `Use ${use}.`);
   });
 }
+
+/** Plumbing that a library or an option provides, each with the signs of a hand-written version. */
+const plumbing = [
+  {
+    what: "detects or strips a byte order mark",
+    use: "decodeText from @leaderlab/files, where the file is read",
+    sign: /\/\^(?:\[[^\]]*)?\\ufeff|=== 0xf[ef] && \S+ === 0xf[ef]|0xef, 0xbb|=== 0xfeff/i,
+  },
+  {
+    what: "chains promises into a queue",
+    use: "pLimit(1) from p-limit",
+    sign: /(?<!const |let )(?<![\w#.])([\w#.]+) = (?:\1\.then\(|\w+\.catch\(\(\) => \{\}\))/,
+  },
+  {
+    what: "backs off in a loop",
+    use: "poll from @leaderlab/clock with maxIntervalMs",
+    sign: /for \(.*; (\w+) = Math\.min\((?:[\d.]+ \* \1|\1 \* [\d.]+)/,
+    exempt: ["packages/clock/src/poll.ts"],
+  },
+  {
+    what: "measures wide characters",
+    use: "displayWidth from @leaderlab/options",
+    sign: /Emoji_Presentation|\\uac00-/i,
+  },
+  {
+    what: "turns a glob into a regular expression",
+    use: "picomatch",
+    sign: /\.replaceAll\("\*", "(?:\.|\[\^\/\])\*"\)/,
+  },
+];
+
+for (const { what, use, sign, exempt = [] } of plumbing) {
+  test(`no code ${what} by hand`, () => {
+    const paths = shippedFiles().flatMap(({ path, text }) => (sign.test(text) ? [path] : []));
+    assert.deepEqual(paths, exempt, `Use ${use}.`);
+  });
+}
+
+test("tests share one posixOnly", () => {
+  const definitions = typeScriptFiles().filter(({ text }) => /const posixOnly\b =/.test(text));
+  assert.deepEqual(
+    definitions.map(({ path }) => path),
+    ["packages/files/src/testing/posix-only.ts"],
+    "Use posixOnly from @leaderlab/files/testing.",
+  );
+});
 
 test("no code calls AbortSignal.any, which leaks on a long-lived signal in Node 20", () => {
   const callers = shippedFiles().filter(({ text }) => /(?<!`)AbortSignal\.any\(/.test(text));

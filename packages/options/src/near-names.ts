@@ -15,7 +15,8 @@ export function nearest(name: string, names: Iterable<string>): string | undefin
 
 /**
  * Returns the edit distance, counting insertions, deletions, substitutions and adjacent
- * transpositions. Above `limit` the result is not exact.
+ * transpositions. Above `limit` the result is not exact. The usual Levenshtein libraries count a
+ * transposition as two edits, and would suggest nothing for `--tlt`.
  */
 function editDistance(a: string, b: string, limit: number): number {
   if (Math.abs(a.length - b.length) > limit) return limit + 1;
