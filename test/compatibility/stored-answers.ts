@@ -3,6 +3,7 @@ import type { IncomingMessage } from "node:http";
 import { request } from "node:https";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
+import { createRealClock } from "@leaderlab/clock/real";
 import type { NodeInfo } from "@leaderlab/lab/folder";
 
 /** A node's REST API. Its replies are compared with stored JSON, so they have no types. */
@@ -105,5 +106,7 @@ function isMapKey(key: string): boolean {
 }
 
 function isOverdue({ state, creation_date, expiry }: JsonObject): boolean {
-  return state === "OPEN" && Number(creation_date) + Number(expiry) <= Date.now() / 1000;
+  return (
+    state === "OPEN" && Number(creation_date) + Number(expiry) <= createRealClock().unixNow() / 1000
+  );
 }
