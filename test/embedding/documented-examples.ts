@@ -42,7 +42,7 @@ export function findExamples(files = projectFiles()): readonly Example[] {
  * Extracts the code blocks that name a runner, such as "```js node:test". A tag with a dot is a
  * file name, not a runner. If the page fixes an example with a diff, the result has that fix.
  */
-export function extractExamples({ path, text }: SourceFile): readonly Example[] {
+function extractExamples({ path, text }: SourceFile): readonly Example[] {
   return [...text.matchAll(/^```(?:ts|js) ([^\s.]+)\n(.*?)^```$/gms)].map((match) => {
     const [, runner = "", written = ""] = match;
     const diff = /^```diff\n(.*?)^```$/ms.exec(text.slice(match.index))?.[1];

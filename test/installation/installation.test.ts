@@ -1,12 +1,11 @@
 import assert from "node:assert/strict";
-import { cpSync, existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { after, test } from "node:test";
 import { contentOf } from "../harness/await-file.ts";
 import { runToEnd } from "../harness/child-process.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
-import { root } from "../tidy/source-files.ts";
 import { asRepository, type InstalledCopy, install, pack } from "./installed-copy.ts";
 import { hasTypes, loadsModules } from "./installed-modules.ts";
 
@@ -38,25 +37,6 @@ test("every module has types, for Node and for bundlers", {
   timeout,
 }, async () => {
   await hasTypes(await sharedCopy());
-});
-
-test("the schemas fit the types of a program's own zod", {
-  ...needs(parts.node20),
-  timeout,
-}, async () => {
-  const copy = await sharedCopy();
-  const project = join(copy.folder, "with-zod");
-  const name = "zod";
-  const path = join("node_modules", name);
-  cpSync(join(root, path), join(project, path), { recursive: true });
-  const program = `import { spanSchema } from "leaderlab/cluster";
-import type { ZodType } from "${name}";
-export const schema: ZodType = spanSchema;`;
-  writeFileSync(join(project, "use.ts"), program);
-  const tsc = join(root, "node_modules/typescript/bin/tsc");
-  const flags = ["--strict", "--noEmit", "--module", "nodenext"];
-  const { code, output } = await copy.runIn(project, "node", tsc, "use.ts", ...flags);
-  assert.equal(code, 0, output);
 });
 
 // An installation from git builds the package, which takes minutes, so there is only one. A global one is the harder

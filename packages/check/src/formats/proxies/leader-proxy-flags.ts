@@ -56,7 +56,7 @@ export function parseLeaderProxyFlags(
   const isAdminOff = findValues(words, "admin").at(-1)?.text === "off";
   return {
     position: command.position,
-    nodes: ["node", "backend"].flatMap((flag) => findValues(words, flag)).map(parseNode),
+    nodes: findValues(words, "node").map(parseNode),
     grpc: readAddress("grpc"),
     rest: readAddress("rest"),
     admin: isAdminOff ? undefined : readAddress("admin"),

@@ -16,7 +16,7 @@ export interface ProxyEngine {
   readonly modulesFile?: {
     readonly name: string;
     /** Returns its text, given what the program prints for `-V`. */
-    createText(version: string): string;
+    createText(version: string): Promise<string>;
   };
   readonly runsPrograms?: RegExp;
   /**

@@ -116,7 +116,7 @@ export async function writeValidatedCopy(
   const context = { file: source.file, clock };
   if (modulesFile !== undefined && rewritten.text.includes(modulesFile.name)) {
     const version = await validate(program, { args: ["-V"], folder, env }, context);
-    writeText(join(folder, modulesFile.name), modulesFile.createText(version));
+    writeText(join(folder, modulesFile.name), await modulesFile.createText(version));
   }
   await validate(program, { args: engine.validateArgs(path, folder), folder, env }, context);
   return { rewritten, path, env };

@@ -1,8 +1,8 @@
 import { test } from "node:test";
 import { createRealClock, createSystemRandom } from "@leaderlab/clock";
 import { checkFile } from "../../check/project/check-paths.ts";
-import { ready } from "../../testing/advice/cluster-cases.ts";
 import { kubernetesCluster, readinessCheck } from "../../testing/advice/deployments.ts";
+import { ready } from "../../testing/advice/probe-cases.ts";
 import { testAdvice } from "../../testing/advice/test-advice.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { clusterManifest, toShell } from "../../testing/cluster-manifest.ts";

@@ -1,5 +1,5 @@
-import { ready } from "../../testing/advice/cluster-cases.ts";
 import { kubernetesCluster } from "../../testing/advice/deployments.ts";
+import { ready } from "../../testing/advice/probe-cases.ts";
 import { testAdvice } from "../../testing/advice/test-advice.ts";
 
 testAdvice("START008", [

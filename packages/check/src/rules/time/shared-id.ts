@@ -64,10 +64,7 @@ const findRepeatedInFile = ({ deployment: { nodes = [] } }: Facts) =>
   findRepeatedIds(nodes, ({ effective }) => effective?.electionKey);
 
 /** Describes an id that several nodes have. `name` is how the message refers to the later node. */
-export function describeSharedId(
-  { node, id, other, isUncertain }: SharedId,
-  name = "it",
-): RuleMatch {
+function describeSharedId({ node, id, other, isUncertain }: SharedId, name = "it"): RuleMatch {
   const message =
     other === undefined
       ? `each of the ${node.nodes} nodes has the cluster.id ${id.value}: all of them would believe that they lead`

@@ -1,8 +1,7 @@
 import { type AdviceCase, sampleFile } from "./advice-case.ts";
-import { exec, healthcheck, kubernetesCluster, probe, readinessCheck } from "./deployments.ts";
+import { healthcheck, kubernetesCluster, readinessCheck } from "./deployments.ts";
+import { ready } from "./probe-cases.ts";
 
-/** A correct Kubernetes readiness probe. */
-export const ready = probe(exec(readinessCheck));
 export const healthy = healthcheck(readinessCheck);
 export const election = "--cluster.enable-leader-election";
 export const withFlag = (source: Omit<AdviceCase, "follow">, flag: string) => ({

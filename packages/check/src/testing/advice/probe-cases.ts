@@ -13,6 +13,7 @@ import {
 } from "./deployments.ts";
 
 export const state = "timeout 4 lncli state";
+/** A correct Kubernetes readiness probe. */
 export const ready = probe(exec(readinessCheck));
 export const tcpSocket = "tcpSocket: {port: 10009}";
 /** Creates cases for a faulty readiness handler, with `Parallel` and with `OrderedReady` pods. */

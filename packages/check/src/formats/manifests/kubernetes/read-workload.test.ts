@@ -204,13 +204,12 @@ test("a leaderlab proxy in the pod answers the probes of its admin port", async 
   };
   await assertRows(beside, [
     ["proxy, --node, a=lnd-1", "|true|11009,8090,g"],
-    ["proxy, --backend, a=lnd-1", "|true|11009,8090,g"],
-    ["proxy, --backend=lnd-1, --grpc=a:1, --rest, 'a:2', --admin=3", "||1,2"],
-    ["proxy, --backend=a=localhost, --backend=localhost", "|false|"],
+    ["proxy, --node=lnd-1, --grpc=a:1, --rest, 'a:2', --admin=3", "||1,2"],
+    ["proxy, --node=a=localhost, --node=localhost", "|false|"],
     ["proxy, '--node=localhost:$(PORT)', '--node=[::1]:1:2'", "|false|"],
     ["proxy, --node=localhost-2", "|true|11009,8090,g"],
     ["proxy, --node=lnd-1, --admin=off", "||11009,8090,g"],
-    ["up, --backend=lnd-1", "||"],
+    ["up, --node=lnd-1", "||"],
   ]);
 });
 

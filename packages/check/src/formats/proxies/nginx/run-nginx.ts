@@ -9,7 +9,6 @@ import { type Replacement, replaceRanges } from "../../../model/files/replace-ra
 import { parseHostAddress } from "../text/address.ts";
 import { allDirectives, findDirective } from "../text/read-blocks.ts";
 import { listListeners } from "./lab-listeners.ts";
-import { listModuleDirectives } from "./nginx-modules.ts";
 import type { NginxPass } from "./nginx-pass.ts";
 import { type NginxPool, nginxPools } from "./nginx-pools.ts";
 import { findEnclosingBlock, type NginxDirective, nginxIncludes, readNginx } from "./read-nginx.ts";
@@ -28,7 +27,12 @@ const modulesFile = "installed-modules.conf";
 export const nginxEngine: ProxyEngine = {
   program: { name: "nginx" },
   fileName: "nginx.conf",
-  modulesFile: { name: modulesFile, createText: listModuleDirectives },
+  modulesFile: {
+    name: modulesFile,
+    // That module reads this machine's files, so it is left out of bundles for browsers.
+    createText: async (version) =>
+      (await import("./nginx-modules.ts")).listModuleDirectives(version),
+  },
   runsPrograms: /^[^#]*\b(\w+_by_lua(_\w+)?|perl(_\w+)?|js_import|js_include)\s/,
   onlyRead: {
     pattern: /\$\{[A-Z][A-Z0-9_]*\}/,
