@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { createLightningNetwork } from "@leaderlab/lnd-sim";
+import { createLightningNetwork } from "@leaderlab/lnd-lightning";
 import { statesUntil } from "../harness/lnd-peer.ts";
 import { type OwnNode, startActiveNode, startOwnNode } from "../harness/lnd-process.ts";
 import { needs, parts, requireClient } from "../harness/required-part.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Lab, startLab } from "@leaderlab/lab";
 import { runCommand } from "../../apps/cli/src/run-command.ts";
-import { createFakeTerminal } from "../../apps/cli/src/testing/fake-terminal.ts";
+import { createFakeTerminal } from "../../packages/lncli/src/testing/fake-terminal.ts";
 import { callRest } from "../harness/lab-app.ts";
 import { clock } from "../real-cluster/wait-for.ts";
 

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { type Connection, type Lab, startLab } from "@leaderlab/lab";
 import { runCommand } from "../../apps/cli/src/run-command.ts";
-import { createFakeTerminal } from "../../apps/cli/src/testing/fake-terminal.ts";
+import { createFakeTerminal } from "../../packages/lncli/src/testing/fake-terminal.ts";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
 import {
   listCalls,

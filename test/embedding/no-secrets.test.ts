@@ -25,9 +25,9 @@ import { startLnd, startNetwork } from "@leaderlab/lnd-sim";
 import { startRace } from "@leaderlab/race";
 import { commands, findCommand } from "../../apps/cli/src/command-table.ts";
 import { runCommand } from "../../apps/cli/src/run-command.ts";
-import { createFakeTerminal } from "../../apps/cli/src/testing/fake-terminal.ts";
 import { describeApi } from "../../packages/lab/src/api/openapi/describe-api.ts";
 import { labOptionTable } from "../../packages/lab/src/options/lab-options.ts";
+import { createFakeTerminal } from "../../packages/lncli/src/testing/fake-terminal.ts";
 
 const marker = "Zq7Marker";
 /** The marker is on both sides of a special character, so that printing either half fails the test. */

@@ -1,13 +1,9 @@
 import assert from "node:assert/strict";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import {
-  type LightningNetwork,
-  type LndNode,
-  parseLndConfig,
-  silentLog,
-  startLndNode,
-} from "@leaderlab/lnd-sim";
+import type { LightningNetwork } from "@leaderlab/lnd-lightning";
+import { type LndNode, parseLndConfig, silentLog } from "@leaderlab/lnd-node";
+import { startLndNode } from "@leaderlab/lnd-sim";
 import { createWallet, type LndPeer, statesUntil } from "./lnd-peer.ts";
 import { temporaryFolder } from "./temporary-folder.ts";
 

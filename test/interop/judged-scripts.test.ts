@@ -6,8 +6,8 @@ import { test } from "node:test";
 import { getSharedNodePool } from "../../packages/check/src/harness/lab/node-pool.ts";
 import type { SimulatedNode } from "../../packages/check/src/harness/lab/simulated-node.ts";
 import { RunnableScript } from "../../packages/check/src/harness/scripts/runnable-script.ts";
-import { lndStates } from "../../packages/check/src/model/check-report.ts";
 import { fixtures } from "../../packages/check/src/testing/fixtures.ts";
+import { lndStates } from "../../packages/lnd-timing/src/lnd-states.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 

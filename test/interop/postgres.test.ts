@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { after, before, describe, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
-import { listPostgresDatabases } from "@leaderlab/lnd-sim";
+import { listPostgresDatabases } from "@leaderlab/lnd-node";
 import { lnd } from "@leaderlab/proto";
 import { createRpcClient } from "@leaderlab/rpc/client";
 import { revokeLeader } from "../harness/contenders.ts";

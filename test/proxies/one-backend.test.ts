@@ -5,7 +5,7 @@ import { describe, test } from "node:test";
 import { readSettings } from "../../packages/check/src/check/check-settings.ts";
 import { checkFile } from "../../packages/check/src/check/project/check-paths.ts";
 import { outcomeOf } from "../../packages/check/src/model/check-report.ts";
-import { formatReports } from "../../packages/check/src/report/index.ts";
+import { formatReports } from "../../packages/check/src/report/format-reports.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 

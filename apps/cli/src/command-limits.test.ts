@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { UsageError } from "@leaderlab/options";
 import { type Command, readCommandLine } from "./command-line/command-line.ts";
-import { UsageError } from "./command-line/usage-error.ts";
 import { commands } from "./command-table.ts";
 
 const proxy = "proxy --node a=a:1,a:2";

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { UsageError } from "@leaderlab/options";
 import { type Command, readCommandLine } from "./command-line/command-line.ts";
-import { UsageError } from "./command-line/usage-error.ts";
 import { commands } from "./command-table.ts";
 
 /** The options of a command line, without running the command. */

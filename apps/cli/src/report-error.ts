@@ -1,5 +1,5 @@
-import { maskMessage, visibleText } from "@leaderlab/options";
-import { CommandError, SaveError, UsageError } from "./command-line/usage-error.ts";
+import { CommandError, maskMessage, UsageError, visibleText } from "@leaderlab/options";
+import { SaveError } from "./command-line/usage-error.ts";
 import { getStderrColumns } from "./terminal/stderr-columns.ts";
 import type { ExitStatus, Terminal } from "./terminal/terminal.ts";
 import { wrapColumns } from "./terminal/wrap-columns.ts";

@@ -1,11 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { createFakeTerminal } from "@leaderlab/lncli/testing";
 import { type Command, readCommandLine } from "./command-line/command-line.ts";
 import { commands } from "./command-table.ts";
 import { version } from "./process/version.ts";
 import { reportError } from "./report-error.ts";
 import { parseInvocation } from "./run-command.ts";
-import { createFakeTerminal, runAt, startAt } from "./testing/fake-terminal.ts";
+import { runAt, startAt } from "./testing/fake-terminal.ts";
 
 test("a mistyped command or flag is refused with the one that was probably meant", async () => {
   const refused = {

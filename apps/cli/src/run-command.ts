@@ -1,5 +1,4 @@
-import { program, quoteInput } from "@leaderlab/options";
-import { InputError } from "./command-line/usage-error.ts";
+import { InputError, program, quoteInput } from "@leaderlab/options";
 import { findCommand, listCommands } from "./command-table.ts";
 import { formatAllCommands, formatOverview } from "./format-overview.ts";
 import { reportError } from "./report-error.ts";

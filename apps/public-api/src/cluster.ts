@@ -14,7 +14,7 @@ export {
   scenarioCluster,
   simulate,
 } from "@leaderlab/experiments";
-export { namedScenario, readScenario, ScenarioError } from "@leaderlab/experiments/scenarios";
+export { namedScenario, readScenario } from "@leaderlab/experiments/scenarios";
 export {
   awaitEvent,
   FaultError,
@@ -28,7 +28,9 @@ export {
   TimeError,
   TimelineFileError,
 } from "@leaderlab/lnd-cluster";
-export { CounterpartyError, OverrideError, PaymentError } from "@leaderlab/lnd-sim";
+export { ScenarioError } from "@leaderlab/lnd-cluster/formats";
+export { OverrideError } from "@leaderlab/lnd-node";
+export { CounterpartyError, PaymentError } from "@leaderlab/lnd-sim";
 
 // The types of their arguments and results.
 
@@ -101,6 +103,8 @@ export type {
   WindowName,
   WindowSummary,
 } from "@leaderlab/lnd-cluster";
+export type { MissedEvent } from "@leaderlab/lnd-lightning";
+export type { OverrideSettings } from "@leaderlab/lnd-node";
 export type {
   CallFilter,
   Counterparty,
@@ -108,8 +112,6 @@ export type {
   InvoiceOptions,
   InvoiceOutcome,
   LabCall,
-  MissedEvent,
-  OverrideSettings,
   Payment,
   PayOptions,
   PeerStatus,

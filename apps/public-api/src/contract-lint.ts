@@ -30,8 +30,8 @@ export type {
   Shell,
   SourceText,
   Survival,
-  TrafficContract,
   TruthTable,
   Unfixed,
   Unjudged,
 } from "@leaderlab/check/lint";
+export type { TrafficContract } from "@leaderlab/lnd-timing";

@@ -65,6 +65,6 @@ export type {
   StateVerdict,
   Survival,
   SurvivalAnswer,
-  TrafficContract,
   TruthTable,
 } from "@leaderlab/check";
+export type { TrafficContract } from "@leaderlab/lnd-timing";

@@ -15,7 +15,6 @@ export { StateFileError, startEtcd } from "@leaderlab/etcd-server";
 
 export type {
   AutoCompaction,
-  CallRecord,
   ClusterMember,
   Control,
   EtcdCluster,
@@ -23,7 +22,6 @@ export type {
   EtcdOptions,
   EtcdServer,
   Fault,
-  HistoryLimits,
   InjectedFault,
   InspectedKey,
   InspectedLease,
@@ -33,8 +31,7 @@ export type {
   Log,
   LogLevel,
   MemberStartOptions,
-  RecordedMessage,
-  RequestHistory,
   StopOptions,
   TimeMode,
 } from "@leaderlab/etcd-server";
+export type { CallRecord, HistoryLimits, RecordedMessage, RequestHistory } from "@leaderlab/rpc";

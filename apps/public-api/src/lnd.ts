@@ -7,42 +7,38 @@
  * @module
  */
 
-export {
-  CounterpartyError,
-  createLightningNetwork,
-  OverrideError,
-  PaymentError,
-  startLnd,
-  startNetwork,
-} from "@leaderlab/lnd-sim";
+export { createLightningNetwork } from "@leaderlab/lnd-lightning";
+export { OverrideError } from "@leaderlab/lnd-node";
+export { CounterpartyError, PaymentError, startLnd, startNetwork } from "@leaderlab/lnd-sim";
 
 // The types of their arguments and results.
 
 export type {
   ApiUsage,
   ApiUse,
+  DecidePayment,
+  LightningNetwork,
+  MethodUsage,
+  MissedEvent,
+  OutgoingPayment,
+  PaymentResult,
+} from "@leaderlab/lnd-lightning";
+export type { OverrideSettings, WalletState } from "@leaderlab/lnd-node";
+export type {
   CallFilter,
   ChannelOrder,
   Counterparty,
-  DecidePayment,
   Invoice,
   InvoiceOptions,
   InvoiceOutcome,
   LabCall,
-  LightningNetwork,
   Lnd,
   LndHistory,
   LndOptions,
-  MethodUsage,
-  MissedEvent,
   Network,
   NetworkOptions,
-  OutgoingPayment,
-  OverrideSettings,
   Payment,
   PaymentFailureReason,
-  PaymentResult,
   PayOptions,
   PeerStatus,
-  WalletState,
 } from "@leaderlab/lnd-sim";

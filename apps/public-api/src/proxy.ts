@@ -31,5 +31,5 @@ export type {
   Leadership,
   SocketAddress,
   TrackerTimings,
-  TrafficContract,
 } from "@leaderlab/leader-proxy";
+export type { TrafficContract } from "@leaderlab/lnd-timing";

@@ -15,8 +15,6 @@ import { formatJson, isJsonObject, type JsonNumber, parseJson } from "./protocol
 import { errorCodes } from "./protocol/rpc-error.ts";
 import { isMethodName, listParameters, type Parameter } from "./protocol/signatures.ts";
 
-export type { Connection } from "./cli-options.ts";
-
 /** The environment of `runBitcoinCli`. */
 export interface BitcoinCliDeps {
   readonly clock: Pick<Clock, "now" | "sleep" | "setTimer">;

@@ -7,17 +7,11 @@
  * @module
  */
 
-export {
-  type FixedFile,
-  proposeFixes,
-  proposeRewrites,
-  type Unfixed,
-} from "./check/fix/fix-file.ts";
+export { type FixedFile, proposeFixes, type Unfixed } from "./check/fix/fix-file.ts";
 export { judgeFile } from "./check/judge-file.ts";
 export type { LintedFile, LintFileSettings } from "./check/linted-file.ts";
 export { explainEncoding } from "./formats/explain-encoding.ts";
 export { fileKinds } from "./formats/file-kinds.ts";
-export { readConf } from "./formats/manifests/lnd-conf/read-conf.ts";
 export type { ProbeVerdict } from "./harness/scripts/script-verdict.ts";
 export {
   breaks,
@@ -25,49 +19,24 @@ export {
   type CheckEvidence,
   type CheckOutcome,
   type CheckReport,
-  type HeldState,
-  heldStates,
-  isSkipped,
-  type Lane,
-  type LaneSegment,
-  lndStates,
-  type Measure,
   outcomeOf,
-  type ProbeRun,
   type ScenarioVerdict,
   type StateVerdict,
   type Survival,
-  type SurvivalAnswer,
-  type TrafficContract,
   type TruthTable,
 } from "./model/check-report.ts";
-export {
-  getExpectedResult,
-  getExpectedResults,
-} from "./model/deployment/expectations.ts";
-export { findShellCall } from "./model/deployment/parsed-probe.ts";
-export {
-  kubernetesTimings,
-  type Probe,
-  type ProbeAction,
-  type ProbedContainer,
-  type ProbeRole,
-  type ProbeTimings,
-} from "./model/deployment/probe.ts";
+export type { Probe, ProbedContainer, ProbeRole } from "./model/deployment/probe.ts";
 export {
   type Linted,
   type LintSettings,
-  type Rewrite,
   type Shell,
   shells,
   type Unjudged,
 } from "./model/file-kind.ts";
-export { hasLine } from "./model/files/has-line.ts";
 export { isBlank } from "./model/files/is-blank.ts";
 export { SourceError } from "./model/files/source-error.ts";
 export { maxSourceBytes, tooLarge } from "./model/files/source-limit.ts";
 export { sourceOf } from "./model/files/source-of.ts";
-export { SourcePositions } from "./model/files/source-positions.ts";
 export { restoreBom, type SourceText } from "./model/files/source-text.ts";
 export type { Edit, Finding, Notice, Position } from "./model/finding.ts";
-export { visibleText } from "./report/short-text.ts";
+export { type HeldState, heldStates } from "./model/held-state.ts";

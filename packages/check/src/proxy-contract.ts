@@ -7,14 +7,6 @@
  * @module
  */
 
-export {
-  checkProxy,
-  type NamedProxy,
-  type ProxyUnderTest,
-} from "./check/check-proxy.ts";
-export { type ProxyEngineName, proxyEngines } from "./formats/proxies/proxy-formats.ts";
-export { type LabScenarioName, labScenarioNames } from "./harness/proxies/lab-scenarios.ts";
-export type { ProxyEndpoint, ProxyEndpoints } from "./harness/proxies/proxy-endpoints.ts";
-export type { NodeAddresses, ProxyEngine } from "./harness/proxies/proxy-engine.ts";
-export { ProxyError } from "./harness/proxies/proxy-error.ts";
-export { rewriteForLab } from "./harness/proxies/rewrite-for-lab.ts";
+export { checkProxy, type NamedProxy } from "./check/check-proxy.ts";
+export type { ProxyEngineName } from "./formats/proxies/proxy-formats.ts";
+export type { LabScenarioName } from "./harness/proxies/lab-scenarios.ts";

@@ -7,16 +7,6 @@
  * @module
  */
 
-export { listDurations, timeoutFinding } from "./check/timeout-finding.ts";
-export { measureSlowdown } from "./harness/run/machine-speed.ts";
-export {
-  type LncliCall,
-  ProbeError,
-  type RunLncli,
-  type RunSettings,
-  type TruthTableOptions,
-} from "./harness/run/run-settings.ts";
-export { getRunTimeout, truthTable } from "./harness/run/truth-table.ts";
-export { lndPorts } from "./harness/scripts/lnd-addresses.ts";
-export { type ProbeProgram, probePrograms } from "./harness/scripts/real-shell/tools.ts";
-export { getExpectedResult } from "./model/deployment/expectations.ts";
+export type { RunLncli } from "./harness/run/run-settings.ts";
+export { truthTable } from "./harness/run/truth-table.ts";
+export { probePrograms } from "./harness/scripts/real-shell/tools.ts";

@@ -1,23 +1,9 @@
-/**
- * Injectable time and randomness, with a few helpers for asynchronous code.
- *
- * @example
- * const clock = createVirtualClock();
- * clock.setTimer(1000, () => console.log("a second has passed"));
- * await clock.advance(1000);
- * @module
- */
-export { AsyncQueue, type AsyncQueueOptions } from "./async-queue.ts";
+export { AsyncQueue } from "./async-queue.ts";
 export { type Clock, nothingSettled, type Timer } from "./clock.ts";
 export { formatRoundedSeconds, formatSeconds } from "./format-duration.ts";
 export { formatDateTime, formatTimeOfDay } from "./format-time.ts";
 export { HeartbeatClock } from "./heartbeat-clock.ts";
-export {
-  createHostClock,
-  type HostClock,
-  type HostClockOptions,
-  untilResumed,
-} from "./host-clock.ts";
+export { createHostClock, type HostClock, untilResumed } from "./host-clock.ts";
 export { LinkedAbortController } from "./linked-abort-controller.ts";
 export { type Duration, parseDuration, toMilliseconds } from "./parse-duration.ts";
 export { poll } from "./poll.ts";

@@ -1,16 +1,4 @@
-/**
- * Sessions, leader elections and locks in etcd, wire-compatible with Go's clientv3/concurrency.
- *
- * @example
- * const session = await openSession(client, { clock, ttlSeconds: 15 });
- * const election = new Election(session, "scheduler");
- * await election.campaign("worker-1", { signal: session.signal });
- * while (clock.now() < session.deadlineMs - marginMs) await workBriefly();
- * await session.close();
- *
- * @module
- */
-export { type Bytes, equalBytes, joinBytes, prefixEnd, toBytes } from "./bytes.ts";
+export { type Bytes, equalBytes, prefixEnd, toBytes } from "./bytes.ts";
 export { contenderKey, contenderPrefix } from "./contender.ts";
 export { DialBackoff, longestReconnectMs } from "./dial-backoff.ts";
 export { type CampaignOptions, Election, type ResumedLeader } from "./election.ts";
@@ -19,8 +7,6 @@ export {
   type ElectionErrorKind,
   EtcdClientError,
   type EtcdClientErrorOptions,
-  isCompacted,
-  isLeaseNotFound,
   type StatusCode,
 } from "./errors.ts";
 export type {
@@ -51,7 +37,7 @@ export type {
 } from "./etcd-client.ts";
 export { Mutex } from "./mutex.ts";
 export { type ObservedLeader, type ObserveLeaderOptions, observeLeader } from "./observe-leader.ts";
-export { type ResumeWatchOptions, resumeWatch } from "./resume-watch.ts";
+export { resumeWatch } from "./resume-watch.ts";
 export {
   type LeaseHolder,
   openSession,
@@ -59,10 +45,5 @@ export {
   Session,
   type SessionOptions,
 } from "./session.ts";
-export {
-  type Backoff,
-  createBackoff,
-  type UntilAvailableOptions,
-  untilAvailable,
-} from "./until-available.ts";
+export { type Backoff, createBackoff, untilAvailable } from "./until-available.ts";
 export { withDeadline } from "./with-deadline.ts";

@@ -3,11 +3,5 @@
  * @module
  */
 
-export {
-  ScenarioRun,
-  type ScenarioRunOptions,
-  type TimedStep,
-} from "./scenarios/scenario-run.ts";
-export { drawSchedule } from "./simulation/chaos.ts";
+export { ScenarioRun, type ScenarioRunOptions, type TimedStep } from "./scenarios/scenario-run.ts";
 export { type SimulationOptions, type SimulationResult, simulate } from "./simulation/simulate.ts";
-export type { PlayedPhase } from "./timing/worst-case-search.ts";

@@ -1,10 +1,3 @@
-/**
- * File operations that survive full disks, concurrent processes, links and slow readers.
- *
- * @example
- * replaceFile("report.json", JSON.stringify(report));
- * @module
- */
 export { FileReplacement, replaceFile } from "./file-replacement.ts";
 export { GrowingFile } from "./growing-file.ts";
 export { makeFolder } from "./make-folder.ts";

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { BodyTooLargeError, LineSplitter, readBody } from "./streams.ts";
+import { LineSplitter } from "./line-splitter.ts";
+import { BodyTooLargeError, readBody } from "./read-body.ts";
 
 function createSplitter(maxLineBytes: number) {
   const lines: string[] = [];

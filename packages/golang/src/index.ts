@@ -1,12 +1,5 @@
-/**
- * Parsing, formatting and error messages that match Go's standard library.
- *
- * @example
- * formatGoDuration(parseGoDuration("90s")); // "1m30s"
- * @module
- */
 export { Crc32c, crc32c } from "./crc32c.ts";
-export { type GoBase64Alphabet, parseGoBase64 } from "./go-base64.ts";
+export { parseGoBase64 } from "./go-base64.ts";
 export { formatGoDuration, formatGoMs, parseGoDuration, toMs } from "./go-duration.ts";
 export { parseGoHex } from "./go-hex.ts";
 export { splitGoHostPort } from "./go-host-port.ts";
@@ -14,7 +7,6 @@ export {
   formatGoFloat,
   type GoIntegerKind,
   GoNumberError,
-  type GoNumberReason,
   goFlagReason,
   parseGoBool,
   parseGoFloat,
@@ -23,7 +15,6 @@ export {
 export { goCleanPath, goDirOfPath, goJoinPath } from "./go-path.ts";
 export { GoValueError, goQuote, goTimeQuote, goTrimSpace, goUnquote } from "./go-quote.ts";
 export {
-  type GoFileAction,
   goDialError,
   goErrorReason,
   goFileError,
@@ -31,8 +22,8 @@ export {
   goReadError,
 } from "./go-system-error.ts";
 export { goTexts } from "./go-texts.ts";
-export { goHandshakeError, goTlsAlert } from "./go-tls-error.ts";
-export { type GoUrl, parseGoUrl } from "./go-url.ts";
+export { goHandshakeError } from "./go-tls-error.ts";
+export { parseGoUrl } from "./go-url.ts";
 export {
   type Distribution,
   type Labels,

@@ -25,5 +25,5 @@ export type { Connection, Lab, LabNode, LabProcess } from "./running/lab.ts";
 export type { LaunchedLab } from "./running/launched-lab.ts";
 export { electionPrefix } from "./start/start-nodes.ts";
 export { startLab } from "./start-lab.ts";
-export type { SweepOptions, SweepReport } from "./sweep/sweep-options.ts";
+export type { SweepOptions } from "./sweep/sweep-options.ts";
 export { usualFixes } from "./sweep/usual-fixes.ts";

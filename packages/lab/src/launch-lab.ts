@@ -1,8 +1,8 @@
 import { dirname, join } from "node:path";
 import { type Clock, createHostClock, createScaledClock, type Random } from "@leaderlab/clock";
 import { MissingPackageError } from "@leaderlab/lnd-cluster";
-import { DatabaseError } from "@leaderlab/lnd-sim";
-import { createRunFolder, removeRunFolder } from "@leaderlab/lnd-sim/run-folder";
+import { DatabaseError } from "@leaderlab/lnd-node";
+import { createRunFolder, removeRunFolder } from "@leaderlab/lnd-node/run-folder";
 import { checkOptions, formatCommand } from "@leaderlab/options";
 import { serveLabApi } from "./api/serve-lab-api.ts";
 import { findEnvProblem, writeEnvFile } from "./folder/env-file.ts";

@@ -12,25 +12,19 @@ export { addressToScript, decodeAddress, scriptToAddress } from "./chain/address
 export { deriveSpendingKey } from "./chain/addresses.ts";
 export { type ChainBlock, getMedianTime } from "./chain/block.ts";
 export { bytesToHex, hexToBytes } from "./chain/bytes.ts";
-export { type Chain, type ChainTransaction, type Coin, maxBlocks } from "./chain/chain.ts";
+export { Chain, type ChainTransaction, type Coin, maxBlocks } from "./chain/chain.ts";
 export { decodeDetails, disassemble } from "./chain/decode.ts";
 export { decodeRawTransaction } from "./chain/decode-raw.ts";
 export { faucetKeySeed } from "./chain/faucet.ts";
-export type { FeeEstimator } from "./chain/fee-estimator.ts";
 export { LedgerError } from "./chain/ledger-error.ts";
 export { getVsize, maxChainLength } from "./chain/mempool-chains.ts";
 export type { FundedPsbt, PsbtParts } from "./chain/psbt.ts";
 export { isPushOnly } from "./chain/script/parse-script.ts";
-export { classifyScript, readWitnessProgram, type ScriptType } from "./chain/script-types.ts";
+export { classifyScript, readWitnessProgram } from "./chain/script-types.ts";
 export type { CoinLock, OwnCoin, Selection, SpendOrder } from "./chain/spend.ts";
-export {
-  type Outpoint,
-  pointText,
-  type Transaction,
-  type TxOutput,
-} from "./chain/transaction.ts";
+export { type Outpoint, pointText, type Transaction, type TxOutput } from "./chain/transaction.ts";
 export { findInputFailure } from "./chain/verify.ts";
-export { Channel, type ChannelView, feePerKw, finalAfter, type Htlc } from "./channels/channel.ts";
+export { Channel } from "./channels/channel.ts";
 export type {
   ChannelAcceptance,
   ChannelLimits,
@@ -38,13 +32,12 @@ export type {
   CommitmentType,
   SideTerms,
 } from "./channels/channel-terms.ts";
-export type { Closing, Contract, DeferredClose, Resolution } from "./channels/closing.ts";
-export { type ChannelPolicy, feeOf } from "./channels/policy.ts";
-export type { PendingSweep, SweepParams, SweepRequest } from "./contracts/sweep-input.ts";
+export type { Contract, DeferredClose } from "./channels/closing.ts";
+export type { ChannelPolicy } from "./channels/policy.ts";
+export type { PendingSweep, SweepParams } from "./contracts/sweep-input.ts";
 export type { SweepWallet } from "./contracts/sweeper.ts";
 export { findNextChannel } from "./htlcs/choose-channel.ts";
 export type {
-  Arrived,
   ArrivedHtlc,
   AttemptChange,
   FailedHtlc,
@@ -55,23 +48,14 @@ export type {
   HtlcKey,
   HtlcProgress,
   SentPayment,
-  Stopped,
   StuckPayment,
 } from "./htlcs/htlc-progress.ts";
 export type { HtlcRefusal, InvoiceRefusal, WireFailure } from "./htlcs/htlc-refusal.ts";
 export { Ledger } from "./ledger.ts";
-export { channelPoint } from "./network/closings.ts";
-export type {
-  ChannelChange,
-  GraphChange,
-  HtlcNotice,
-  LedgerEvent,
-} from "./network/events.ts";
-export type { Forwarding } from "./network/forwardings.ts";
+export type { ChannelChange, GraphChange, HtlcNotice, LedgerEvent } from "./network/events.ts";
 export type { LedgerNode } from "./network/ledger-node.ts";
 export type { OpenOrder } from "./network/openings.ts";
-export type { EdgeProbability, FoundRoute, RouteOrder } from "./routes/find-route.ts";
-export type { GraphView, NodeAnnouncement } from "./routes/graph-view.ts";
-export { type CustomRecords, directionOf, type Route, type RouteHop } from "./routes/route.ts";
+export type { EdgeProbability } from "./routes/find-route.ts";
+export { GraphView } from "./routes/graph-view.ts";
+export type { CustomRecords, Route } from "./routes/route.ts";
 export type { HintedChannel } from "./routes/route-graph.ts";
-export type { RecordChange, SavedRecord } from "./state/state-records.ts";

@@ -1,4 +1,4 @@
-import { lndVersion } from "@leaderlab/lnd-sim/lnd-version";
+import { lndVersion } from "@leaderlab/lnd-node/lnd-version";
 import { commands } from "./commands/index.ts";
 import { unsupportedCommands } from "./commands/unsupported.ts";
 import type { Command } from "./core/command.ts";

@@ -7,9 +7,6 @@
  * await cluster.advance("1m");
  */
 
-export { readLeaderSettings } from "@leaderlab/lnd-sim";
-export { allowsHandover, handoverRule, minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
-export { CrashLoop } from "./clients/crash-loop.ts";
 export { EtcdPrograms } from "./clients/etcd-programs.ts";
 export { etcdRequestSchema } from "./clients/etcd-request.ts";
 export {
@@ -23,11 +20,10 @@ export { startLivenessProbes } from "./clients/liveness-probes.ts";
 export { nodeCallSchema } from "./clients/node-call.ts";
 export { NodeCalls } from "./clients/node-calls.ts";
 export type { StatePredicate } from "./clients/probe-state.ts";
-export { type ProbeAnswer, ProbeWorker } from "./clients/probe-worker.ts";
 export { type ReadinessProbes, startReadinessProbes } from "./clients/readiness-probes.ts";
 export { adminActionSchema } from "./cluster/admin-action.ts";
 export type { Cluster } from "./cluster/cluster-api.ts";
-export type { ClusterNode } from "./cluster/cluster-node.ts";
+export { ClusterNode } from "./cluster/cluster-node.ts";
 export type { MemoryClusterOptions } from "./cluster/cluster-options.ts";
 export type { ServerProcess } from "./cluster/cluster-process.ts";
 export { findLeader } from "./cluster/find-leader.ts";
@@ -36,20 +32,14 @@ export { toNodeName } from "./cluster/node-name.ts";
 export { NodeStateError } from "./cluster/node-state-error.ts";
 export type { CommonClusterOptions } from "./cluster/start-cluster.ts";
 export { startInTurn } from "./cluster/start-in-turn.ts";
-export {
-  startMemoryCluster,
-  startMemoryClusterWith,
-} from "./cluster/start-memory-cluster.ts";
+export { startMemoryCluster, startMemoryClusterWith } from "./cluster/start-memory-cluster.ts";
 export { withLeaderName } from "./cluster/with-leader-name.ts";
 export { countChecks } from "./invariants/invariant-report.ts";
 export type { PlantedBug } from "./invariants/planted-bug.ts";
-export { callNode } from "./lightning/call-node.ts";
 export { networkOf } from "./lightning/network-of.ts";
 export { ScenarioNetwork } from "./lightning/scenario-network.ts";
-export { watchLedger } from "./lightning/watch-ledger.ts";
 export { parseEtcdFlags } from "./runtimes/etcd-flags.ts";
 export { forkRandom } from "./runtimes/memory/fork-random.ts";
-export type { EtcdSample, LeaseSample, ReplicaSample } from "./trace/etcd-samples.ts";
-export { sampleEtcd } from "./trace/etcd-samples.ts";
+export { type EtcdSample, type ReplicaSample, sampleEtcd } from "./trace/etcd-samples.ts";
 export type { TraceRecord } from "./trace/trace-record.ts";
 export { Tracer } from "./trace/tracer.ts";

@@ -1,4 +1,3 @@
-// The entry point for lnd-sim. Programs import `leaderlab/lnd` instead.
 export { isBackupOfWallet } from "./backup/channel-backup.ts";
 export { networkParams } from "./chain/network-params.ts";
 export { addressToScript } from "./chain/script.ts";
@@ -11,8 +10,12 @@ export {
   createLightningNetwork,
   type LightningNetwork,
 } from "./htlc/lightning-network.ts";
-export type { Deposit, InvoiceSummary, PaymentSummary } from "./htlc/node-activity.ts";
-export { NodeActivity } from "./htlc/node-activity.ts";
+export {
+  type Deposit,
+  type InvoiceSummary,
+  NodeActivity,
+  type PaymentSummary,
+} from "./htlc/node-activity.ts";
 export type { InjectedFailure } from "./htlc/payment-failures.ts";
 export type { FailureReason } from "./htlc/payment-record.ts";
 export { expireCallKey } from "./invoices/invoice-registry.ts";

@@ -1,5 +1,3 @@
-// The entry point for lnd-lightning and lnd-sim. Programs import `leaderlab/lnd` instead.
-
 export { type Broadcast, createBroadcast, until } from "./async/broadcast.ts";
 export { Deferred } from "./async/deferred.ts";
 export { KeyedQueue } from "./async/keyed-queue.ts";
@@ -10,12 +8,7 @@ export {
   toChannelLimits,
   toChannelPolicy,
 } from "./config/channel-settings.ts";
-export {
-  type AcceptedConfig,
-  type ConfigExit,
-  type LndConfigOutcome,
-  parseLndConfig,
-} from "./config/config.ts";
+export { parseLndConfig } from "./config/config.ts";
 export { describeFlags } from "./config/describe-flags.ts";
 export { createFakeEnvironment } from "./config/fake-environment.ts";
 export {
@@ -33,11 +26,7 @@ export {
   formatAddress,
   parseListenAddress,
 } from "./config/listen-address.ts";
-export { ConfError } from "./config/lnd-conf.ts";
-export {
-  isRemoteBackend,
-  type LndConfig,
-} from "./config/lnd-config.ts";
+export { isRemoteBackend, type LndConfig } from "./config/lnd-config.ts";
 export {
   formatRelease,
   type LndRelease,
@@ -54,13 +43,8 @@ export {
   parseOverrides,
 } from "./config/override-settings.ts";
 export type { PaymentConfig } from "./config/payment-config.ts";
-export {
-  type LeaderSettings,
-  leaderSettingFlags,
-  readLeaderSettings,
-} from "./config/read-leader-settings.ts";
+export { leaderSettingFlags, readLeaderSettings } from "./config/read-leader-settings.ts";
 export { explainMissingFlag, getReleaseFlags, lndFlagRows } from "./config/release-flags.ts";
-export type { DeriveKey } from "./crypto/derive-key.ts";
 export {
   recoverPublicKey,
   type SignDigest,
@@ -71,7 +55,7 @@ export { quickKey } from "./crypto/quick-key.ts";
 export { type BucketPath, type BucketTx, updateBuckets, viewBuckets } from "./db/buckets.ts";
 export { openFileStore } from "./db/file-store.ts";
 export { DatabaseError, type KeyValueStore, type KeyValueTx } from "./db/key-value-store.ts";
-export { createMemoryStore, type MemoryStore } from "./db/memory-store.ts";
+export { createMemoryStore } from "./db/memory-store.ts";
 export { observeCommits } from "./db/observe-commits.ts";
 export { openLocalStore } from "./db/open-local-store.ts";
 export { listPostgresDatabases } from "./db/postgres-databases.ts";
@@ -80,7 +64,8 @@ export { hexKey, numberKey, readRecord, readRecordsAsync, writeRecord } from "./
 export { type PlannedTransaction, planReads, runTransactions } from "./db/transaction-plan.ts";
 export { readHex } from "./encoding/read-hex.ts";
 export { bitcoins } from "./errors/channel-errors.ts";
-export { LndError, lndErrors, startupTexts } from "./errors/index.ts";
+export { LndError, lndErrors } from "./errors/index.ts";
+export { startupTexts } from "./errors/startup-texts.ts";
 export { rethrowAs, wrapError } from "./errors/wrap-error.ts";
 export { diskFiles } from "./host/disk-files.ts";
 export type { Files } from "./host/files.ts";
@@ -96,21 +81,14 @@ export { makeFolder } from "./host/make-folder.ts";
 export { createMemoryFiles } from "./host/memory-files.ts";
 export { createRestHandler } from "./host/rest-handler.ts";
 export { scratchMachine, thisMachine } from "./host/this-machine.ts";
-export type { CreateCertificate } from "./host/tls-files.ts";
 export type { LeaderCheckEvent, LeaderCheckOutcome } from "./leader/health-check.ts";
 export { type BuiltInDeps, createBuiltInEndpoints } from "./lifecycle/built-in-endpoints.ts";
 export type { MacaroonService } from "./lifecycle/macaroon-service.ts";
 export type { NodeEvent, NodeExit } from "./lifecycle/node-events.ts";
-export type {
-  CreateServer,
-  NodeContext,
-  Server,
-  ServerHooks,
-  UnlockedWallet,
-} from "./lifecycle/server.ts";
+export type { NodeContext, Server, ServerHooks, UnlockedWallet } from "./lifecycle/server.ts";
 export { type LndNode, type NodeOptions, startNode } from "./lifecycle/start-node.ts";
 export { DebugLevelError, simulatedSubsystems } from "./log/debug-level.ts";
-export { createTextLog, type Log, type LogLevel, silentLog } from "./log/log.ts";
+export { createTextLog, type Log, silentLog } from "./log/log.ts";
 export { LogLevels } from "./log/log-levels.ts";
 export { defaultRootKeyId } from "./macaroon/bake.ts";
 export { isDefaultMacaroon } from "./macaroon/recognize-macaroon.ts";
@@ -118,12 +96,7 @@ export { readDefaultRootKey } from "./macaroon/root-keys.ts";
 export { MiddlewareChain } from "./middleware/middleware-chain.ts";
 export type { CallHook, CreateCallHook } from "./overrides/call-hooks.ts";
 export { checkOverrides, type OverrideChanges } from "./overrides/check-overrides.ts";
-export {
-  isAppCall,
-  labClientKey,
-  setupCallKey,
-} from "./overrides/metadata-keys.ts";
-export { SimulationOverrides } from "./overrides/simulation-overrides.ts";
+export { isAppCall, labClientKey, setupCallKey } from "./overrides/metadata-keys.ts";
 export { allMethodPermissions, getRequiredPermissions } from "./permissions/method-permissions.ts";
 export type { Permission } from "./permissions/permission.ts";
 export { deriveAccountKey } from "./seed/node-key.ts";
@@ -142,5 +115,4 @@ export {
 export { createNodeKeys, type NodeKeys } from "./wallet/node-keys.ts";
 export { decipherSeed } from "./wallet/seed.ts";
 export { unlockWallet } from "./wallet/wallet.ts";
-export type { ChannelBackups } from "./wallet/wallet-loader.ts";
-export { defaultPassword } from "./wallet/wallet-loader.ts";
+export { type ChannelBackups, defaultPassword } from "./wallet/wallet-loader.ts";

@@ -1,5 +1,3 @@
-// The parts of the Postgres backend that other packages need. They also run in a browser.
-
 export { DatabaseFence } from "./db/database-fence.ts";
 export type { KeyValue } from "./db/key-value-store.ts";
 export { selectPaymentsStore } from "./db/native-sql.ts";
@@ -7,7 +5,6 @@ export { openPostgresBackend } from "./db/postgres-backend.ts";
 export type {
   ConnectPostgres,
   PostgresConnection,
-  PostgresError,
   PostgresStatement,
 } from "./db/postgres-connection.ts";
 export { adminShutdownError } from "./db/postgres-failure.ts";

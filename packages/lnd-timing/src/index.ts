@@ -14,12 +14,7 @@ export {
   tableCaveats,
   timingCaveats,
 } from "./caveats.ts";
-export {
-  explainNeedlessFailovers,
-  failedCheckChance,
-  listCosts,
-  listGains,
-} from "./change-costs.ts";
+export { failedCheckChance, listCosts, listGains } from "./change-costs.ts";
 export {
   computeTimings,
   describeLeaseLoss,
@@ -27,14 +22,12 @@ export {
   grantedTtlMs,
   keepAliveMs,
   seconds,
-  type Timing,
   type TimingName,
   timingOf,
 } from "./compute-timings.ts";
 export {
   type ConfLine,
   ConfLineError,
-  type ConfLines,
   type ConfProblem,
   readConfLines,
   unquoteIfPossible,
@@ -90,7 +83,6 @@ export {
   defaultTakeover,
   fixedTimes,
   kdfTimeFor,
-  type LeaderCheck,
   longestShutdownMs,
   maxEtcdLatencyMs,
   type ProbeSettings,

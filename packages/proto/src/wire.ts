@@ -1,10 +1,1 @@
-/**
- * Low-level encoding for hot paths.
- *
- * @example
- * class Entry extends SelfWritingMessage {
- *   writeTo(writer: WireWriter) { writer.text("value", 0x0a); }
- * }
- * @module
- */
-export { SelfWritingMessage, type WireWriter, withHeader } from "./codec/wire-writer.ts";
+export { SelfWritingMessage, WireWriter, withHeader } from "./codec/wire-writer.ts";

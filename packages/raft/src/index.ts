@@ -1,20 +1,7 @@
-export type { MemberId, MembershipChange, Proposal, RaftEntry } from "./protocol/entry.ts";
+export type { MemberId, MembershipChange, RaftEntry } from "./protocol/entry.ts";
 export { RaftError } from "./protocol/errors.ts";
-export type * from "./protocol/message.ts";
-export type { RaftMembership, Snapshot } from "./protocol/snapshot.ts";
-export {
-  createRaft,
-  type MemberProgress,
-  type Raft,
-  type RaftBatch,
-  type RaftOptions,
-} from "./raft.ts";
+export type { RaftMessage } from "./protocol/message.ts";
+export type { Snapshot } from "./protocol/snapshot.ts";
+export { createRaft, type MemberProgress, Raft, type RaftBatch } from "./raft.ts";
 export type { Read, Role } from "./state/node.ts";
-export type { ProgressState } from "./state/progress.ts";
-export {
-  bootstrapRaftLog,
-  createRaftLog,
-  type HardState,
-  type RaftLog,
-  type RaftLogOptions,
-} from "./state/raft-log.ts";
+export { createRaftLog, type HardState, RaftLog } from "./state/raft-log.ts";

@@ -1,4 +1,4 @@
-import type { Member } from "../../../packages/etcd-member/src/index.ts";
+import type { Member } from "../../../packages/etcd-member/src/member/member.ts";
 import type { SimulatedCluster } from "../../../packages/etcd-member/src/testing/simulated-cluster.ts";
 import { awaitAnswer } from "./await-answer.ts";
 import { Draws } from "./draws.ts";

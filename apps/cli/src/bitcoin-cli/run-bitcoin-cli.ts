@@ -10,7 +10,8 @@ import {
   splitLabId,
 } from "@leaderlab/lab/folder";
 import { spellFlag } from "@leaderlab/lab/messages";
-import { CommandError, toCommandError } from "../command-line/usage-error.ts";
+import { CommandError } from "@leaderlab/options";
+import { toCommandError } from "../command-line/usage-error.ts";
 import { requireRunningLab } from "../lab/find-lab.ts";
 import { LabApi, LabError } from "../lab/lab-api.ts";
 import { findEnvLab, locateLab, readNamedApi } from "../lab/locate-lab.ts";

@@ -12,7 +12,7 @@ import {
 } from "@leaderlab/check/lint";
 import { type ReportFormatName, reportFormats } from "@leaderlab/check/report";
 import type { RuleId } from "@leaderlab/check/rules";
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput, UsageError } from "@leaderlab/options";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { parseMs } from "../command-line/duration.ts";
 import {
@@ -30,7 +30,6 @@ import {
   nodeAddressForm,
   parseNodeAddress,
 } from "../command-line/node-address.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 import { checkOutput } from "../files/check-output.ts";
 import { etcdLatencyFlag } from "../timing/search-flags.ts";
 import { checkContractFlag, checkFiles, ignoreFlag, kindFlag, roles } from "./file-flags.ts";

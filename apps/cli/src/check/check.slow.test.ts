@@ -13,13 +13,9 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import tls from "node:tls";
 import { createSiblingReader, expandPath } from "@leaderlab/check/check";
-import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
-import {
-  createFakeTerminal,
-  type FakeTerminalOptions,
-  runAt,
-  startAt,
-} from "../testing/fake-terminal.ts";
+import { createFakeTerminal, type FakeTerminalOptions } from "@leaderlab/lncli/testing";
+import { createRunFolder } from "@leaderlab/lnd-node/run-folder";
+import { runAt, startAt } from "../testing/fake-terminal.ts";
 import { tempFolder } from "../testing/fixtures.ts";
 import { createProgress } from "./progress.ts";
 import { readStdin } from "./read-stdin.ts";

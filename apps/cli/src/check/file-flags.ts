@@ -1,7 +1,6 @@
 import { ruleIdOf } from "@leaderlab/check/rules";
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput, UsageError } from "@leaderlab/options";
 import { choice, repeatedFlag } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 
 /** The roles that a probe can have. */
 export const roles = ["readiness", "liveness", "startup", "waiter"] as const;

@@ -17,9 +17,8 @@ import {
   shortConclusionOf,
 } from "@leaderlab/check/check";
 import { writeOutput } from "@leaderlab/files";
-import { removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
-import { wrapText } from "@leaderlab/options";
-import { InputError } from "../command-line/usage-error.ts";
+import { removeRunFolders } from "@leaderlab/lnd-node/run-folder";
+import { InputError, wrapText } from "@leaderlab/options";
 import { lncliInProcess } from "../lncli/lncli-in-process.ts";
 import { version } from "../process/version.ts";
 import {

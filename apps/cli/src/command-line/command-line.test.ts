@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { UsageError } from "@leaderlab/options";
 import { type CommandLine, readCommandLine } from "./command-line.ts";
 import { anyString, choice, flag, integerBetween, repeatedFlag, toggle } from "./flag.ts";
 import { formatHelp } from "./format-help.ts";
-import { UsageError } from "./usage-error.ts";
 
 const flags = {
   count: flag({ placeholder: "N", help: "How many.", initial: "3", read: integerBetween(1, 9) }),

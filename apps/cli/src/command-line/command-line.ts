@@ -1,10 +1,10 @@
 import { parseArgs } from "node:util";
-import { formatInput, program } from "@leaderlab/options";
+import { formatInput, InputError, program, UsageError } from "@leaderlab/options";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import type { Flags, FlagValues } from "./flag.ts";
 import { type CommandHelp, formatHelp, formatShortUsage } from "./format-help.ts";
 import { findSimilarWord } from "./suggestion.ts";
-import { InputError, toCommandError, UsageError } from "./usage-error.ts";
+import { toCommandError } from "./usage-error.ts";
 
 /**
  * Defines a command's arguments. Parsing, `--help`, shell completion and usage errors are all

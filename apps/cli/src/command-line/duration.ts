@@ -1,6 +1,5 @@
 import { parseDuration } from "@leaderlab/clock";
-import { quoteInput } from "@leaderlab/options";
-import { UsageError } from "./usage-error.ts";
+import { quoteInput, UsageError } from "@leaderlab/options";
 
 /** The unit of a bare number, for the flags that accept one. */
 type BareUnit = "ms" | "s";

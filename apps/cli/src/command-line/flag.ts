@@ -1,7 +1,6 @@
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput, UsageError } from "@leaderlab/options";
 import { parseMs, parseWholeUnits } from "./duration.ts";
 import { parseInteger } from "./integer.ts";
-import { UsageError } from "./usage-error.ts";
 
 /** Defines one flag: its help text, its default and its parser. */
 export interface Flag<Value = unknown> {

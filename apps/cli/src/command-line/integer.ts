@@ -1,5 +1,4 @@
-import { quoteInput } from "@leaderlab/options";
-import { UsageError } from "./usage-error.ts";
+import { quoteInput, UsageError } from "@leaderlab/options";
 
 /**
  * Parses a flag's value as an unsigned integer from `min` to `max`. Throws a UsageError that states

@@ -1,5 +1,4 @@
-import { quoteInput } from "@leaderlab/options";
-import { UsageError } from "./usage-error.ts";
+import { quoteInput, UsageError } from "@leaderlab/options";
 
 /** The placeholder of `--node` in the commands that need to know where a node listens. */
 export const nodeAddressForm = "[NAME=]HOST[:GRPC[:REST]]";

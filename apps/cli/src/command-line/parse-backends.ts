@@ -1,6 +1,6 @@
 import { type Backend, parseAddress } from "@leaderlab/leader-proxy";
+import { UsageError } from "@leaderlab/options";
 import { defaultNodePorts, parseNodeAddress } from "./node-address.ts";
-import { UsageError } from "./usage-error.ts";
 
 const maxBackends = 100;
 

@@ -1,8 +1,6 @@
 import { canDescribe, OptionError, spellFlag } from "@leaderlab/lab/messages";
 import { CommandError, InputError } from "@leaderlab/options";
 
-export { CommandError, InputError, UsageError } from "@leaderlab/options";
-
 /**
  * A file that could not be saved after the command had printed its result. It exits with 2, and is
  * not printed as JSON, so that standard output stays one document.

@@ -1,6 +1,6 @@
+import { UsageError } from "@leaderlab/options";
 import { type Command, type CommandLine, defineCommand } from "../command-line/command-line.ts";
 import { toggle } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 import { bashScript } from "../completion/bash-script.ts";
 import { fishScript } from "../completion/fish-script.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";

@@ -1,8 +1,7 @@
 import { nearRules, ruleIdOf, ruleIds, ruleLines, ruleTable } from "@leaderlab/check/rules";
-import { quoteInput, wrapText } from "@leaderlab/options";
+import { InputError, quoteInput, wrapText } from "@leaderlab/options";
 import { type CommandLine, defineCommand } from "../command-line/command-line.ts";
 import { toggle } from "../command-line/flag.ts";
-import { InputError } from "../command-line/usage-error.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
 
 const flags = { json: toggle("Print the rules in full, as one JSON object.") };

@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
 import { getLabPaths, LabFolderError, LabInUseError, readLabDir } from "@leaderlab/lab/folder";
 import { spellFlag } from "@leaderlab/lab/messages";
+import { CommandError, UsageError } from "@leaderlab/options";
 import { type Command, defineCommand } from "../command-line/command-line.ts";
 import { anyString, type Flags, type FlagValues, flag, toggle } from "../command-line/flag.ts";
-import { CommandError, UsageError } from "../command-line/usage-error.ts";
 import { findLab, requireRunningLab } from "../lab/find-lab.ts";
 import { defaultApi, LabApi } from "../lab/lab-api.ts";
 import type { LabCommand, LabCommandResult } from "../lab/lab-command.ts";

@@ -4,7 +4,8 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
-import { createFakeTerminal, runAt, startAt } from "../testing/fake-terminal.ts";
+import { createFakeTerminal } from "@leaderlab/lncli/testing";
+import { runAt, startAt } from "../testing/fake-terminal.ts";
 import { occupyPort } from "../testing/fixtures.ts";
 import { runLink } from "./link.ts";
 

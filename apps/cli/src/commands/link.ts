@@ -1,10 +1,9 @@
 import { createSeededRandom } from "@leaderlab/clock";
 import { formatLinkName, type LinkName, parseLinkName } from "@leaderlab/lnd-cluster/faults";
 import { type Address, startStandaloneLink } from "@leaderlab/lnd-cluster/links";
-import { quoteInput, wrapText } from "@leaderlab/options";
+import { CommandError, quoteInput, UsageError, wrapText } from "@leaderlab/options";
 import { type CommandLine, defineCommand } from "../command-line/command-line.ts";
 import { flag, integerBetween, port, toggle } from "../command-line/flag.ts";
-import { CommandError, UsageError } from "../command-line/usage-error.ts";
 import { firstSignal } from "../terminal/terminal.ts";
 
 const flags = {

@@ -5,9 +5,9 @@ import {
   type LndNode,
   type Log,
   parseLndConfig,
-  startLndNode,
-} from "@leaderlab/lnd-sim";
-import { ForeignFilesError } from "@leaderlab/lnd-sim/real-files";
+} from "@leaderlab/lnd-node";
+import { ForeignFilesError } from "@leaderlab/lnd-node/real-files";
+import { startLndNode } from "@leaderlab/lnd-sim";
 import { lndCosts } from "@leaderlab/lnd-timing";
 import { addFolderToError } from "../files/folder-error.ts";
 import { ReadyFile } from "../files/ready-file.ts";

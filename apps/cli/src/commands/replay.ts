@@ -1,6 +1,6 @@
+import { InputError, UsageError } from "@leaderlab/options";
 import { type CommandLine, defineCommand } from "../command-line/command-line.ts";
 import { duration, flag, port, toggle } from "../command-line/flag.ts";
-import { InputError, UsageError } from "../command-line/usage-error.ts";
 
 const flags = {
   page: toggle(

@@ -7,9 +7,8 @@ import {
   splitBrainOutageMs,
   toleratedOutageMs,
 } from "@leaderlab/lnd-timing";
-import { wrapText } from "@leaderlab/options";
+import { InputError, wrapText } from "@leaderlab/options";
 import { defineCommand } from "../command-line/command-line.ts";
-import { InputError } from "../command-line/usage-error.ts";
 import { tuneJitForShortRun } from "../process/tune-jit.ts";
 import { createStyle } from "../terminal/style.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";

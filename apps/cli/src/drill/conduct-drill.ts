@@ -2,8 +2,7 @@ import { formatSeconds } from "@leaderlab/clock";
 import { createEndpoint, type Deployment, runDrill } from "@leaderlab/drill";
 import { writeOutput } from "@leaderlab/files";
 import { requireAddress } from "@leaderlab/leader-proxy";
-import { wrapText } from "@leaderlab/options";
-import { InputError } from "../command-line/usage-error.ts";
+import { InputError, wrapText } from "@leaderlab/options";
 import { getStderrColumns } from "../terminal/stderr-columns.ts";
 import { createStyle } from "../terminal/style.ts";
 import {

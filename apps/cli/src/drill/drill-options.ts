@@ -1,5 +1,5 @@
 import { type Backend, parseAddress, type SocketAddress } from "@leaderlab/leader-proxy";
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput, UsageError } from "@leaderlab/options";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
   anyString,
@@ -11,7 +11,6 @@ import {
 } from "../command-line/flag.ts";
 import { nodeAddressForm } from "../command-line/node-address.ts";
 import { parseBackends } from "../command-line/parse-backends.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 import { checkOutput } from "../files/check-output.ts";
 
 /** The options of `leaderlab drill`. */

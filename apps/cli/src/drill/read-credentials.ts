@@ -1,6 +1,6 @@
 import { decodeText } from "@leaderlab/files";
 import { parseBundle } from "@leaderlab/leader-proxy";
-import { InputError } from "../command-line/usage-error.ts";
+import { InputError } from "@leaderlab/options";
 import { readInputFile } from "../files/read-file.ts";
 import { readPem } from "../files/read-pem.ts";
 

@@ -1,7 +1,7 @@
 import type { ControllableEtcd, ControlledEtcd } from "@leaderlab/etcd-server";
 import { startApiServer } from "@leaderlab/lab/api";
 import { controlEtcd } from "@leaderlab/lnd-cluster";
-import { removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
+import { removeRunFolders } from "@leaderlab/lnd-node/run-folder";
 import type { Terminal } from "../terminal/terminal.ts";
 
 /**

@@ -1,5 +1,5 @@
 import { isSameFile } from "@leaderlab/files";
-import { InputError } from "../command-line/usage-error.ts";
+import { InputError } from "@leaderlab/options";
 
 /**
  * Throws an InputError if the output file is also one of the inputs. `-` stands for standard input.

@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, test } from "node:test";
+import { createFakeTerminal } from "@leaderlab/lncli/testing";
 import { runCommand } from "../run-command.ts";
-import { createFakeTerminal } from "../testing/fake-terminal.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "leaderlab-encodings-"));
 after(() => rmSync(folder, { recursive: true }));

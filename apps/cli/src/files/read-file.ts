@@ -6,7 +6,7 @@ import {
   readFile as readUpTo,
 } from "@leaderlab/files";
 import { goErrorReason } from "@leaderlab/golang";
-import { InputError } from "../command-line/usage-error.ts";
+import { InputError } from "@leaderlab/options";
 
 const mib = 1024 * 1024;
 

@@ -1,5 +1,5 @@
 import { decodeText } from "@leaderlab/files";
-import { UsageError } from "../command-line/usage-error.ts";
+import { UsageError } from "@leaderlab/options";
 import { readInputFile } from "./read-file.ts";
 
 const maxPemBytes = 1024 * 1024;

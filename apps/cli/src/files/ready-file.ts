@@ -1,6 +1,6 @@
 import { realpathSync, rmSync, type Stats, statSync } from "node:fs";
 import { FileReplacement, replaceFile, tryReadText } from "@leaderlab/files";
-import { InputError } from "../command-line/usage-error.ts";
+import { InputError } from "@leaderlab/options";
 
 const flagName = "--ready-file";
 /** Only the owner may read the file, because lnd's ready file contains a macaroon. */

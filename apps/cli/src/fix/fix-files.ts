@@ -18,10 +18,9 @@ import {
   restoreBom,
   SourceError,
   type SourceText,
-  visibleText,
 } from "@leaderlab/check/lint";
 import { replaceFile } from "@leaderlab/files";
-import { wrapText } from "@leaderlab/options";
+import { visibleText, wrapText } from "@leaderlab/options";
 import { readSource } from "../check/read-source.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import { getStderrColumns } from "../terminal/stderr-columns.ts";

@@ -1,8 +1,8 @@
 import { fileKinds, type LintFileSettings } from "@leaderlab/check/lint";
+import { UsageError } from "@leaderlab/options";
 import { checkContractFlag, checkFiles, ignoreFlag, kindFlag, roles } from "../check/file-flags.ts";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { choice, toggle } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 
 /** The options of `leaderlab fix`. */
 export interface FixOptions {

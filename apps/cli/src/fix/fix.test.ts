@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { posixOnly } from "@leaderlab/files/testing";
+import { createFakeTerminal } from "@leaderlab/lncli/testing";
 import { runCommand } from "../run-command.ts";
-import { createFakeTerminal } from "../testing/fake-terminal.ts";
 
 async function run(command: string, ...argv: string[]) {
   const terminal = createFakeTerminal();

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { generatorNames, generators } from "@leaderlab/check/generate";
+import { UsageError } from "@leaderlab/options";
 import { readCommandLine } from "../command-line/command-line.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 import { generateCommandLine } from "./generate-options.ts";
 
 function generate(...argv: string[]) {

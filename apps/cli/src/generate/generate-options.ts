@@ -6,13 +6,12 @@ import {
   generateDefaults,
   generatorNames,
 } from "@leaderlab/check/generate";
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput, UsageError } from "@leaderlab/options";
 import { contractFlag } from "../check/file-flags.ts";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { choice, flag, repeatedFlag, toggle } from "../command-line/flag.ts";
 import { defaultNodePorts, parseNodeAddress } from "../command-line/node-address.ts";
 import { didYouMean } from "../command-line/suggestion.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 import { readFenceFiles } from "./fence-files.ts";
 import { checkPeerPorts } from "./peer-ports.ts";
 import { describeUnusedFlags } from "./unused-flags.ts";

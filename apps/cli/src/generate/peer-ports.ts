@@ -5,7 +5,7 @@ import {
   type GeneratorName,
   getPeerPort,
 } from "@leaderlab/check/generate";
-import { UsageError } from "../command-line/usage-error.ts";
+import { UsageError } from "@leaderlab/options";
 
 /** Returns a warning if a proxy unexpectedly routes no peers. Throws a UsageError if a peer port is taken. */
 export function checkPeerPorts(target: GeneratorName, options: GenerateOptions): readonly string[] {

@@ -1,7 +1,6 @@
 import type { LabCall } from "@leaderlab/lnd-sim";
-import { formatTable } from "@leaderlab/options";
+import { formatTable, UsageError } from "@leaderlab/options";
 import { anyString, flag } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 import type { LabCommand } from "./lab-command.ts";
 
 const flags = {

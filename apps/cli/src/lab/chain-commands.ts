@@ -1,6 +1,5 @@
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput, UsageError } from "@leaderlab/options";
 import { anyString, flag, toggle } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 import type { LabCommand } from "./lab-command.ts";
 
 interface ChainReply {

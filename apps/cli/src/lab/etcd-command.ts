@@ -1,5 +1,5 @@
 import type { ClusterSnapshot } from "@leaderlab/lnd-cluster";
-import { UsageError } from "../command-line/usage-error.ts";
+import { UsageError } from "@leaderlab/options";
 import type { LabApi } from "./lab-api.ts";
 import type { LabCommandResult } from "./lab-command.ts";
 

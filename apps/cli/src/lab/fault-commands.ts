@@ -1,7 +1,7 @@
 import { formatSeconds } from "@leaderlab/clock";
 import type { FaultSnapshot } from "@leaderlab/lnd-cluster";
+import { UsageError } from "@leaderlab/options";
 import { toggle } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 import type { LabCommand } from "./lab-command.ts";
 
 /** Formats an active fault as one line. */

@@ -9,10 +9,9 @@ import {
   preferredFaultName,
   resolveFaultName,
 } from "@leaderlab/lnd-cluster/faults";
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput, UsageError } from "@leaderlab/options";
 import { parseMs } from "../command-line/duration.ts";
 import { duration, type Flag, flag } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 import { formatFault } from "./fault-commands.ts";
 import type { LabCommand } from "./lab-command.ts";
 

@@ -1,8 +1,7 @@
 import { formatSeconds } from "@leaderlab/clock";
 import type { InvariantReport, InvariantStatus, WindowSummary } from "@leaderlab/lnd-cluster";
-import { pluralize } from "@leaderlab/options";
+import { pluralize, UsageError } from "@leaderlab/options";
 import { toggle } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 import { formatMissing, formatSplitBrain, verdictCodes } from "../terminal/verdict-text.ts";
 import { LabError } from "./lab-api.ts";
 import type { LabCommand } from "./lab-command.ts";

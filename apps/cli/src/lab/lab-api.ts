@@ -1,8 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import { readBody } from "@leaderlab/files/streams";
 import { splitLabId } from "@leaderlab/lab/folder";
-import { program } from "@leaderlab/options";
-import { CommandError } from "../command-line/usage-error.ts";
+import { CommandError, program } from "@leaderlab/options";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 
 const maxResponseBytes = 64 * 1024 * 1024;

@@ -5,8 +5,8 @@ import type {
   NodeDetails,
   RemovedPeer,
 } from "@leaderlab/lab";
+import { InputError, UsageError } from "@leaderlab/options";
 import { anyString, type FlagValues, flag, repeatedFlag, toggle } from "../command-line/flag.ts";
-import { InputError, UsageError } from "../command-line/usage-error.ts";
 import { parseAmount } from "./chain-commands.ts";
 import type { LabApi } from "./lab-api.ts";
 import type { LabCommand } from "./lab-command.ts";

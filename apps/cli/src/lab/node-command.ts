@@ -1,6 +1,6 @@
 import type { ClusterSnapshot } from "@leaderlab/lnd-cluster";
 import { leadingMember } from "@leaderlab/lnd-cluster/roles";
-import { UsageError } from "../command-line/usage-error.ts";
+import { UsageError } from "@leaderlab/options";
 import { controlEtcd } from "./etcd-command.ts";
 import { LabError } from "./lab-api.ts";
 import type { LabCommand } from "./lab-command.ts";

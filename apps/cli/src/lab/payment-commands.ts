@@ -1,7 +1,7 @@
 import type { Invoice, Payment } from "@leaderlab/lnd-sim";
+import { UsageError } from "@leaderlab/options";
 import { parseMs } from "../command-line/duration.ts";
 import { anyString, flag, toggle } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 import { parseAmount } from "./chain-commands.ts";
 import { LabError } from "./lab-api.ts";
 import type { LabCommand } from "./lab-command.ts";

@@ -1,7 +1,6 @@
 import type { LabFaultName, PointsStatus } from "@leaderlab/lab";
-import { program } from "@leaderlab/options";
+import { program, UsageError } from "@leaderlab/options";
 import { duration, flag } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 import type { LabCommand } from "./lab-command.ts";
 
 /** Implements `leaderlab points`. */

@@ -10,9 +10,15 @@ import {
   readLabInfo,
 } from "@leaderlab/lab/folder";
 import { judgeEvents } from "@leaderlab/lnd-sim/judge-events";
-import { formatTable, pluralize, program, quoteForShell } from "@leaderlab/options";
+import {
+  CommandError,
+  formatTable,
+  pluralize,
+  program,
+  quoteForShell,
+  UsageError,
+} from "@leaderlab/options";
 import { toggle } from "../command-line/flag.ts";
-import { CommandError, UsageError } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";
 import { timeoutMs, tryReadStatus } from "./find-lab.ts";

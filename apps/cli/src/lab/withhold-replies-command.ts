@@ -1,5 +1,4 @@
-import { quoteInput } from "@leaderlab/options";
-import { InputError, UsageError } from "../command-line/usage-error.ts";
+import { InputError, quoteInput, UsageError } from "@leaderlab/options";
 import { LabError } from "./lab-api.ts";
 import type { LabCommand } from "./lab-command.ts";
 

@@ -4,7 +4,12 @@ import { dirname } from "node:path";
 import { after, before, test } from "node:test";
 import { createSeededRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { startSimulatedNode, temporaryFolder } from "@leaderlab/lncli/testing";
+import {
+  createFakeTerminal,
+  type FakeTerminalOptions,
+  startSimulatedNode,
+  temporaryFolder,
+} from "@leaderlab/lncli/testing";
 import {
   type Cluster,
   type ClusterNode,
@@ -12,7 +17,7 @@ import {
   walletPassword,
 } from "@leaderlab/lnd-cluster";
 import { runCommand } from "../run-command.ts";
-import { createFakeTerminal, type FakeTerminalOptions, runAt } from "../testing/fake-terminal.ts";
+import { runAt } from "../testing/fake-terminal.ts";
 
 const clock = createRealClock();
 const folder = temporaryFolder();

@@ -1,6 +1,6 @@
 import type { LabStatus } from "@leaderlab/lab";
 import { splitLabId } from "@leaderlab/lab/folder";
-import { CommandError } from "../command-line/usage-error.ts";
+import { CommandError } from "@leaderlab/options";
 import { requireRunningLab, tryReadStatus } from "../lab/find-lab.ts";
 import { LabApi } from "../lab/lab-api.ts";
 import { locateLab } from "../lab/locate-lab.ts";

@@ -1,6 +1,7 @@
 import { runLncli as run, splitGlobalFlags } from "@leaderlab/lncli";
 import { thisMachine } from "@leaderlab/lncli/this-machine";
-import { CommandError, toCommandError } from "../command-line/usage-error.ts";
+import { CommandError } from "@leaderlab/options";
+import { toCommandError } from "../command-line/usage-error.ts";
 import { type ExitStatus, exitBySignal, firstSignal, type Terminal } from "../terminal/terminal.ts";
 import { findOwnTarget } from "./find-own-target.ts";
 

@@ -2,8 +2,7 @@ import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { getDefaultNode, type LabInfo, type NodeInfo } from "@leaderlab/lab/folder";
 import { splitGlobalFlags } from "@leaderlab/lncli";
-import { program } from "@leaderlab/options";
-import { CommandError } from "../command-line/usage-error.ts";
+import { CommandError, program } from "@leaderlab/options";
 
 /** The global flags of lncli that say where a node and its files are. */
 const locationFlags = ["rpcserver", "lnddir", "tlscertpath", "macaroonpath", "network"];

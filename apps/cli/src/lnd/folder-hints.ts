@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import type { LndConfig, NodeExit } from "@leaderlab/lnd-sim";
-import { systemEnvironment } from "@leaderlab/lnd-sim/environment";
+import type { LndConfig, NodeExit } from "@leaderlab/lnd-node";
+import { systemEnvironment } from "@leaderlab/lnd-node/environment";
 
 /** Returns a notice if the node writes to lnd's default folder, which a real lnd would use too. */
 export function describeDefaultFolder({ lndDir }: LndConfig): string | undefined {

@@ -1,5 +1,5 @@
 import { tryReadText } from "@leaderlab/files";
-import type { LndConfig, LndNode, WalletState } from "@leaderlab/lnd-sim";
+import type { LndConfig, LndNode, WalletState } from "@leaderlab/lnd-node";
 import { toGrpcHost } from "@leaderlab/rpc";
 
 const flagName = "--ready-file";

@@ -3,10 +3,9 @@ import {
   type LndRelease,
   parseLndRelease,
   versionChoices,
-} from "@leaderlab/lnd-sim/versions";
-import { quoteInput } from "@leaderlab/options";
+} from "@leaderlab/lnd-node/release";
+import { quoteInput, UsageError } from "@leaderlab/options";
 import { flag } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 
 /**
  * An lnd version in several forms. `text` is the user's input (`0.19.1`), and `api` is its API version

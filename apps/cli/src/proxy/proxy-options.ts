@@ -1,11 +1,7 @@
 import { parseEtcdEndpoint, parseEtcdUser } from "@leaderlab/lab/options";
-import {
-  type Backend,
-  parseAddress,
-  type SocketAddress,
-  type TrafficContract,
-} from "@leaderlab/leader-proxy";
-import { quoteInput } from "@leaderlab/options";
+import { type Backend, parseAddress, type SocketAddress } from "@leaderlab/leader-proxy";
+import type { TrafficContract } from "@leaderlab/lnd-timing";
+import { quoteInput, UsageError } from "@leaderlab/options";
 import { contractFlag } from "../check/file-flags.ts";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
@@ -19,7 +15,6 @@ import {
 } from "../command-line/flag.ts";
 import { nodeAddressForm } from "../command-line/node-address.ts";
 import { parseBackends } from "../command-line/parse-backends.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 import { readPem } from "../files/read-pem.ts";
 
 /** The options of `leaderlab proxy`. */

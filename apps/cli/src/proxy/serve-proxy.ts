@@ -1,7 +1,7 @@
 import { createEtcd3Client, type Etcd3Client } from "@leaderlab/election/etcd3";
 import { type LeaderProxy, startLeaderProxy } from "@leaderlab/leader-proxy";
+import { CommandError } from "@leaderlab/options";
 import { channelOptionsFor } from "@leaderlab/rpc/client";
-import { CommandError } from "../command-line/usage-error.ts";
 import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";
 import type { ProxyEtcd, ProxyOptions } from "./proxy-options.ts";
 import { createProxyReport } from "./proxy-report.ts";

@@ -1,4 +1,4 @@
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput, UsageError } from "@leaderlab/options";
 import {
   defaultMarkers,
   placeholders,
@@ -19,7 +19,6 @@ import {
   repeatedFlag,
   toggle,
 } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 import { formatFaultNames, parseFaultNames } from "./fault-names.ts";
 import { lndCommand, lndLineMarkers } from "./real-lnd.ts";
 

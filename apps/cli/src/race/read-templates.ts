@@ -1,7 +1,7 @@
 import { basename } from "node:path";
 import { decodeText } from "@leaderlab/files";
+import { InputError } from "@leaderlab/options";
 import type { RacedProgram, Template } from "@leaderlab/race/run";
-import { InputError } from "../command-line/usage-error.ts";
 import { readInputFile } from "../files/read-file.ts";
 
 const maxTemplateBytes = 1024 * 1024;

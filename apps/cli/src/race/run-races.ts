@@ -1,8 +1,8 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { writeOutput } from "@leaderlab/files";
-import { program as leaderlab, wrapText } from "@leaderlab/options";
+import { killAllGroups } from "@leaderlab/lnd-cluster/processes";
+import { InputError, program as leaderlab, wrapText } from "@leaderlab/options";
 import {
-  killAllGroups,
   RaceError,
   type RaceOptions,
   RaceRecorder,
@@ -10,7 +10,6 @@ import {
   type SmallestRace,
   shrinkRace,
 } from "@leaderlab/race/run";
-import { InputError } from "../command-line/usage-error.ts";
 import { checkTimelineFile } from "../files/record-timeline.ts";
 import { getStderrColumns } from "../terminal/stderr-columns.ts";
 import {

@@ -1,7 +1,7 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { type ReplayOutcome, replay } from "@leaderlab/experiments";
 import { readTimeline } from "@leaderlab/lnd-cluster";
-import { InputError } from "../command-line/usage-error.ts";
+import { InputError } from "@leaderlab/options";
 import { readLines } from "../files/read-file.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";

@@ -1,5 +1,5 @@
 import { TimelineFileError } from "@leaderlab/lnd-cluster";
-import { InputError } from "../command-line/usage-error.ts";
+import { InputError } from "@leaderlab/options";
 
 /**
  * Returns true if `error` is a problem with the recording file, which the user can fix, rather than

@@ -2,7 +2,7 @@ import { isReport, parseReport, summarizeComparison } from "@leaderlab/experimen
 import { decodeText } from "@leaderlab/files";
 import { startRecordingPage } from "@leaderlab/lab/api";
 import { parseTimeline } from "@leaderlab/lnd-cluster";
-import { CommandError } from "../command-line/usage-error.ts";
+import { CommandError } from "@leaderlab/options";
 import { readInputFile } from "../files/read-file.ts";
 import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";
 import { isFileError } from "./is-file-error.ts";

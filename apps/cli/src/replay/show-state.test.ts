@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
+import { createFakeTerminal } from "@leaderlab/lncli/testing";
 import { startCluster, writeTimeline } from "@leaderlab/lnd-cluster";
 import { runCommand } from "../run-command.ts";
-import { createFakeTerminal } from "../testing/fake-terminal.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "leaderlab-replay-"));
 after(() => rmSync(folder, { recursive: true }));

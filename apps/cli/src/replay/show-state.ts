@@ -7,8 +7,7 @@ import {
   placeOf,
   StateHistory,
 } from "@leaderlab/lnd-cluster/state";
-import { formatTable } from "@leaderlab/options";
-import { InputError } from "../command-line/usage-error.ts";
+import { formatTable, InputError } from "@leaderlab/options";
 import { readInputFile } from "../files/read-file.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";

@@ -1,5 +1,5 @@
+import { UsageError } from "@leaderlab/options";
 import { anyString, type FlagValues, flag, toggle } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 
 /** The options of `scenario run --real --compare`. */
 export interface CompareOptions {

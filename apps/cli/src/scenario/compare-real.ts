@@ -20,10 +20,10 @@ import {
 import { checkRealScenario, type RealRun, RealRunError } from "@leaderlab/experiments/real";
 import type { Scenario } from "@leaderlab/experiments/scenarios";
 import { writeOutput } from "@leaderlab/files";
-import { parseLndRelease } from "@leaderlab/lnd-sim/release";
-import { formatCommand, wrapText } from "@leaderlab/options";
+import { parseLndRelease } from "@leaderlab/lnd-node/release";
+import { formatCommand, InputError, wrapText } from "@leaderlab/options";
 import { createProgress } from "../check/progress.ts";
-import { InputError, SaveError } from "../command-line/usage-error.ts";
+import { SaveError } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import { createStyle } from "../terminal/style.ts";

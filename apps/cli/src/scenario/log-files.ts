@@ -1,7 +1,7 @@
 import { closeSync, openSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { makeFolder } from "@leaderlab/files";
-import { InputError } from "../command-line/usage-error.ts";
+import { InputError } from "@leaderlab/options";
 
 const maxFileBytes = 100 * 2 ** 20;
 

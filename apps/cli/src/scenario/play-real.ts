@@ -11,8 +11,8 @@ import {
 } from "@leaderlab/experiments/real";
 import type { Scenario } from "@leaderlab/experiments/scenarios";
 import { killAllGroups } from "@leaderlab/lnd-cluster/processes";
-import { removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
-import { InputError } from "../command-line/usage-error.ts";
+import { removeRunFolders } from "@leaderlab/lnd-node/run-folder";
+import { InputError } from "@leaderlab/options";
 import {
   exitBySignal,
   firstSignal,

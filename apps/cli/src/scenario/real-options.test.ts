@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { createFakeTerminal } from "@leaderlab/lncli/testing";
 import { runCommand } from "../run-command.ts";
-import { createFakeTerminal } from "../testing/fake-terminal.ts";
 import { readRealOptions } from "./real-options.ts";
 
 const errors = {

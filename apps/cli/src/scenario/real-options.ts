@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import type { ProgramCommands } from "@leaderlab/experiments/real";
+import { UsageError } from "@leaderlab/options";
 import { anyString, type FlagValues, flag, toggle } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 
 /** The options of `scenario run --real`. */
 export interface RealOptions {

@@ -2,7 +2,7 @@ import { statSync } from "node:fs";
 import { basename } from "node:path";
 import { maxReportBytes, parseReport } from "@leaderlab/experiments/comparison";
 import { FileReplacement, isStream } from "@leaderlab/files";
-import { InputError } from "../command-line/usage-error.ts";
+import { InputError } from "@leaderlab/options";
 import { readTextFile } from "../files/read-file.ts";
 
 /** Returns the report's default path: `dir/partition.yaml` gives `partition.report.json`. */

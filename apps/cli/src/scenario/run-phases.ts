@@ -1,10 +1,9 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { ScenarioError } from "@leaderlab/experiments/scenarios";
 import { type SearchRun, WorstCaseSearch } from "@leaderlab/experiments/worst-case";
 import { FlagsError } from "@leaderlab/lnd-cluster/flags-error";
+import { ScenarioError } from "@leaderlab/lnd-cluster/formats";
 import { type Harm, harmKinds, harmWords, worstHarm } from "@leaderlab/lnd-cluster/state";
-import { pluralize } from "@leaderlab/options";
-import { InputError } from "../command-line/usage-error.ts";
+import { InputError, pluralize } from "@leaderlab/options";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { createStyle } from "../terminal/style.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";

@@ -1,7 +1,6 @@
 import { writeOutput } from "@leaderlab/files";
 import { type Cluster, writeTimeline } from "@leaderlab/lnd-cluster";
-import { formatCommand } from "@leaderlab/options";
-import { InputError } from "../command-line/usage-error.ts";
+import { formatCommand, InputError } from "@leaderlab/options";
 import { checkTimelineFile, getTimelineOptions } from "../files/record-timeline.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import type { Terminal } from "../terminal/terminal.ts";

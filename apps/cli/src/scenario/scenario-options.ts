@@ -1,16 +1,15 @@
 import {
   explainUnsupported,
-  maxScenarioBytes,
   namedScenario,
   readScenario,
   type Scenario,
-  ScenarioError,
   scenarioNames,
 } from "@leaderlab/experiments/scenarios";
 import { goErrorReason } from "@leaderlab/golang";
 import { parseEtcdEndpoint } from "@leaderlab/lab/options";
 import type { EtcdEndpoint } from "@leaderlab/lnd-cluster";
-import { program } from "@leaderlab/options";
+import { maxScenarioBytes, ScenarioError } from "@leaderlab/lnd-cluster/formats";
+import { InputError, program, UsageError } from "@leaderlab/options";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
   anyString,
@@ -21,7 +20,6 @@ import {
   toggle,
 } from "../command-line/flag.ts";
 import { didYouMean } from "../command-line/suggestion.ts";
-import { InputError, UsageError } from "../command-line/usage-error.ts";
 import { checkOutput } from "../files/check-output.ts";
 import { readTextFile } from "../files/read-file.ts";
 import { versionFlag } from "../lnd/version-flag.ts";

@@ -2,8 +2,7 @@ import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { HeldNodeSlot } from "@leaderlab/check/lab";
 import { isFromForeignSite } from "@leaderlab/lnd-cluster";
-import { parseJson } from "@leaderlab/options";
-import { UsageError } from "../command-line/usage-error.ts";
+import { parseJson, UsageError } from "@leaderlab/options";
 import { describeNode, type NamedHeldNode } from "./describe-node.ts";
 import { parseState } from "./serve-lab-options.ts";
 

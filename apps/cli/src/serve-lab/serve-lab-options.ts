@@ -1,6 +1,6 @@
 import type { HeldPorts } from "@leaderlab/check/lab";
 import { type HeldState, heldStates } from "@leaderlab/check/lint";
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput, UsageError } from "@leaderlab/options";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
   anyString,
@@ -11,7 +11,6 @@ import {
   toggle,
 } from "../command-line/flag.ts";
 import { parseInteger } from "../command-line/integer.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 
 /** A node to start, and the state to hold it in. */
 export interface RequestedNode {

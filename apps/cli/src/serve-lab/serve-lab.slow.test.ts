@@ -3,9 +3,10 @@ import { request } from "node:http";
 import { type AddressInfo, createServer } from "node:net";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
+import { createFakeTerminal } from "@leaderlab/lncli/testing";
 import { readCommandLine } from "../command-line/command-line.ts";
 import { runCommand } from "../run-command.ts";
-import { createFakeTerminal, runAt } from "../testing/fake-terminal.ts";
+import { runAt } from "../testing/fake-terminal.ts";
 
 interface Described {
   readonly name: string;

@@ -1,7 +1,6 @@
 import { type HeldLab, startHeldLab } from "@leaderlab/check/lab";
-import { ListenError } from "@leaderlab/lnd-sim";
-import { wrapText } from "@leaderlab/options";
-import { CommandError } from "../command-line/usage-error.ts";
+import { ListenError } from "@leaderlab/lnd-node";
+import { CommandError, wrapText } from "@leaderlab/options";
 import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";
 import { describeNode, type NamedHeldNode, renderNodeTable } from "./describe-node.ts";
 import { startLabControl } from "./lab-control.ts";

@@ -1,5 +1,5 @@
 import { type FaultProfile, faultProfiles } from "@leaderlab/experiments/fault-profiles";
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput, UsageError } from "@leaderlab/options";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { parseMs } from "../command-line/duration.ts";
 import {
@@ -10,7 +10,6 @@ import {
   secondsBetween,
   toggle,
 } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 
 /** The options of `leaderlab sim`. */
 export interface SimOptions {

@@ -7,8 +7,9 @@ import { after, type TestContext, test } from "node:test";
 import workerThreads from "node:worker_threads";
 import { createVirtualClock, settle } from "@leaderlab/clock";
 import { type SimulationResult, simulate } from "@leaderlab/experiments";
+import { createFakeTerminal } from "@leaderlab/lncli/testing";
 import { runCommand } from "../run-command.ts";
-import { createFakeTerminal, runAt, startAt } from "../testing/fake-terminal.ts";
+import { runAt, startAt } from "../testing/fake-terminal.ts";
 import { replaceBuiltin, tempFolder } from "../testing/fixtures.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "leaderlab-sim-"));

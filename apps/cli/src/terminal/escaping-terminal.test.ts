@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createFakeTerminal } from "../testing/fake-terminal.ts";
+import { createFakeTerminal } from "@leaderlab/lncli/testing";
 import { createEscapingTerminal } from "./escaping-terminal.ts";
 import { renderEvent } from "./event-line.ts";
 import { createStyle } from "./style.ts";

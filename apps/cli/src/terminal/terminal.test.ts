@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import { createFakeTerminal } from "../testing/fake-terminal.ts";
+import { createFakeTerminal } from "@leaderlab/lncli/testing";
 import { exitBySignal, firstSignal, shutdownTimeoutMs } from "./terminal.ts";
 
 test("a command that hangs when it is asked to end is ended within two seconds", async () => {

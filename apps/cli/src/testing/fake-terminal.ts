@@ -2,11 +2,6 @@ import { createFakeTerminal, type FakeTerminalOptions } from "@leaderlab/lncli/t
 import { runCommand } from "../run-command.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 
-export {
-  createFakeTerminal,
-  type FakeTerminalOptions,
-} from "@leaderlab/lncli/testing";
-
 /** A command's exit status and output. */
 export interface Outcome {
   readonly ending: ExitStatus;

@@ -1,7 +1,6 @@
 import { maxEtcdLatencyMs } from "@leaderlab/lnd-timing";
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput, UsageError } from "@leaderlab/options";
 import { anyString, duration, flag } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 
 /** Defines `--etcd-latency`. `condition` starts the help text, as in "Needs --phases. ". */
 export function etcdLatencyFlag(condition = "") {

@@ -1,4 +1,4 @@
-import { leaderSettingFlags } from "@leaderlab/lnd-sim/leader-settings";
+import { leaderSettingFlags } from "@leaderlab/lnd-node/leader-settings";
 import {
   computeTimings,
   defaultTakeover,

@@ -7,8 +7,8 @@ import {
   leaderSettingFlags,
   readConfSettings,
   readLeaderSettings,
-} from "@leaderlab/lnd-sim/leader-settings";
-import { classifyTables, type LndRelease, parseLndRelease } from "@leaderlab/lnd-sim/release";
+} from "@leaderlab/lnd-node/leader-settings";
+import { classifyTables, type LndRelease, parseLndRelease } from "@leaderlab/lnd-node/release";
 import {
   defaultProbe,
   defaultTakeover,
@@ -19,6 +19,7 @@ import {
   type TimingTarget,
   takeoverUpTo,
 } from "@leaderlab/lnd-timing";
+import { InputError, UsageError } from "@leaderlab/options";
 import type { CommandLine, GivenFlags } from "../command-line/command-line.ts";
 import {
   duration,
@@ -30,7 +31,6 @@ import {
   toggle,
   type ValueParser,
 } from "../command-line/flag.ts";
-import { InputError, UsageError } from "../command-line/usage-error.ts";
 import { checkOutput } from "../files/check-output.ts";
 import { readTextFile } from "../files/read-file.ts";
 import { etcdLatencyFlag, saveWorstFlag } from "./search-flags.ts";

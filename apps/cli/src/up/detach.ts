@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import type { LogFile } from "@leaderlab/lab";
+import { CommandError } from "@leaderlab/options";
 import { createCommandMasker } from "@leaderlab/secrets";
-import { CommandError } from "../command-line/usage-error.ts";
 import { getStderrColumns } from "../terminal/stderr-columns.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { wrapColumns } from "../terminal/wrap-columns.ts";

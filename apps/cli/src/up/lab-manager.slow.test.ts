@@ -9,10 +9,11 @@ import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
 import type { LabStatus, NodeDetails } from "@leaderlab/lab";
+import { createFakeTerminal } from "@leaderlab/lncli/testing";
 import { lightning, router } from "@leaderlab/proto/lnd";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import { runCommand } from "../run-command.ts";
-import { createFakeTerminal, startAt } from "../testing/fake-terminal.ts";
+import { startAt } from "../testing/fake-terminal.ts";
 
 const clock = createRealClock();
 let dir: string;

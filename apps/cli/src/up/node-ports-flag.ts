@@ -1,6 +1,5 @@
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput, UsageError } from "@leaderlab/options";
 import { type Flag, port } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 
 /** The first node's port, or the ports of some nodes by name. */
 type NodePorts = number | Readonly<Record<string, number>>;

@@ -3,14 +3,10 @@ import { join, resolve } from "node:path";
 import { electionPrefix, type LaunchedLab, LogFile, launchLabWith } from "@leaderlab/lab";
 import { spellFlag } from "@leaderlab/lab/messages";
 import { type ClusterNode, isServing, type TimelineEvent } from "@leaderlab/lnd-cluster";
-import { removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
+import { removeRunFolders } from "@leaderlab/lnd-node/run-folder";
+import { CommandError, InputError, UsageError } from "@leaderlab/options";
 import { toGrpcHost } from "@leaderlab/rpc";
-import {
-  CommandError,
-  InputError,
-  toCommandError,
-  UsageError,
-} from "../command-line/usage-error.ts";
+import { toCommandError } from "../command-line/usage-error.ts";
 import { addFolderToError } from "../files/folder-error.ts";
 import { checkTimelineFile, getTimelineOptions, recordTimeline } from "../files/record-timeline.ts";
 import { findProjectLab, readNamedApi } from "../lab/locate-lab.ts";

@@ -6,8 +6,9 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
 import type { LabStatus } from "@leaderlab/lab";
+import { createFakeTerminal } from "@leaderlab/lncli/testing";
 import { runCommand } from "../run-command.ts";
-import { createFakeTerminal, startAt } from "../testing/fake-terminal.ts";
+import { startAt } from "../testing/fake-terminal.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
 const clock = createRealClock();

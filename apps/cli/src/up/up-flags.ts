@@ -8,7 +8,7 @@ import {
   type ProxyPorts,
   usualPorts,
 } from "@leaderlab/lab/options";
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput, UsageError } from "@leaderlab/options";
 import {
   anyString,
   choice,
@@ -20,7 +20,6 @@ import {
   secondsBetween,
   toggle,
 } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 import { versionFlag } from "../lnd/version-flag.ts";
 import { nodePortsFlag } from "./node-ports-flag.ts";
 

@@ -3,10 +3,11 @@ import { isSetByLab, launchLabWith } from "@leaderlab/lab";
 import { spellFlag } from "@leaderlab/lab/messages";
 import { labDefaults } from "@leaderlab/lab/options";
 import { killAllGroups, ProcessGroup, SpawnError } from "@leaderlab/lnd-cluster/processes";
-import { createRunFolder, removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
-import { readUsage, usageVariable, versionVariable } from "@leaderlab/lnd-sim/versions";
-import { wrapText } from "@leaderlab/options";
-import { InputError, toCommandError } from "../command-line/usage-error.ts";
+import { readUsage, usageVariable } from "@leaderlab/lnd-lightning/usage-files";
+import { versionVariable } from "@leaderlab/lnd-node/release";
+import { createRunFolder, removeRunFolders } from "@leaderlab/lnd-node/run-folder";
+import { InputError, wrapText } from "@leaderlab/options";
+import { toCommandError } from "../command-line/usage-error.ts";
 import type { ChosenVersion } from "../lnd/version-flag.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import {

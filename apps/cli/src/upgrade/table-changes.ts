@@ -1,11 +1,12 @@
-import type { ApiUsage, ApiUse } from "@leaderlab/lnd-sim";
-import { describeRollback, formatRelease } from "@leaderlab/lnd-sim/release";
+import type { ApiUsage, ApiUse } from "@leaderlab/lnd-lightning";
 import {
+  describeRollback,
+  formatRelease,
   isSince,
   type LndRelease,
   type VersionChange,
   versionChanges,
-} from "@leaderlab/lnd-sim/versions";
+} from "@leaderlab/lnd-node/release";
 
 /** A change between the two versions that is not tied to a call. */
 export interface OtherChange {

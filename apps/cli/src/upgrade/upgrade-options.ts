@@ -1,4 +1,5 @@
-import { formatRelease, isSince } from "@leaderlab/lnd-sim/versions";
+import { formatRelease, isSince } from "@leaderlab/lnd-node/release";
+import { UsageError } from "@leaderlab/options";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
   anyString,
@@ -8,7 +9,6 @@ import {
   repeatedFlag,
   toggle,
 } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
 import { type ChosenVersion, versionFlag } from "../lnd/version-flag.ts";
 import { nodePlaceholders, unknownPlaceholder } from "./node-placeholders.ts";
 

@@ -1,5 +1,5 @@
-import type { ApiUsage, ApiUse, MethodUsage } from "@leaderlab/lnd-sim";
-import { isSince, parseLndRelease } from "@leaderlab/lnd-sim/versions";
+import type { ApiUsage, ApiUse, MethodUsage } from "@leaderlab/lnd-lightning";
+import { isSince, parseLndRelease } from "@leaderlab/lnd-node/release";
 import { pluralize } from "@leaderlab/options";
 import type { OtherChange } from "./table-changes.ts";
 import { decideVerdict, type RunSummary, type Verdict } from "./upgrade-verdict.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { MethodUsage } from "@leaderlab/lnd-sim";
+import type { MethodUsage } from "@leaderlab/lnd-lightning";
 import { compareRuns, type VersionRun } from "./upgrade-report.ts";
 
 type Outcome = "succeeded" | "failed" | "notSimulated" | "cancelled";

@@ -1,4 +1,4 @@
-import type { MethodUsage } from "@leaderlab/lnd-sim";
+import type { MethodUsage } from "@leaderlab/lnd-lightning";
 
 /** The outcome of one run, and the calls it made to nodes of that run's version. */
 export interface RunSummary {

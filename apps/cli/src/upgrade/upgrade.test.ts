@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ApiUse } from "@leaderlab/lnd-sim";
-import { parseLndRelease } from "@leaderlab/lnd-sim/versions";
+import type { ApiUse } from "@leaderlab/lnd-lightning";
+import { parseLndRelease } from "@leaderlab/lnd-node/release";
 import { runAt } from "../testing/fake-terminal.ts";
 import { listOtherChanges, withMethodChanges } from "./table-changes.ts";
 import { compareRuns, renderUpgrade } from "./upgrade-report.ts";

@@ -1,10 +1,6 @@
 /** Turns the lab's invoices, payments and deposits into the rows of the Develop view's lists. */
-import type {
-  MissedEvent,
-  NetworkInvoice,
-  NetworkPayment,
-  NetworkStatus,
-} from "@leaderlab/lnd-sim";
+import type { MissedEvent } from "@leaderlab/lnd-lightning";
+import type { NetworkInvoice, NetworkPayment, NetworkStatus } from "@leaderlab/lnd-sim";
 import { pluralize } from "@leaderlab/options";
 import { explainNoRoute } from "./explain-no-route.ts";
 import { describeFailure, describeFee, formatElapsed, quoteMemo } from "./format.ts";

@@ -1,10 +1,10 @@
 import {
   eventPatternSchema,
   expectationSchema,
-  readYaml,
   scenarioSchema,
-  spanSchema,
 } from "@leaderlab/experiments/scenarios";
+import { readYaml } from "@leaderlab/lnd-cluster/formats";
+import { spanSchema } from "@leaderlab/lnd-cluster/time";
 import { lndStates } from "@leaderlab/lnd-timing";
 import * as z from "zod";
 import { type Topic, topics } from "../course/curriculum.ts";

@@ -1,5 +1,5 @@
-import { readLeaderSettings } from "@leaderlab/lnd-cluster/memory";
-import { classifyTables } from "@leaderlab/lnd-sim/release";
+import { readLeaderSettings } from "@leaderlab/lnd-node";
+import { classifyTables } from "@leaderlab/lnd-node/release";
 import {
   defaultProbe,
   explainBadCheck,

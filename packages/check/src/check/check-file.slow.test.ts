@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
-import { probeContract, proxyContract } from "../contracts/index.ts";
-import { startHeldLab } from "../lab.ts";
+import { probeContract } from "../contracts/probe-contract.ts";
+import { proxyContract } from "../contracts/proxy-contract.ts";
+import { startHeldLab } from "../harness/lab/held-lab.ts";
 import { outcomeOf } from "../model/check-report.ts";
 import { kubernetesTimings } from "../model/deployment/probe.ts";
 import { assertRows } from "../testing/assert-rows.ts";

@@ -8,7 +8,7 @@ import { generateHaproxy } from "../formats/proxies/haproxy/generate-haproxy.ts"
 import { readYaml } from "../model/files/yaml-document.ts";
 import { itemsAt, toPlainValue } from "../model/files/yaml-node.ts";
 import { overallOutcome } from "../report/conclusion.ts";
-import { formatReports } from "../report/index.ts";
+import { formatReports } from "../report/format-reports.ts";
 import { checkFolder, writeFolder } from "../testing/check-folder.ts";
 import { applyTextEdits } from "../testing/sound-clusters.ts";
 import { checkPaths } from "./project/check-paths.ts";

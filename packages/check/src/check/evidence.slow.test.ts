@@ -2,9 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
-import { probeContract, proxyContract } from "../contracts/index.ts";
+import { probeContract } from "../contracts/probe-contract.ts";
+import { proxyContract } from "../contracts/proxy-contract.ts";
 import { outcomeOf } from "../model/check-report.ts";
-import { conclusionOf, formatReports, overallOutcome, reportFormats } from "../report/index.ts";
+import { conclusionOf, overallOutcome } from "../report/conclusion.ts";
+import { formatReports, reportFormats } from "../report/format-reports.ts";
 import { checkSources } from "../testing/check-sources.ts";
 import { proposeFixes } from "./fix/fix-file.ts";
 import { checkFile } from "./project/check-paths.ts";

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRealClock, createSeededRandom } from "@leaderlab/clock";
 import type { SourceText } from "../model/files/source-text.ts";
-import { formatReports, overallOutcome } from "../report/index.ts";
+import { overallOutcome } from "../report/conclusion.ts";
+import { formatReports } from "../report/format-reports.ts";
 import { checkSources } from "../testing/check-sources.ts";
 import {
   clusterFlags,

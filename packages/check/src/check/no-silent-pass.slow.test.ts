@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { overallOutcome } from "../report/conclusion.ts";
-import { formatReports } from "../report/index.ts";
+import { formatReports } from "../report/format-reports.ts";
 import { checkFolder, writeFolder } from "../testing/check-folder.ts";
 import { guardedManifest } from "../testing/guarded-clusters.ts";
 import { soundManifest } from "../testing/sound-clusters.ts";

@@ -1,7 +1,7 @@
 import { rm } from "node:fs/promises";
 import type { Clock, Random } from "@leaderlab/clock";
 import { requirePosix } from "@leaderlab/files/system";
-import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
+import { createRunFolder } from "@leaderlab/lnd-node/run-folder";
 import pLimit from "p-limit";
 import { type ProxyEngineName, proxyEngines } from "../formats/proxies/proxy-formats.ts";
 import { findOutsideAccess } from "../harness/proxies/find-outside-access.ts";

@@ -1,4 +1,4 @@
-import { probeOverTime } from "../harness/over-time/index.ts";
+import { probeOverTime } from "../harness/over-time/probe-over-time.ts";
 import type { ScenarioVerdict, TruthTable } from "../model/check-report.ts";
 import type { Probe, ProbedContainer } from "../model/deployment/probe.ts";
 import type { Notice } from "../model/finding.ts";

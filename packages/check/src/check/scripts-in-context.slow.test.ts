@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRealClock, createSystemRandom } from "@leaderlab/clock";
 import { outcomeOf } from "../model/check-report.ts";
-import { formatReports, overallOutcome } from "../report/index.ts";
+import { overallOutcome } from "../report/conclusion.ts";
+import { formatReports } from "../report/format-reports.ts";
 import { checkSources } from "../testing/check-sources.ts";
 import { checkFile } from "./project/check-paths.ts";
 

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import { applyPatch } from "diff";
 import type { CheckReport } from "../model/check-report.ts";
-import { formatReports, reportFormats } from "../report/index.ts";
+import { formatReports, reportFormats } from "../report/format-reports.ts";
 import { checkCommand } from "./check-command.ts";
 import { checkUrl } from "./check-url.ts";
 import { proposeFixes } from "./fix/fix-file.ts";

@@ -1,4 +1,5 @@
-import { type HeldState, lndStates, type TruthTable } from "../model/check-report.ts";
+import { lndStates } from "@leaderlab/lnd-timing";
+import type { HeldState, TruthTable } from "../model/check-report.ts";
 import type { Probe } from "../model/deployment/probe.ts";
 import type { Finding } from "../model/finding.ts";
 import { checkDurations, sleepsTooLong } from "../rules/probe/sleeps-too-long.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { generateDefaults } from "../formats/generate/generate-options.ts";
 import { generators } from "../formats/generate/generators.ts";
-import { formatReports } from "../report/index.ts";
+import { formatReports } from "../report/format-reports.ts";
 import { checkFolder } from "../testing/check-folder.ts";
 import { withoutRunProxies } from "./unrun-proxies.ts";
 

@@ -3,7 +3,7 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { checkOptions, is, type OptionTable, type WithDurations } from "@leaderlab/options";
 import { checkSettingTable, validateSettings } from "../check/check-settings.ts";
 import { type CheckSettings, checkCommand, checkUrl } from "../check/index.ts";
-import { timeScenarios } from "../harness/over-time/index.ts";
+import { timeScenarios } from "../harness/over-time/time-scenarios.ts";
 import type { RunLncli } from "../harness/run/run-settings.ts";
 import { type CheckContract, type CheckReport, heldStates } from "../model/check-report.ts";
 import { getExpectedResult } from "../model/deployment/expectations.ts";

@@ -5,7 +5,6 @@ import type { HeldState } from "./held-state.ts";
 import type { Requirement } from "./requirement.ts";
 import type { Route } from "./route/route.ts";
 
-export { lndStates, type TrafficContract } from "@leaderlab/lnd-timing";
 export { type HeldState, heldStates } from "./held-state.ts";
 
 /**

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { type CheckReport, outageMeasure, type ScenarioVerdict } from "../model/check-report.ts";
 import type { Finding } from "../model/finding.ts";
 import { onLine } from "../testing/source-ranges.ts";
-import { formatReports } from "./index.ts";
+import { formatReports } from "./format-reports.ts";
 import { formatMeasure } from "./report-case.ts";
 import type { ReportContext } from "./report-format.ts";
 

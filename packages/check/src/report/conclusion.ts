@@ -1,4 +1,4 @@
-import { pluralize, program, quoteForShell } from "@leaderlab/options";
+import { pluralize, program, quoteForShell, visibleText } from "@leaderlab/options";
 import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import {
   type CheckOutcome,
@@ -11,7 +11,7 @@ import {
 import type { Finding } from "../model/finding.ts";
 import { formatList } from "../model/format.ts";
 import { isTimed } from "../model/requirement.ts";
-import { shortText, visibleText } from "./short-text.ts";
+import { shortText } from "./short-text.ts";
 import { listSilenced } from "./silenced.ts";
 import type { Style } from "./style.ts";
 import { describeTraffic } from "./traffic.ts";

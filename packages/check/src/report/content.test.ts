@@ -6,7 +6,8 @@ import { formatDuration } from "../model/format.ts";
 import { ruleTable } from "../rules/rule-table.ts";
 import { brokenReport, goodReport } from "../testing/sample-reports.ts";
 import { conclusionOf } from "./conclusion.ts";
-import { casesOf, formatReports } from "./index.ts";
+import { formatReports } from "./format-reports.ts";
+import { casesOf } from "./report-case.ts";
 
 const { target, probes, findings, notices, tables, scenarios } = brokenReport;
 const [fixable, unfixable, warning] = [

@@ -1,4 +1,4 @@
-import { groupBy, pluralize } from "@leaderlab/options";
+import { groupBy, pluralize, visibleText } from "@leaderlab/options";
 import {
   type CheckReport,
   failsCheck,
@@ -16,7 +16,7 @@ import { quotesFinding, type Requirement } from "../model/requirement.ts";
 import { isInContainer } from "../model/subject.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
 import { formatAmount, formatMeasure, isWithinLimit } from "./report-case.ts";
-import { shortText, visibleText } from "./short-text.ts";
+import { shortText } from "./short-text.ts";
 
 /** A failure that the runs showed, in a few words. */
 export interface Effect {

@@ -1,9 +1,8 @@
-import { displayWidth } from "@leaderlab/options";
+import { displayWidth, visibleText } from "@leaderlab/options";
 import type { Finding } from "../model/finding.ts";
 import { formatPosition } from "../model/format.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
 import type { ReportContext } from "./report-format.ts";
-import { visibleText } from "./short-text.ts";
 import { getExcerpt } from "./source-excerpt.ts";
 import type { Style } from "./style.ts";
 

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { stripVTControlCharacters } from "node:util";
+import { visibleText } from "@leaderlab/options";
 import fc from "fast-check";
 import type { Log } from "sarif";
 import { Parser } from "tap-parser";
@@ -9,8 +10,8 @@ import { validateXML } from "xmllint-wasm";
 import type { CheckReport } from "../model/check-report.ts";
 import { hostileReports } from "../testing/hostile-reports.ts";
 import { brokenReport, goodReport, sampleSource } from "../testing/sample-reports.ts";
-import { casesOf, formatReports, reportFormats } from "./index.ts";
-import { visibleText } from "./short-text.ts";
+import { formatReports, reportFormats } from "./format-reports.ts";
+import { casesOf } from "./report-case.ts";
 
 const both = [brokenReport, goodReport];
 const sourceOf = (file: string) => (file === "deploy/lnd.yaml" ? sampleSource : undefined);

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { CheckReport, ScenarioVerdict, TruthTable } from "../model/check-report.ts";
 import type { Finding } from "../model/finding.ts";
 import { onLine } from "../testing/source-ranges.ts";
-import { formatReports } from "./index.ts";
+import { formatReports } from "./format-reports.ts";
 
 function annotate(...parts: readonly Partial<CheckReport>[]): readonly string[] {
   const reports = parts.map(

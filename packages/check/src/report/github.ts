@@ -1,11 +1,10 @@
-import { groupBy, pluralize } from "@leaderlab/options";
+import { groupBy, pluralize, visibleText } from "@leaderlab/options";
 import { type CheckReport, isFailure, type ScenarioVerdict } from "../model/check-report.ts";
 import { isInContainer, isInWorkloadOf } from "../model/subject.ts";
 import { conclusionOf, shortConclusionOf } from "./conclusion.ts";
 import { joinEffects, listEffects } from "./effects.ts";
 import { listRatedCases, listRunCases, type RatedCase } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
-import { visibleText } from "./short-text.ts";
 
 /**
  * Formats reports as GitHub Actions annotations, one for each mistake, followed by one log line per

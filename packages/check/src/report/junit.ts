@@ -1,7 +1,7 @@
+import { visibleLines, visibleText } from "@leaderlab/options";
 import { escaped } from "./markup.ts";
 import { casesOf, type ReportCase } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
-import { visibleLines, visibleText } from "./short-text.ts";
 
 /** Formats reports as JUnit XML, with one suite per target. Notices become skipped tests, and problems errors. */
 export const formatJunit: ReportFormat = (reports) =>

@@ -1,15 +1,17 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { visibleText } from "@leaderlab/options";
 import type { CheckReport, ProbeRun, ScenarioVerdict } from "../model/check-report.ts";
 import { kubernetesTimings } from "../model/deployment/probe.ts";
 import type { Finding } from "../model/finding.ts";
 import { combineRuns, formatAction, formatExitCodes } from "../model/format.ts";
-import { ruleTable } from "../rules/index.ts";
+import { ruleTable } from "../rules/rule-table.ts";
 import { assertRows } from "../testing/assert-rows.ts";
 import { onLine } from "../testing/source-ranges.ts";
 import { conclusionOf, overallOutcome } from "./conclusion.ts";
-import { casesOf, formatReports, type ReportFormatName } from "./index.ts";
-import { shortText, visibleText } from "./short-text.ts";
+import { formatReports, type ReportFormatName } from "./format-reports.ts";
+import { casesOf } from "./report-case.ts";
+import { shortText } from "./short-text.ts";
 
 const reportOf = (parts: Partial<CheckReport>): CheckReport => ({
   ...{ target: "a.yaml", contract: "serving", probes: [], findings: [], notices: [] },

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CheckReport } from "../model/check-report.ts";
 import { brokenReport } from "../testing/sample-reports.ts";
-import { formatReports, logLines, reportFormats } from "./index.ts";
+import { formatReports, reportFormats } from "./format-reports.ts";
+import { logLines } from "./log-commands.ts";
 
 const said = "::set-output name=a::b\n  ::error::c\n##[add-mask]d ##[error]e";
 

@@ -1,4 +1,4 @@
-import { visibleLines } from "./short-text.ts";
+import { visibleLines } from "@leaderlab/options";
 
 /**
  * How each format escapes `#` and `:`. GitHub's runner treats any log line that starts with `::`,

@@ -1,3 +1,4 @@
+import { visibleText } from "@leaderlab/options";
 import {
   type CheckReport,
   isSkipped,
@@ -11,7 +12,6 @@ import { listRemarks } from "./remarks.ts";
 import { formatMeasure, isWithinLimit } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
 import { formatRoute, listMissingParts } from "./route-text.ts";
-import { visibleText } from "./short-text.ts";
 import { describeSilencing, markSilenced } from "./silenced.ts";
 import { stateTable } from "./state-table.ts";
 

@@ -1,4 +1,4 @@
-import { visibleLines, visibleText } from "./short-text.ts";
+import { visibleLines, visibleText } from "@leaderlab/options";
 
 const entities: { readonly [character: string]: string } = {
   "&": "&amp;",

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkFolder } from "../testing/check-folder.ts";
 import { applyTextEdits, soundCompose, soundManifest } from "../testing/sound-clusters.ts";
-import { formatReports } from "./index.ts";
+import { formatReports } from "./format-reports.ts";
 
 const manifest = (version: string, ...flags: string[]) =>
   applyTextEdits(soundManifest, [

@@ -1,9 +1,9 @@
+import { visibleText } from "@leaderlab/options";
 import { type CheckReport, severalReadyMeasure, splitBrainMeasure } from "../model/check-report.ts";
 import { formatSample } from "../model/format.ts";
 import type { Route } from "../model/route/route.ts";
 import { overallOutcome } from "./conclusion.ts";
 import { isWithinLimit } from "./report-case.ts";
-import { visibleText } from "./short-text.ts";
 import { describeClusterRequirements } from "./unchecked.ts";
 
 const newNodeRemark =

@@ -17,7 +17,8 @@ import {
   formatVerdict,
   slowestMs,
 } from "../model/format.ts";
-import { type RuleId, ruleTable } from "../rules/index.ts";
+import type { RuleId } from "../model/rule-id.ts";
+import { ruleTable } from "../rules/rule-table.ts";
 import { formatRoute, listMissingParts } from "./route-text.ts";
 import { describeSilenced } from "./silenced.ts";
 import { describeUnrunProxies } from "./unrun-proxies.ts";

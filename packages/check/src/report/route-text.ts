@@ -1,5 +1,6 @@
+import { visibleText } from "@leaderlab/options";
 import type { Route, RouteLink } from "../model/route/route.ts";
-import { shortText, visibleText } from "./short-text.ts";
+import { shortText } from "./short-text.ts";
 import type { Style } from "./style.ts";
 
 const marks = { sound: "", broken: "✗ ", unknown: "? " } as const;

@@ -1,11 +1,12 @@
+import { visibleText } from "@leaderlab/options";
 import type { Fix, Location, Log, Notification, Region, ReportingDescriptor, Result } from "sarif";
 import { type CheckReport, outcomeOf } from "../model/check-report.ts";
 import type { Finding, Position } from "../model/finding.ts";
-import { type RuleId, ruleTable } from "../rules/index.ts";
+import type { RuleId } from "../model/rule-id.ts";
+import { ruleTable } from "../rules/rule-table.ts";
 import { exitCodes, overallOutcome } from "./conclusion.ts";
 import { casesOf, type ReportCase } from "./report-case.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
-import { visibleText } from "./short-text.ts";
 import { getExcerpt } from "./source-excerpt.ts";
 import { describeUnrunProxies } from "./unrun-proxies.ts";
 

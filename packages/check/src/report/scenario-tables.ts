@@ -1,7 +1,6 @@
-import { displayWidth, formatTable } from "@leaderlab/options";
+import { displayWidth, formatTable, visibleText } from "@leaderlab/options";
 import { type Measure, rateScenario, type ScenarioVerdict } from "../model/check-report.ts";
 import { formatAmount, formatMeasure, isWithinLimit } from "./report-case.ts";
-import { visibleText } from "./short-text.ts";
 import { markSilenced } from "./silenced.ts";
 import type { Style } from "./style.ts";
 

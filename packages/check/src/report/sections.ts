@@ -1,4 +1,4 @@
-import { displayWidth, formatTable, pluralize } from "@leaderlab/options";
+import { displayWidth, formatTable, pluralize, visibleText } from "@leaderlab/options";
 import {
   type CheckReport,
   isSkipped,
@@ -16,7 +16,7 @@ import {
   overallOutcome,
 } from "./conclusion.ts";
 import { routeLines } from "./route-text.ts";
-import { shortText, visibleText } from "./short-text.ts";
+import { shortText } from "./short-text.ts";
 import { describeSilencing } from "./silenced.ts";
 import { stateTable } from "./state-table.ts";
 import type { Style } from "./style.ts";

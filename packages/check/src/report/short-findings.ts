@@ -1,11 +1,10 @@
-import { groupBy } from "@leaderlab/options";
+import { groupBy, visibleText } from "@leaderlab/options";
 import type { CheckReport } from "../model/check-report.ts";
 import { type Finding, isSameFinding } from "../model/finding.ts";
 import { joinEffects, listEffects } from "./effects.ts";
 import { compareSeverity, findingHeadline, locateFinding, renderFinding } from "./finding-text.ts";
 import type { ReportContext } from "./report-format.ts";
 import { formatFirst, toSection } from "./sections.ts";
-import { visibleText } from "./short-text.ts";
 import type { Style } from "./style.ts";
 
 /** Returns the findings of several reports, errors first and without duplicates. */

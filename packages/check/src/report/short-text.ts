@@ -1,7 +1,5 @@
 import { visibleText } from "@leaderlab/options";
 
-export { visibleLines, visibleText } from "@leaderlab/options";
-
 /** Escapes text and truncates it to `maxLength` characters, ending in an ellipsis. */
 export function shortText(text: string, maxLength: number): string {
   const characters = [...visibleText(text)];

@@ -1,9 +1,9 @@
+import { visibleText } from "@leaderlab/options";
 import type { CheckReport } from "../model/check-report.ts";
 import { formatPosition } from "../model/format.ts";
 import { conclusionOf } from "./conclusion.ts";
 import { casesOf, type ReportCase } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
-import { visibleText } from "./short-text.ts";
 
 /** Formats reports as TAP 14, with one subtest per target, one test point per case, and YAML diagnostics. */
 export const formatTap: ReportFormat = (reports) => {

@@ -1,4 +1,4 @@
-import { classifyTables } from "@leaderlab/lnd-sim/release";
+import { classifyTables } from "@leaderlab/lnd-node/release";
 import { describeTables, type TableKind } from "@leaderlab/lnd-timing";
 import type { Facts } from "../facts/establish-facts.ts";
 import { breakLink } from "../facts/route/create-link.ts";

@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { lndStates } from "@leaderlab/lnd-timing";
 import { proposeFixes } from "../check/fix/fix-file.ts";
 import { judgeFile } from "../check/judge-file.ts";
 import { getSharedNodePool } from "../harness/lab/node-pool.ts";
 import { ScriptEvaluation } from "../harness/scripts/script-evaluation.ts";
-import { type HeldState, lndStates } from "../model/check-report.ts";
+import type { HeldState } from "../model/check-report.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import type { RuleId } from "../model/rule-id.ts";
 import { exec, kubernetesCluster, kubernetesNode, probe } from "../testing/advice/deployments.ts";

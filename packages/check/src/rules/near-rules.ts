@@ -1,4 +1,4 @@
-import { nearest } from "../model/files/near-names.ts";
+import { nearest } from "@leaderlab/options";
 import { type RuleId, ruleIds } from "../model/rule-id.ts";
 
 /** Looks up a rule id, ignoring case. Returns undefined if there is no such rule. */

@@ -4,7 +4,7 @@ import { dirname, join, posix } from "node:path";
 import type { TestContext } from "node:test";
 import { type CheckOptions, readSettings } from "../check/check-settings.ts";
 import { overallOutcome } from "../report/conclusion.ts";
-import { formatReports } from "../report/index.ts";
+import { formatReports } from "../report/format-reports.ts";
 import { checkSources } from "./check-sources.ts";
 
 /** Writes files into a new folder that lasts as long as the test, and returns its path. */

@@ -1,5 +1,5 @@
+import type { TrafficContract } from "@leaderlab/lnd-timing";
 import { judgeFile } from "../check/judge-file.ts";
-import type { TrafficContract } from "../model/check-report.ts";
 
 /** Lists the rules that a text breaks, such as `PROXY001 line 3`. */
 export async function listReportedRules(

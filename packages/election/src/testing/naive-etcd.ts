@@ -16,8 +16,6 @@ import type {
 import { NaiveClient } from "./naive-client.ts";
 import { type Change, contains, type NaiveServer, type ReceivedRequest } from "./naive-server.ts";
 
-export { contains, type ReceivedRequest } from "./naive-server.ts";
-
 interface NaiveLease {
   readonly ttlSeconds: number;
   timer: Timer;

@@ -7,7 +7,7 @@
  */
 
 export { type ComparedFact, distanceFromRange, earliestTime } from "./compare-fact.ts";
-export { type Comparison, compareRuns, type Prediction } from "./compare-runs.ts";
+export { compareRuns, type Prediction } from "./compare-runs.ts";
 export {
   describeFirstDifference,
   type FactRow,

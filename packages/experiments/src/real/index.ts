@@ -1,5 +1,4 @@
-export { checkRealScenario, unobservableKinds } from "./check-real-scenario.ts";
-export type { CpuStarvation } from "./cpu-meter.ts";
+export { checkRealScenario } from "./check-real-scenario.ts";
 export { estimateDurationMs } from "./estimate-duration.ts";
 export { findPrograms, type ProgramCommands, type ProgramVersions } from "./find-programs.ts";
 export { RealRunError } from "./real-run-error.ts";

@@ -11,7 +11,7 @@ import {
   nodeFolder,
   type StartNodeOptions,
 } from "@leaderlab/lnd-cluster/runtime";
-import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-sim";
+import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-node";
 import { findFreePort } from "@leaderlab/rpc/ports";
 import { loopback, type RealDeps } from "./real-deps.ts";
 import { RealNode } from "./real-node.ts";

@@ -1,7 +1,7 @@
 import { ignoreTimeout, withTimeout } from "@leaderlab/clock";
 import type { KeyValue } from "@leaderlab/election";
 import type { NodeProcess } from "@leaderlab/lnd-cluster/runtime";
-import type { NodeEvent, NodeExit, WalletState } from "@leaderlab/lnd-sim";
+import type { NodeEvent, NodeExit, WalletState } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
 import { type LaunchOptions, type Program, toFailure } from "./launcher.ts";

@@ -9,7 +9,7 @@ import {
   startClusterOn,
 } from "@leaderlab/lnd-cluster/runtime";
 import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
-import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
+import { createRunFolder } from "@leaderlab/lnd-node/run-folder";
 import { checkOptions } from "@leaderlab/options";
 import { walletStates } from "../scenarios/judge-expectation.ts";
 import type { ScenarioOutcome } from "../scenarios/judge-scenario.ts";

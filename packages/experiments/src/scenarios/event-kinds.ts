@@ -1,6 +1,6 @@
 import { adminActionSchema, nodeCallSchema } from "@leaderlab/lnd-cluster/memory";
 import { type EventBody, invariantNames, windowNames } from "@leaderlab/lnd-cluster/state";
-import type { WalletState } from "@leaderlab/lnd-sim";
+import type { WalletState } from "@leaderlab/lnd-node";
 import { nearest } from "@leaderlab/options";
 import { statusCodes } from "@leaderlab/rpc";
 import type { EventPattern } from "./scenario.ts";

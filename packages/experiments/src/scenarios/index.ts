@@ -6,15 +6,7 @@
  * const scenario = readScenario(text, "outage.yaml");
  */
 
-export {
-  maxScenarioBytes,
-  type NetworkPlan,
-  readNetworkPlan,
-  readYaml,
-  ScenarioError,
-} from "@leaderlab/lnd-cluster/formats";
-export { shortestPeriodMs, spanSchema } from "@leaderlab/lnd-cluster/time";
-export { explainUnsupported, type ScenarioEnvironment } from "./explain-unsupported.ts";
+export { explainUnsupported } from "./explain-unsupported.ts";
 export {
   type ExpectationResult,
   judgeExpectations,

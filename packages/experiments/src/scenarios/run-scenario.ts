@@ -11,7 +11,8 @@ import {
   withLeaderName,
 } from "@leaderlab/lnd-cluster/memory";
 import { awaitEvent, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
-import { clusterName, createChainNetwork } from "@leaderlab/lnd-sim";
+import { createChainNetwork } from "@leaderlab/lnd-lightning";
+import { clusterName } from "@leaderlab/lnd-sim";
 import { explainAdminNoOp, explainNoOp } from "./explain-no-op.ts";
 import { describePattern, judgeExpectations, matches, walletStates } from "./judge-expectation.ts";
 import { judgeScenario, type ScenarioOutcome, StepLog } from "./judge-scenario.ts";

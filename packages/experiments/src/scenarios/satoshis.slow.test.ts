@@ -8,7 +8,8 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { getSeed, getSeeds } from "@leaderlab/clock/testing";
 import { type ClusterOptions, startCluster } from "@leaderlab/lnd-cluster";
 import { type Cluster, networkOf, ScenarioNetwork } from "@leaderlab/lnd-cluster/memory";
-import { clusterName, createChainNetwork } from "@leaderlab/lnd-sim";
+import { createChainNetwork } from "@leaderlab/lnd-lightning";
+import { clusterName } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
 
 const names = [clusterName, "bob", "carol"] as const;

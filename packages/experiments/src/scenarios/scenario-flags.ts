@@ -1,4 +1,4 @@
-import { hasChange, type LndRelease, parseLndRelease } from "@leaderlab/lnd-sim/release";
+import { hasChange, type LndRelease, parseLndRelease } from "@leaderlab/lnd-node/release";
 import { predictionFlags } from "@leaderlab/lnd-timing";
 import { formatLndVersion, type Scenario } from "./scenario.ts";
 

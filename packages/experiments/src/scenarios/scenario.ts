@@ -7,7 +7,7 @@ import {
 } from "@leaderlab/lnd-cluster/memory";
 import { windowNames } from "@leaderlab/lnd-cluster/state";
 import { durationRangeSchema, periodSchema, spanSchema } from "@leaderlab/lnd-cluster/time";
-import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/release";
+import { parseLndRelease, versionChoices } from "@leaderlab/lnd-node/release";
 import * as z from "zod";
 
 const node = z.string().min(1).describe("a node's name: lnd-1, lnd-2 …");

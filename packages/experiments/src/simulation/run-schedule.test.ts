@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startMemoryCluster } from "@leaderlab/lnd-cluster/memory";
-import { ListenError } from "@leaderlab/lnd-sim";
+import { ListenError } from "@leaderlab/lnd-node";
 import { runSchedule, supervise } from "./run-schedule.ts";
 import type { ScheduledFault } from "./scheduled-fault.ts";
 

@@ -1,7 +1,7 @@
 import type { Timer } from "@leaderlab/clock";
 import { type ActiveFault, FaultError, type FaultSpec } from "@leaderlab/lnd-cluster/faults";
 import { type Cluster, type ClusterNode, NodeStateError } from "@leaderlab/lnd-cluster/memory";
-import { ListenError } from "@leaderlab/lnd-sim";
+import { ListenError } from "@leaderlab/lnd-node";
 import { leaderPlaceholder, type ScheduledFault } from "./scheduled-fault.ts";
 
 /** The delay before the supervisor restarts a node that has exited. */

@@ -16,7 +16,7 @@ import {
   type WindowName,
   windowNames,
 } from "@leaderlab/lnd-cluster/state";
-import { createSha256 } from "@leaderlab/lnd-sim/crypto";
+import { createSha256 } from "@leaderlab/lnd-node/crypto";
 import { predictionFlags } from "@leaderlab/lnd-timing";
 import { checkOptions, is, type OptionTable, type WithDurations } from "@leaderlab/options";
 import { findMissingEvidence, type SimulationEvidence } from "./judge-simulation.ts";

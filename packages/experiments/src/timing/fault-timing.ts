@@ -1,5 +1,5 @@
 import { ScenarioError } from "@leaderlab/lnd-cluster/formats";
-import { readLeaderSettings } from "@leaderlab/lnd-sim";
+import { readLeaderSettings } from "@leaderlab/lnd-node";
 import {
   computeTimings,
   type ElectionSettings,

@@ -1,2 +1,2 @@
-export { type ApiServer, type ApiServerOptions, startApiServer } from "./api-server.ts";
-export { type RecordingPage, startRecordingPage } from "./serve-page.ts";
+export { startApiServer } from "./api-server.ts";
+export { startRecordingPage } from "./serve-page.ts";

@@ -1,6 +1,6 @@
 import { basename } from "node:path";
+import { isMacaroon } from "@leaderlab/lnd-node/real-files";
 import type { StoredWallet } from "@leaderlab/lnd-sim";
-import { isMacaroon } from "@leaderlab/lnd-sim/real-files";
 import { trimZeros } from "./inspect-file.ts";
 import { isLabCertificate, isPair } from "./tls-pair.ts";
 

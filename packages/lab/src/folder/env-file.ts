@@ -1,5 +1,5 @@
 import { replaceFile, tryReadText } from "@leaderlab/files";
-import { toNodeVariables } from "@leaderlab/lnd-sim/node-variables";
+import { toNodeVariables } from "@leaderlab/lnd-node/node-variables";
 import { formatEnvLine, needsEnvEscapes } from "@leaderlab/options";
 import type { Spelling } from "../messages/lab-message.ts";
 import { addLabId } from "./lab-id.ts";

@@ -8,7 +8,7 @@ import {
   realPathForWriting,
   replaceFile,
 } from "@leaderlab/files";
-import { cleanAndExpandPath } from "@leaderlab/lnd-sim/clean-path";
+import { cleanAndExpandPath } from "@leaderlab/lnd-node/clean-path";
 import { OptionError } from "../messages/lab-error.ts";
 import { generatedHeader, writeEnvFile } from "./env-file.ts";
 import { checkFolders, checkWritable } from "./folder-problem.ts";

@@ -2,8 +2,8 @@ import { existsSync, lstatSync, readdirSync, rmdirSync, rmSync, statSync } from 
 import { basename, dirname, join } from "node:path";
 import { makeFolder, readFile, replaceFile } from "@leaderlab/files";
 import { walletPassword } from "@leaderlab/lnd-cluster";
+import { isMacaroon, macaroonFiles, OwnFiles } from "@leaderlab/lnd-node/real-files";
 import { clusterName, type LabStore, type StoredWallet } from "@leaderlab/lnd-sim";
-import { isMacaroon, macaroonFiles, OwnFiles } from "@leaderlab/lnd-sim/real-files";
 import { classifyNodeFile, type Origin } from "./classify-node-file.ts";
 import { checkFolders, checkWritable } from "./folder-problem.ts";
 import { inTheWayError, isLink, isPresent, setAside } from "./inspect-file.ts";

@@ -2,7 +2,7 @@ import { EventEmitter, once } from "node:events";
 import { join } from "node:path";
 import type { BitcoindOptions, BitcoindServer } from "@leaderlab/bitcoind";
 import type { Random } from "@leaderlab/clock";
-import type { LightningNetwork } from "@leaderlab/lnd-sim";
+import type { LightningNetwork } from "@leaderlab/lnd-lightning";
 import { type BitcoindInfo, defaultBitcoind } from "../folder/lab-info.ts";
 import { conflict, unavailable } from "../messages/refusals.ts";
 import { createFixedRandom } from "../options/fixed-random.ts";

@@ -1,5 +1,5 @@
 import { toNodeName } from "@leaderlab/lnd-cluster";
-import { formatRelease } from "@leaderlab/lnd-sim/versions";
+import { formatRelease } from "@leaderlab/lnd-node/release";
 import { tryListen } from "@leaderlab/rpc/ports";
 import { getPeerSlot, type LabManifest, type NodeSettings } from "../folder/lab-manifest.ts";
 import { OptionError } from "../messages/lab-error.ts";

@@ -12,14 +12,9 @@ import {
   watchPayments,
 } from "@leaderlab/lnd-cluster";
 import type { HostOptions } from "@leaderlab/lnd-cluster/runtime";
-import {
-  allowsDirectPayments,
-  type CallableNode,
-  clusterName,
-  type LabNetwork,
-  type LightningNetwork,
-  setupCallKey,
-} from "@leaderlab/lnd-sim";
+import { allowsDirectPayments, type LightningNetwork } from "@leaderlab/lnd-lightning";
+import { setupCallKey } from "@leaderlab/lnd-node";
+import { type CallableNode, clusterName, type LabNetwork } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
 import { toGrpcHost } from "@leaderlab/rpc";
 import { SecretMasker } from "@leaderlab/secrets";

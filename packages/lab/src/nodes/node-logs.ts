@@ -1,12 +1,8 @@
 import { join } from "node:path";
 import type { Clock } from "@leaderlab/clock";
-import {
-  createTextLog,
-  type EndedCall,
-  keysendOffText,
-  type Log,
-  type NodeMonitor,
-} from "@leaderlab/lnd-sim";
+import { keysendOffText } from "@leaderlab/lnd-lightning";
+import { createTextLog, type Log } from "@leaderlab/lnd-node";
+import type { EndedCall, NodeMonitor } from "@leaderlab/lnd-sim";
 import { program, quoteForShell, visibleText } from "@leaderlab/options";
 import type { Spelling } from "../messages/lab-message.ts";
 import { LogFile } from "./log-file.ts";

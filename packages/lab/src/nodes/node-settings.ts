@@ -1,5 +1,5 @@
+import { parseLndRelease, versionChoices } from "@leaderlab/lnd-node/release";
 import { clusterName } from "@leaderlab/lnd-sim";
-import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/versions";
 import { quoteInput } from "@leaderlab/options";
 import type { NodeSettings } from "../folder/lab-manifest.ts";
 import { invalid } from "../messages/refusals.ts";

@@ -1,5 +1,5 @@
 import { hkdfSync } from "node:crypto";
-import type { HostEnvironment } from "@leaderlab/lnd-sim";
+import type { HostEnvironment } from "@leaderlab/lnd-node";
 
 /**
  * Derives the secrets of `owner`, such as a peer, from a lab's seed. Returns undefined without a seed.

@@ -1,7 +1,3 @@
-/**
- * A lab's options and their validation, without the code that runs a lab.
- * @module
- */
 export { parseEtcdEndpoint, parseEtcdUser } from "./etcd-endpoint.ts";
 export { defaultTtlSeconds, labDefaults, usualPorts } from "./lab-defaults.ts";
 export {

@@ -1,6 +1,6 @@
 import type { EtcdEndpoint } from "@leaderlab/lnd-cluster";
 import type { NetworkPlan } from "@leaderlab/lnd-cluster/formats";
-import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/release";
+import { parseLndRelease, versionChoices } from "@leaderlab/lnd-node/release";
 import { quoteInput } from "@leaderlab/options";
 import { defaultBitcoind } from "../folder/lab-info.ts";
 import { readLabDir } from "../folder/lab-paths.ts";

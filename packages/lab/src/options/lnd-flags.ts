@@ -1,4 +1,4 @@
-import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-sim";
+import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-node";
 import { maskMessage } from "@leaderlab/options";
 import { OptionError } from "../messages/lab-error.ts";
 import type { LabSettings } from "./lab-settings.ts";

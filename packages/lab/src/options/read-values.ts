@@ -1,11 +1,8 @@
 /** Parses the options that are text in a notation of their own. Each function throws an OptionError. */
 
 import { isIP } from "node:net";
-import {
-  type ChannelOrder,
-  maxFolderBytes,
-  parseChannelOrder,
-} from "@leaderlab/lnd-sim/network-options";
+import { maxFolderBytes } from "@leaderlab/lnd-node/folder-limits";
+import { type ChannelOrder, parseChannelOrder } from "@leaderlab/lnd-sim/network-options";
 import { quoteInput } from "@leaderlab/options";
 import { OptionError } from "../messages/lab-error.ts";
 import { loopback, peerNamePattern } from "./lab-options.ts";

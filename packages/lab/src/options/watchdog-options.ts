@@ -1,4 +1,4 @@
-import { allowsHandover, handoverRule, minWatchdogTtlSeconds } from "@leaderlab/lnd-cluster";
+import { allowsHandover, handoverRule, minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
 import { OptionError } from "../messages/lab-error.ts";
 import { defaultTtlSeconds } from "./lab-defaults.ts";
 import type { LabOptions } from "./lab-options.ts";

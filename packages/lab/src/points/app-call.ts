@@ -1,9 +1,5 @@
-import {
-  type CallHook,
-  isShutdownStatus,
-  readStateUpdates,
-  type StateUpdate,
-} from "@leaderlab/lnd-sim";
+import { isShutdownStatus, readStateUpdates, type StateUpdate } from "@leaderlab/lnd-lightning";
+import type { CallHook } from "@leaderlab/lnd-node";
 import type { Call, MessageOutcome, RpcError } from "@leaderlab/rpc";
 import { isWrite, sendsPayment } from "./point-names.ts";
 import type { TracedCall } from "./traced-call.ts";

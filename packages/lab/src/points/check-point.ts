@@ -1,4 +1,5 @@
-import { getRequiredPermissions, listSimulatedMethods, stateReaders } from "@leaderlab/lnd-sim";
+import { listSimulatedMethods, stateReaders } from "@leaderlab/lnd-lightning";
+import { getRequiredPermissions } from "@leaderlab/lnd-node";
 import { nearest, quoteInput } from "@leaderlab/options";
 import type { MethodDefinition } from "@leaderlab/proto";
 import { invalid } from "../messages/refusals.ts";

@@ -1,6 +1,6 @@
 import { type Clock, nextTurn, withTimeout } from "@leaderlab/clock";
 import type { ClusterNode } from "@leaderlab/lnd-cluster";
-import type { CallHook, StateHub } from "@leaderlab/lnd-sim";
+import type { CallHook, StateHub } from "@leaderlab/lnd-node";
 import type { Call } from "@leaderlab/rpc";
 import type { AppCall, Cut } from "./app-call.ts";
 import type { TracedCall } from "./traced-call.ts";

@@ -1,13 +1,8 @@
 import type { Clock } from "@leaderlab/clock";
 import type { StuckPayment } from "@leaderlab/ledger";
 import { type ClusterNode, findLeader } from "@leaderlab/lnd-cluster";
-import {
-  type CallHook,
-  type Counterparty,
-  clusterName,
-  getRequiredPermissions,
-  lndErrors,
-} from "@leaderlab/lnd-sim";
+import { type CallHook, getRequiredPermissions, lndErrors } from "@leaderlab/lnd-node";
+import { type Counterparty, clusterName } from "@leaderlab/lnd-sim";
 import type { Call } from "@leaderlab/rpc";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 import { takesCalls } from "../nodes/takes-calls.ts";

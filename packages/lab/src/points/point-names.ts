@@ -3,7 +3,7 @@
  * happens there, so it does not depend on how often the app polls, or on the order of unrelated calls.
  */
 
-import { getRequiredPermissions } from "@leaderlab/lnd-sim";
+import { getRequiredPermissions } from "@leaderlab/lnd-node";
 import { quoteInput } from "@leaderlab/options";
 import type { MethodDefinition } from "@leaderlab/proto";
 import { statusCodes } from "@leaderlab/rpc";

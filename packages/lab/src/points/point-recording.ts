@@ -1,4 +1,4 @@
-import type { NodeActivity, StateUpdate } from "@leaderlab/lnd-sim";
+import type { NodeActivity, StateUpdate } from "@leaderlab/lnd-lightning";
 
 /** The most points that one recording holds. */
 export const maxPoints = 1000;

@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import { listPostgresDatabases } from "@leaderlab/lnd-sim";
+import { listPostgresDatabases } from "@leaderlab/lnd-node";
 import { OptionError } from "../messages/lab-error.ts";
 import type { DatabaseSettings } from "../options/database-options.ts";
 

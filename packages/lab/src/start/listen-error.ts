@@ -1,4 +1,4 @@
-import { ListenError } from "@leaderlab/lnd-sim";
+import { ListenError } from "@leaderlab/lnd-node";
 import type { LabMessage } from "../messages/lab-message.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
 

@@ -2,13 +2,11 @@ import { join } from "node:path";
 import { type Clock, ignoreTimeout, withTimeout } from "@leaderlab/clock";
 import { type Cluster, startCluster, toNodeName } from "@leaderlab/lnd-cluster";
 import {
-  clusterName,
   createChainNetwork,
   createFolderNetwork,
-  isLabRefusal,
-  type LabNetwork,
   type LightningNetwork,
-} from "@leaderlab/lnd-sim";
+} from "@leaderlab/lnd-lightning";
+import { clusterName, isLabRefusal, type LabNetwork } from "@leaderlab/lnd-sim";
 import { OptionError } from "../messages/lab-error.ts";
 import type { Spelling } from "../messages/lab-message.ts";
 import { LabBitcoind } from "../nodes/lab-bitcoind.ts";

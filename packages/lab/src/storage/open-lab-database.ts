@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import type { Clock, Random } from "@leaderlab/clock";
-import { DatabaseError, LabStore } from "@leaderlab/lnd-sim";
+import { DatabaseError } from "@leaderlab/lnd-node";
+import { LabStore } from "@leaderlab/lnd-sim";
 import { toFolderError } from "../folder/folder-problem.ts";
 import type { LabFolder } from "../folder/lab-folder.ts";
 import { type LabManifest, readManifest, readManifestRecord } from "../folder/lab-manifest.ts";

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, before, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
-import { OwnFiles } from "@leaderlab/lnd-sim/real-files";
+import { OwnFiles } from "@leaderlab/lnd-node/real-files";
 import { toFolderError } from "../folder/folder-problem.ts";
 import type { LabOptions } from "../options/lab-options.ts";
 import { startLab } from "../start-lab.ts";

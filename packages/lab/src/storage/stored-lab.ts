@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import type { Clock, Timer } from "@leaderlab/clock";
-import { clusterName, DatabaseError, type LabStore } from "@leaderlab/lnd-sim";
+import { DatabaseError } from "@leaderlab/lnd-node";
+import { clusterName, type LabStore } from "@leaderlab/lnd-sim";
 import { findFileProblem, toFolderError } from "../folder/folder-problem.ts";
 import { LabFolder } from "../folder/lab-folder.ts";
 import type { LabInfo } from "../folder/lab-info.ts";

@@ -1,5 +1,5 @@
 import { type Clock, LinkedAbortController } from "@leaderlab/clock";
-import { allowsDirectPayments } from "@leaderlab/lnd-sim";
+import { allowsDirectPayments } from "@leaderlab/lnd-lightning";
 import { conflict, stopped } from "../messages/refusals.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 import type { LabTraits } from "../points/check-point.ts";

@@ -1,5 +1,6 @@
 import type { Channel } from "@leaderlab/ledger";
-import { clusterName, type MissedEvent } from "@leaderlab/lnd-sim";
+import type { MissedEvent } from "@leaderlab/lnd-lightning";
+import { clusterName } from "@leaderlab/lnd-sim";
 import { isLive } from "../nodes/close-channels.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { listSimulatedMethods } from "@leaderlab/lnd-sim";
-import { lndVersion } from "@leaderlab/lnd-sim/lnd-version";
+import { listSimulatedMethods } from "@leaderlab/lnd-lightning";
+import { lndVersion } from "@leaderlab/lnd-node/lnd-version";
 import { runScripted } from "../testing/scripted-node.ts";
 import { commands } from "./index.ts";
 import { unsupportedCommands } from "./unsupported.ts";

@@ -1,14 +1,14 @@
 import type { Clock } from "@leaderlab/clock";
 import { goReadError } from "@leaderlab/golang";
-import type { Files } from "@leaderlab/lnd-sim";
-import { parseIp } from "@leaderlab/lnd-sim/ip-address";
+import type { Files } from "@leaderlab/lnd-node";
+import { parseIp } from "@leaderlab/lnd-node/ip-address";
 import {
   addCaveat,
   LndError,
   type Macaroon,
   parseMacaroon,
   serialiseMacaroon,
-} from "@leaderlab/lnd-sim/macaroon";
+} from "@leaderlab/lnd-node/macaroon";
 import type { FlagValues } from "./flag.ts";
 import { LncliError, lncliTexts } from "./lncli-texts.ts";
 

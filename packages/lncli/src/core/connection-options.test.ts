@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import { posixOnly } from "@leaderlab/files/testing";
-import { addCaveat, parseMacaroon, serialiseMacaroon } from "@leaderlab/lnd-sim/macaroon";
+import { addCaveat, parseMacaroon, serialiseMacaroon } from "@leaderlab/lnd-node/macaroon";
 import { createCertificate } from "@leaderlab/rpc/certificate";
 import { thisMachine } from "../machine/this-machine.ts";
 import { temporaryFolder } from "../testing/simulated-node.ts";

@@ -1,5 +1,5 @@
 import { goJoinPath, goReadError } from "@leaderlab/golang";
-import { cleanAndExpandPath } from "@leaderlab/lnd-sim/clean-path";
+import { cleanAndExpandPath } from "@leaderlab/lnd-node/clean-path";
 import type { ReadMacaroon } from "./bound-macaroon.ts";
 import type { ConnectionOptions } from "./connection.ts";
 import type { FlagValues } from "./flag.ts";

@@ -1,5 +1,5 @@
 import { goFileError, goReadError } from "@leaderlab/golang";
-import { cleanAndExpandPath } from "@leaderlab/lnd-sim/clean-path";
+import { cleanAndExpandPath } from "@leaderlab/lnd-node/clean-path";
 import type { LncliTerminal } from "./lncli-terminal.ts";
 import { LncliError } from "./lncli-texts.ts";
 

@@ -1,6 +1,6 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import type { Files } from "@leaderlab/lnd-sim";
-import type { LndEnvironment } from "@leaderlab/lnd-sim/environment";
+import type { Files } from "@leaderlab/lnd-node";
+import type { LndEnvironment } from "@leaderlab/lnd-node/environment";
 import type { Connection, ConnectionOptions } from "./connection.ts";
 
 /** The process environment that lncli runs in. */

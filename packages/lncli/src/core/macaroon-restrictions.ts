@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import { parseIp } from "@leaderlab/lnd-sim/ip-address";
+import { parseIp } from "@leaderlab/lnd-node/ip-address";
 import type { FlagValues } from "./flag.ts";
 import { LncliError, lncliTexts } from "./lncli-texts.ts";
 

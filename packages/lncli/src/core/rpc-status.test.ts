@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { lndErrors } from "@leaderlab/lnd-sim";
+import { lndErrors } from "@leaderlab/lnd-node";
 import { RpcError } from "@leaderlab/rpc/client";
 import { LncliError, lncliTexts, lndTexts } from "./lncli-texts.ts";
 import { describeStatus, toExitError, wrapStatus } from "./rpc-status.ts";

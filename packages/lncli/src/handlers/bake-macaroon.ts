@@ -5,7 +5,7 @@ import {
   parseMacaroon,
   rootKeyBytes,
   serialiseMacaroon,
-} from "@leaderlab/lnd-sim/macaroon";
+} from "@leaderlab/lnd-node/macaroon";
 import * as lnd from "@leaderlab/proto/lnd";
 import { parseHex } from "../core/argument.ts";
 import type { CommandContext, CommandHandler } from "../core/command.ts";

@@ -1,4 +1,9 @@
-import { addCaveat, LndError, parseMacaroon, serialiseMacaroon } from "@leaderlab/lnd-sim/macaroon";
+import {
+  addCaveat,
+  LndError,
+  parseMacaroon,
+  serialiseMacaroon,
+} from "@leaderlab/lnd-node/macaroon";
 import type { CommandHandler } from "../core/command.ts";
 import { expandPath, readBytes, writeBytes } from "../core/files.ts";
 import { LncliError, lncliTexts } from "../core/lncli-texts.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import { parseMacaroon, serialiseMacaroon } from "@leaderlab/lnd-sim/macaroon";
+import { parseMacaroon, serialiseMacaroon } from "@leaderlab/lnd-node/macaroon";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc/client";
 import {

@@ -1,4 +1,4 @@
-import { sha256 } from "@leaderlab/lnd-sim/crypto";
+import { sha256 } from "@leaderlab/lnd-node/crypto";
 import * as lnd from "@leaderlab/proto/lnd";
 import { parseHex, parseInteger } from "../core/argument.ts";
 import type { CommandContext } from "../core/command.ts";

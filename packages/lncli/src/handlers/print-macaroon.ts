@@ -1,4 +1,4 @@
-import { decodeMacaroonId, formatPermission, LndError } from "@leaderlab/lnd-sim/macaroon";
+import { decodeMacaroonId, formatPermission, LndError } from "@leaderlab/lnd-node/macaroon";
 import { parseHex } from "../core/argument.ts";
 import type { CommandContext, CommandHandler } from "../core/command.ts";
 import { expandPath, readBytes } from "../core/files.ts";

@@ -1,4 +1,4 @@
-import { lndBuild } from "@leaderlab/lnd-sim/lnd-version";
+import { lndBuild } from "@leaderlab/lnd-node/lnd-version";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { CommandHandler } from "../core/command.ts";
 import { lncliTexts } from "../core/lncli-texts.ts";

@@ -1,6 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import { goQuote } from "@leaderlab/golang";
-import { labClientKey } from "@leaderlab/lnd-sim/metadata-keys";
+import { labClientKey } from "@leaderlab/lnd-node/metadata-keys";
 import { createRpcClient, RpcError } from "@leaderlab/rpc/client";
 import type { Connection, ConnectionOptions } from "../core/connection.ts";
 import { lncliTexts } from "../core/lncli-texts.ts";

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { runAt, temporaryFolder } from "../testing/index.ts";
+import { runAt } from "../testing/fake-terminal.ts";
+import { temporaryFolder } from "../testing/simulated-node.ts";
 
 test("an oversized certificate or macaroon file is an error", async () => {
   using folder = temporaryFolder();

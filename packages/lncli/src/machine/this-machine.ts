@@ -1,6 +1,6 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { readFile } from "@leaderlab/files";
-import { systemEnvironment } from "@leaderlab/lnd-sim/environment";
+import { systemEnvironment } from "@leaderlab/lnd-node/environment";
 import type { LncliMachine } from "../core/lncli-terminal.ts";
 import { pemCertificates } from "./pem-certificates.ts";
 

@@ -1,8 +1,2 @@
-export {
-  createFakeTerminal,
-  type FakeTerminal,
-  type FakeTerminalOptions,
-  type Outcome,
-  runAt,
-} from "./fake-terminal.ts";
-export { type SimulatedNode, startSimulatedNode, temporaryFolder } from "./simulated-node.ts";
+export { createFakeTerminal, type FakeTerminalOptions, runAt } from "./fake-terminal.ts";
+export { startSimulatedNode, temporaryFolder } from "./simulated-node.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { createSeededRandom } from "@leaderlab/clock";
-import { bakeMacaroon } from "@leaderlab/lnd-sim/macaroon";
+import { bakeMacaroon } from "@leaderlab/lnd-node/macaroon";
 import type { MethodDefinition, MethodTypes } from "@leaderlab/proto";
 import type { Connection, ConnectionOptions } from "../core/connection.ts";
 import type { LncliMachine } from "../core/lncli-terminal.ts";

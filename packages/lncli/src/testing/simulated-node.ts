@@ -2,13 +2,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Clock, createSeededRandom } from "@leaderlab/clock";
-import {
-  type LndNode,
-  parseLndConfig,
-  silentLog,
-  startLndNode,
-  type WalletState,
-} from "@leaderlab/lnd-sim";
+import { type LndNode, parseLndConfig, silentLog, type WalletState } from "@leaderlab/lnd-node";
+import { startLndNode } from "@leaderlab/lnd-sim";
 
 /** Creates a folder that is removed when it is disposed. */
 export function temporaryFolder(): Disposable & { readonly path: string } {

@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import { labClientKey, setupCallKey } from "@leaderlab/lnd-sim";
+import { labClientKey, setupCallKey } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
 import type { RpcClient } from "@leaderlab/rpc/client";

@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import { ListenError } from "@leaderlab/lnd-sim";
+import { ListenError } from "@leaderlab/lnd-node";
 import { defaultProbe, type ProbeSettings } from "@leaderlab/lnd-timing";
 import type { ClusterNode } from "../cluster/cluster-node.ts";
 import { NodeStateError } from "../cluster/node-state-error.ts";

@@ -1,5 +1,5 @@
 import { type Clock, LinkedAbortController } from "@leaderlab/clock";
-import type { WalletState } from "@leaderlab/lnd-sim";
+import type { WalletState } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
 import type { RpcClient } from "@leaderlab/rpc/client";

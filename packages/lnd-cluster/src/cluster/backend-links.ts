@@ -1,5 +1,5 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import { createFaultBoard } from "../faults/index.ts";
+import { createFaultBoard } from "../faults/fault-board.ts";
 import { createLinkShorthand } from "../faults/link-shorthand.ts";
 import { observeWindows } from "../invariants/windows.ts";
 import { LinkRegistry } from "../links/link-registry.ts";

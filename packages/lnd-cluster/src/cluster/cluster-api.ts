@@ -1,5 +1,6 @@
 import type { Clock, Duration } from "@leaderlab/clock";
-import type { Counterparty, LightningNetwork } from "@leaderlab/lnd-sim";
+import type { LightningNetwork } from "@leaderlab/lnd-lightning";
+import type { Counterparty } from "@leaderlab/lnd-sim";
 import type { WithDurations } from "@leaderlab/options";
 import type { ActiveFault, InjectOptions } from "../faults/active-fault.ts";
 import type { FaultInput } from "../faults/fault-table.ts";

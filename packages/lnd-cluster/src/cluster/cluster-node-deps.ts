@@ -1,6 +1,8 @@
 import type { Clock } from "@leaderlab/clock";
-import type { LightningNetwork, LndRelease, NodeMonitor } from "@leaderlab/lnd-sim";
-import type { DatabaseFence } from "@leaderlab/lnd-sim/postgres";
+import type { LightningNetwork } from "@leaderlab/lnd-lightning";
+import type { LndRelease } from "@leaderlab/lnd-node";
+import type { DatabaseFence } from "@leaderlab/lnd-node/postgres";
+import type { NodeMonitor } from "@leaderlab/lnd-sim";
 import type { HistoryLimits } from "@leaderlab/rpc";
 import type { Host } from "../runtimes/cluster-runtime.ts";
 import type { Timeline } from "../timeline/timeline.ts";

@@ -1,15 +1,14 @@
 import {
-  type CallRecorder,
   type CreateCallHook,
   checkOverrides,
-  createCallRecorder,
   type LndConfig,
   type NodeEvent,
   type NodeExit,
   type OverrideChanges,
   type OverrideSettings,
   type WalletState,
-} from "@leaderlab/lnd-sim";
+} from "@leaderlab/lnd-node";
+import { type CallRecorder, createCallRecorder } from "@leaderlab/lnd-sim";
 import { is } from "@leaderlab/options";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import { Handover } from "../runtimes/handover.ts";

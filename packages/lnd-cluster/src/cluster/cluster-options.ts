@@ -1,5 +1,6 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import { type KeyValueStore, nodeOptionTable } from "@leaderlab/lnd-sim";
+import type { KeyValueStore } from "@leaderlab/lnd-node";
+import { nodeOptionTable } from "@leaderlab/lnd-sim";
 import { trafficContracts } from "@leaderlab/lnd-timing";
 import {
   is,

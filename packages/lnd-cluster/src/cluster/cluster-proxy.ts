@@ -1,4 +1,4 @@
-import { getsTraffic } from "@leaderlab/leader-proxy";
+import { getsTraffic } from "@leaderlab/lnd-timing";
 import { toGrpcHost } from "@leaderlab/rpc";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import type { ClusterRuntime } from "../runtimes/cluster-runtime.ts";

@@ -5,8 +5,8 @@ import {
   requireRealNextTick,
 } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { createMemoryStore } from "@leaderlab/lnd-sim";
-import { createRunFolder, removeRunFolder } from "@leaderlab/lnd-sim/run-folder";
+import { createMemoryStore } from "@leaderlab/lnd-node";
+import { createRunFolder, removeRunFolder } from "@leaderlab/lnd-node/run-folder";
 import { checkOptions } from "@leaderlab/options";
 import { startDatabase } from "../database/start-database.ts";
 import { SocketsRuntime } from "../runtimes/sockets/sockets-runtime.ts";

@@ -1,12 +1,6 @@
-import type {
-  CallRecorder,
-  LabCall,
-  LndConfig,
-  LndHistory,
-  OverrideChanges,
-  OverrideSettings,
-} from "@leaderlab/lnd-sim";
-import type { LndRelease } from "@leaderlab/lnd-sim/release";
+import type { LndConfig, OverrideChanges, OverrideSettings } from "@leaderlab/lnd-node";
+import type { LndRelease } from "@leaderlab/lnd-node/release";
+import type { CallRecorder, LabCall, LndHistory } from "@leaderlab/lnd-sim";
 import { toGrpcHost } from "@leaderlab/rpc";
 
 /** The members that a cluster's node has in common with the node that `startLnd` returns. */

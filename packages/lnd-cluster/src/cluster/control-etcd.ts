@@ -2,7 +2,7 @@ import { rmSync } from "node:fs";
 import { createScaledClock, type Random } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import type { ControllableEtcd } from "@leaderlab/etcd-server";
-import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
+import { createRunFolder } from "@leaderlab/lnd-node/run-folder";
 import { SocketsRuntime } from "../runtimes/sockets/sockets-runtime.ts";
 import type { Cluster } from "./cluster-api.ts";
 import { startClusterOn } from "./start-cluster.ts";

@@ -1,4 +1,4 @@
-import type { LndRelease } from "@leaderlab/lnd-sim";
+import type { LndRelease } from "@leaderlab/lnd-node";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 

@@ -7,7 +7,7 @@ import { after, test } from "node:test";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { Ledger } from "@leaderlab/ledger";
-import { createLightningNetwork } from "@leaderlab/lnd-sim";
+import { createLightningNetwork } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
 import { networkOf } from "../lightning/network-of.ts";

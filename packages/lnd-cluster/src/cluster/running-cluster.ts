@@ -1,5 +1,6 @@
 import type { Clock, Duration } from "@leaderlab/clock";
-import { type Counterparty, clusterName, type LightningNetwork } from "@leaderlab/lnd-sim";
+import type { LightningNetwork } from "@leaderlab/lnd-lightning";
+import { type Counterparty, clusterName } from "@leaderlab/lnd-sim";
 import { formatInput, is, type WithDurations, wrongType } from "@leaderlab/options";
 import type { ActiveFault, InjectOptions } from "../faults/active-fault.ts";
 import { createFaultBoard, type FaultBoard } from "../faults/fault-board.ts";

@@ -1,4 +1,4 @@
-import type { OverrideSettings, WalletState } from "@leaderlab/lnd-sim";
+import type { OverrideSettings, WalletState } from "@leaderlab/lnd-node";
 import type { ActiveFault } from "../faults/active-fault.ts";
 import { describeFault, type FaultSpec } from "../faults/fault-table.ts";
 import type { ManagedMember } from "../runtimes/cluster-runtime.ts";

@@ -4,11 +4,10 @@ import type { Etcd } from "@leaderlab/etcd-core";
 import {
   createChainNetwork,
   createLightningNetwork,
-  createMemoryStore,
   type LightningNetwork,
-  type LndRelease,
-} from "@leaderlab/lnd-sim";
-import { DatabaseFence } from "@leaderlab/lnd-sim/postgres";
+} from "@leaderlab/lnd-lightning";
+import { createMemoryStore, type LndRelease } from "@leaderlab/lnd-node";
+import { DatabaseFence } from "@leaderlab/lnd-node/postgres";
 import {
   allowsHandover,
   guardTimes,

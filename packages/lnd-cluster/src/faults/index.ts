@@ -1,18 +1,8 @@
-export type { ActiveFault, InjectOptions } from "./active-fault.ts";
-export { createFaultBoard, type FaultBoard, type FaultChange } from "./fault-board.ts";
+export type { ActiveFault } from "./active-fault.ts";
 export { type FaultField, fieldsOfFault } from "./fault-fields.ts";
-export {
-  type AppliedToxic,
-  FaultError,
-  type FaultKind,
-  type FaultTargets,
-  type RpcFault,
-  type RuntimeKind,
-  type Undo,
-} from "./fault-kind.ts";
+export { type AppliedToxic, FaultError, type RuntimeKind, type Undo } from "./fault-kind.ts";
 export {
   describeFault,
-  type FaultInput,
   type FaultName,
   type FaultSpec,
   faultJsonSchema,
@@ -31,14 +21,4 @@ export {
   type LinkName,
   parseLinkName,
 } from "./link-name.ts";
-export type { ClusterLink, LinkFaultName } from "./link-shorthand.ts";
 export { parseFaultSpec } from "./parse-fault.ts";
-export {
-  type ChunkContent,
-  type Direction,
-  type Judge,
-  type LinkChunk,
-  strictest,
-  type Toxic,
-  type Verdict,
-} from "./toxic.ts";

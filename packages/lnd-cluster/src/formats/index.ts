@@ -1,4 +1,3 @@
-/** The YAML reader, and the description of peers and channels that labs and scenarios share. */
 export { type NetworkPlan, readNetworkPlan } from "./network-file.ts";
 export { channelSchema, peerNameSchema } from "./network-schemas.ts";
 export { maxScenarioBytes, readDocument, readYaml, ScenarioError } from "./read-document.ts";

@@ -1,5 +1,5 @@
 import type { Etcd } from "@leaderlab/etcd-core";
-import type { EtcdConnection } from "@leaderlab/lnd-sim";
+import type { EtcdConnection } from "@leaderlab/lnd-node";
 import type { InvariantName } from "../timeline/invariant-table.ts";
 
 /**

@@ -1,4 +1,5 @@
-import { type CallableNode, setupCallKey } from "@leaderlab/lnd-sim";
+import { setupCallKey } from "@leaderlab/lnd-node";
+import type { CallableNode } from "@leaderlab/lnd-sim";
 import type { RpcClient } from "@leaderlab/rpc/client";
 
 type CallSettings = { readonly metadata: { readonly macaroon: string } };

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { clusterName, createChainNetwork } from "@leaderlab/lnd-sim";
-import { startMemoryCluster } from "../memory.ts";
+import { createChainNetwork } from "@leaderlab/lnd-lightning";
+import { clusterName } from "@leaderlab/lnd-sim";
+import { startMemoryCluster } from "../cluster/start-memory-cluster.ts";
 import { ScenarioNetwork } from "./scenario-network.ts";
 
 const plan = { peers: ["bob"], channels: [{ from: clusterName, to: "bob", capacity: 100_000 }] };

@@ -1,4 +1,5 @@
-import { type CallableNode, clusterName, setupCallKey } from "@leaderlab/lnd-sim";
+import { setupCallKey } from "@leaderlab/lnd-node";
+import { type CallableNode, clusterName } from "@leaderlab/lnd-sim";
 import { lightning, router } from "@leaderlab/proto/lnd";
 import type { Timeline } from "../timeline/timeline.ts";
 

@@ -1,7 +1,7 @@
 import type { Socket } from "node:net";
 import type { Clock, Timer } from "@leaderlab/clock";
 import { resetSocket } from "@leaderlab/leader-proxy/reset-socket";
-import type { Direction } from "../faults/index.ts";
+import type { Direction } from "../faults/toxic.ts";
 import type { ConnectionToxics, LinkToxics } from "./link-toxics.ts";
 
 export interface FlowOptions {

@@ -1,7 +1,3 @@
-export { type Relay, type RelayOptions, startRelay } from "./relay.ts";
+export { type Relay, startRelay } from "./relay.ts";
 export type { Address } from "./relayed-connection.ts";
-export {
-  type StandaloneLink,
-  type StandaloneLinkOptions,
-  startStandaloneLink,
-} from "./standalone-link.ts";
+export { startStandaloneLink } from "./standalone-link.ts";

@@ -1,10 +1,5 @@
-import {
-  type AppliedToxic,
-  FaultError,
-  formatLinkName,
-  isLinkMeant,
-  type Undo,
-} from "../faults/index.ts";
+import { type AppliedToxic, FaultError, type Undo } from "../faults/fault-kind.ts";
+import { formatLinkName, isLinkMeant } from "../faults/link-name.ts";
 import type { Link } from "./link.ts";
 
 /** Every link of a cluster, by name. */

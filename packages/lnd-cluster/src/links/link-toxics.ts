@@ -1,4 +1,5 @@
 import type { Random } from "@leaderlab/clock";
+import type { Undo } from "../faults/fault-kind.ts";
 import {
   type ChunkContent,
   type Direction,
@@ -6,9 +7,8 @@ import {
   type LinkChunk,
   strictest,
   type Toxic,
-  type Undo,
   type Verdict,
-} from "../faults/index.ts";
+} from "../faults/toxic.ts";
 
 /** A toxic on a link, and the affected direction. */
 export interface DirectedToxic {

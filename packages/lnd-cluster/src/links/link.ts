@@ -1,5 +1,6 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import { FaultError, formatLinkName, type LinkName, type Undo } from "../faults/index.ts";
+import { FaultError, type Undo } from "../faults/fault-kind.ts";
+import { formatLinkName, type LinkName } from "../faults/link-name.ts";
 import { type DirectedToxic, LinkToxics } from "./link-toxics.ts";
 import { type Relay, type RelayOptions, startRelay } from "./relay.ts";
 

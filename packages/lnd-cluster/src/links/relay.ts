@@ -3,7 +3,7 @@ import { createServer, type Server, type Socket } from "node:net";
 import type { Clock, Random } from "@leaderlab/clock";
 import { resetSocket } from "@leaderlab/leader-proxy/reset-socket";
 import { PortReservations } from "@leaderlab/rpc/ports";
-import { FaultError, type Undo } from "../faults/index.ts";
+import { FaultError, type Undo } from "../faults/fault-kind.ts";
 import { type DirectedToxic, LinkToxics } from "./link-toxics.ts";
 import { type Address, RelayedConnection } from "./relayed-connection.ts";
 

@@ -1,7 +1,7 @@
 import { connect, type Socket } from "node:net";
 import type { Clock, Random } from "@leaderlab/clock";
 import { resetSocket } from "@leaderlab/leader-proxy/reset-socket";
-import type { Direction } from "../faults/index.ts";
+import type { Direction } from "../faults/toxic.ts";
 import { Flow } from "./flow.ts";
 import { GrpcFilter } from "./http2/grpc-filter.ts";
 import { ConnectionToxics, type LinkToxics } from "./link-toxics.ts";

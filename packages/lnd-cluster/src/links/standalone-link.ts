@@ -2,15 +2,11 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import type { AddressInfo } from "node:net";
 import type { Clock, Random } from "@leaderlab/clock";
 import { parseJson } from "@leaderlab/options";
-import {
-  createFaultBoard,
-  describeFault,
-  type FaultBoard,
-  FaultError,
-  type FaultTargets,
-  type LinkName,
-  parseFaultSpec,
-} from "../faults/index.ts";
+import { createFaultBoard, type FaultBoard } from "../faults/fault-board.ts";
+import { FaultError, type FaultTargets } from "../faults/fault-kind.ts";
+import { describeFault } from "../faults/fault-table.ts";
+import type { LinkName } from "../faults/link-name.ts";
+import { parseFaultSpec } from "../faults/parse-fault.ts";
 import { isFromForeignSite } from "./foreign-site.ts";
 import { Link } from "./link.ts";
 import { LinkRegistry } from "./link-registry.ts";

@@ -1,7 +1,8 @@
 import type { Clock, HostClock } from "@leaderlab/clock";
 import type { EtcdClient, WatchEvent } from "@leaderlab/election";
 import type { Etcd } from "@leaderlab/etcd-core";
-import type { HostEnvironment, KeyValueStore, LndConfig, NodeMonitor } from "@leaderlab/lnd-sim";
+import type { HostEnvironment, KeyValueStore, LndConfig } from "@leaderlab/lnd-node";
+import type { NodeMonitor } from "@leaderlab/lnd-sim";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import type { AppliedToxic, RpcFault, Undo } from "../faults/fault-kind.ts";
 import type { TimeControl } from "../time/time-control.ts";

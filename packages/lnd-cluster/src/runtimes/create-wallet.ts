@@ -1,5 +1,5 @@
-import { setupCallKey } from "@leaderlab/lnd-sim";
-import { discardedSeedKey } from "@leaderlab/lnd-sim/metadata-keys";
+import { setupCallKey } from "@leaderlab/lnd-node";
+import { discardedSeedKey } from "@leaderlab/lnd-node/metadata-keys";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { RpcClient } from "@leaderlab/rpc/client";
 

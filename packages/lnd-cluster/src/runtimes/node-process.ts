@@ -1,16 +1,15 @@
 import { abortable, type Clock, type HostClock, untilResumed } from "@leaderlab/clock";
 import {
   type HostEnvironment,
-  type HostedNodeParts,
   type LndConfig,
   type LndNode,
   type Log,
   type NodeEvent,
   type NodeExit,
   silentLog,
-  startHostedNode,
-} from "@leaderlab/lnd-sim";
-import type { DatabaseFence } from "@leaderlab/lnd-sim/postgres";
+} from "@leaderlab/lnd-node";
+import type { DatabaseFence } from "@leaderlab/lnd-node/postgres";
+import { type HostedNodeParts, startHostedNode } from "@leaderlab/lnd-sim";
 import type { Handover } from "./handover.ts";
 import { type GuardedProcess, Watchdog } from "./watchdog.ts";
 import type { EtcdAccess } from "./watchdog-member.ts";

@@ -1,4 +1,5 @@
-import type { Direction, RpcFault, Toxic, Undo } from "../faults/index.ts";
+import type { RpcFault, Undo } from "../faults/fault-kind.ts";
+import type { Direction, Toxic } from "../faults/toxic.ts";
 
 /** Dedicated etcd endpoints for one external program, so that faults can target it alone. */
 export interface ProgramLink {

@@ -1,4 +1,5 @@
-import type { LeaderTracker, TrackerTimings, TrafficContract } from "@leaderlab/leader-proxy";
+import type { LeaderTracker, TrackerTimings } from "@leaderlab/leader-proxy";
+import type { TrafficContract } from "@leaderlab/lnd-timing";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import type { EtcdEndpoint } from "./node-flags.ts";
 

@@ -1,5 +1,5 @@
 import type { Etcd, Outbox, WatchResponse } from "@leaderlab/etcd-core";
-import type { EtcdConnection } from "@leaderlab/lnd-sim";
+import type { EtcdConnection } from "@leaderlab/lnd-node";
 import type { PlantedBug } from "../invariants/planted-bug.ts";
 
 const prefix = "cluster-leader/";

@@ -1,5 +1,5 @@
 import type { StatusCode } from "@leaderlab/election";
-import type { OverrideSettings, WalletState } from "@leaderlab/lnd-sim";
+import type { OverrideSettings, WalletState } from "@leaderlab/lnd-node";
 import type { FaultSpec } from "../faults/fault-table.ts";
 import type { InvariantName } from "./invariant-table.ts";
 import type { LedgerTimelineEvent } from "./state/ledger-events.ts";

@@ -1,4 +1,4 @@
-import type { LeaderCheckOutcome } from "@leaderlab/lnd-sim";
+import type { LeaderCheckOutcome } from "@leaderlab/lnd-node";
 
 /*
  * The records of a run's trace. Times are milliseconds on the timeline, `owner` is a node or one of

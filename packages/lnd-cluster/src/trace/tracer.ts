@@ -1,6 +1,6 @@
 import type { Clock, HostClock } from "@leaderlab/clock";
 import type { Operation, PeerMessage } from "@leaderlab/etcd-member";
-import type { LeaderCheckEvent } from "@leaderlab/lnd-sim";
+import type { LeaderCheckEvent } from "@leaderlab/lnd-node";
 import { ConnectionTracer } from "./connection-tracer.ts";
 import { LeaseTracer } from "./lease-tracer.ts";
 import { LogTracer } from "./log-tracer.ts";

@@ -2,8 +2,6 @@ import { systemEnvironment } from "./environment.ts";
 import type { LndEnvironment } from "./lnd-environment.ts";
 import { type LndConfigOutcome, loadLndConfig } from "./load-lnd-config.ts";
 
-export type { AcceptedConfig, ConfigExit, LndConfigOutcome } from "./load-lnd-config.ts";
-
 /**
  * Parses lnd's command line (without the program name) and the lnd.conf that it refers to. Like
  * `loadLndConfig`, but `environment` defaults to the current process.

@@ -11,8 +11,6 @@ import { seedErrors } from "./seed-errors.ts";
 import { signerErrors } from "./signer-errors.ts";
 import { versionErrors } from "./version-errors.ts";
 
-export type { LndErrorCode } from "./error-definition.ts";
-
 export { macaroonReasons } from "./macaroon-errors.ts";
 export { mainErrorText, startupTexts } from "./startup-texts.ts";
 

@@ -1,3 +1,3 @@
 export { openFileStore } from "../db/file-store.ts";
 export { assertHas } from "./assert-has.ts";
-export { MemoryNode, type MemoryNodeOptions, Responses } from "./memory-node.ts";
+export { MemoryNode, type MemoryNodeOptions } from "./memory-node.ts";

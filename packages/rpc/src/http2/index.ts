@@ -1,10 +1,3 @@
-/**
- * HTTP/2 framing and HPACK decoding, for proxies that inspect or rewrite traffic.
- *
- * @example
- * const { type, stream, length } = readFrameHead(bytes, 0);
- * @module
- */
 export { headerBlockPart, withoutPadding } from "./frame-reader.ts";
 export {
   defaultFrameBytes,
@@ -16,4 +9,4 @@ export {
   readFrameHead,
   uint32,
 } from "./frames.ts";
-export { type HeaderList, type HpackBounds, HpackDecoder, HpackError } from "./hpack-decoder.ts";
+export { HpackDecoder } from "./hpack-decoder.ts";

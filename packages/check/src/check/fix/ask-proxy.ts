@@ -2,7 +2,7 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { Clock } from "@leaderlab/clock";
 import { requirePosix, UnsupportedPlatformError } from "@leaderlab/files/system";
-import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
+import { createRunFolder } from "@leaderlab/lnd-node/run-folder";
 import { createCertificate } from "@leaderlab/rpc/certificate";
 import { findFreePort } from "@leaderlab/rpc/ports";
 import { detectFileKind } from "../../formats/file-kinds.ts";

@@ -1,8 +1,7 @@
 import { existsSync } from "node:fs";
-import { program, quoteForShell } from "@leaderlab/options";
+import { program, quoteForShell, visibleText } from "@leaderlab/options";
 import { unknownKindMessage } from "../../formats/file-kinds.ts";
 import { type CheckReport, isSkipped } from "../../model/check-report.ts";
-import { visibleText } from "../../report/short-text.ts";
 import { basename, dirname, join } from "./host-path.ts";
 
 /** The role of a file or folder in a Helm chart. */

@@ -1,4 +1,4 @@
-import { leaderSettingFlags } from "@leaderlab/lnd-sim";
+import { leaderSettingFlags } from "@leaderlab/lnd-node";
 import { detectFileKind } from "../../formats/file-kinds.ts";
 import { resolveDeployment } from "../../harness/launch/resolve-deployment.ts";
 import { findLastEntry } from "../../model/deployment/lnd-settings.ts";

@@ -1,7 +1,6 @@
-import { program, quoteForShell } from "@leaderlab/options";
+import { program, quoteForShell, visibleText } from "@leaderlab/options";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { Redactor } from "../../model/secrets/redactor.ts";
-import { visibleText } from "../../report/short-text.ts";
 import type { CheckSettings } from "../check-settings.ts";
 import { resolve } from "./host-path.ts";
 import { planCharts } from "./plan-charts.ts";

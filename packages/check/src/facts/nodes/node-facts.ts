@@ -1,5 +1,5 @@
-import { hasChange, leaderSettingFlags } from "@leaderlab/lnd-sim";
-import { readLeaderSettings } from "@leaderlab/lnd-sim/leader-settings";
+import { hasChange, leaderSettingFlags } from "@leaderlab/lnd-node";
+import { readLeaderSettings } from "@leaderlab/lnd-node/leader-settings";
 import {
   computeTimings,
   defaultProbe,

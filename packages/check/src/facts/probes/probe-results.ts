@@ -1,3 +1,4 @@
+import { lndStates } from "@leaderlab/lnd-timing";
 import { toNodeFlags } from "../../harness/lab/node-flags.ts";
 import { getSharedNodePool } from "../../harness/lab/node-pool.ts";
 import { scriptStartsLnd } from "../../harness/launch/starts-lnd.ts";
@@ -13,7 +14,7 @@ import { findTargetHost, isLocalHost } from "../../harness/scripts/target-host.t
 import { type EvaluatedWait, evaluateWaits } from "../../harness/scripts/waits/evaluate-waits.ts";
 import { findWaits } from "../../harness/scripts/waits/find-waits.ts";
 import { ScriptOutline } from "../../harness/scripts/waits/script-outline.ts";
-import { type HeldState, heldStates, lndStates } from "../../model/check-report.ts";
+import { type HeldState, heldStates } from "../../model/check-report.ts";
 import { mayConfigureTls } from "../../model/deployment/client-tls.ts";
 import { isWrongPort, type PortMismatch } from "../../model/deployment/listening-ports.ts";
 import type { LndSettings } from "../../model/deployment/lnd-settings.ts";

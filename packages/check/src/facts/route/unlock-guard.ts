@@ -1,4 +1,4 @@
-import { lndStates } from "../../model/check-report.ts";
+import { lndStates } from "@leaderlab/lnd-timing";
 
 /** Matches `lncli state` or a request for /v1/state, optionally piped to `jq .state`. */
 const stateQuery = String.raw`(?:\S*lncli\b[^\n;|&()]* state\b|(?:curl|wget)\b[^\n;|&()]*/v1/state\b)(?:[^\n;|&()]|>&)*(?:\| *jq (?:-\w+ )*["']?\.state["']? *)?`;

@@ -1,5 +1,5 @@
+import type { TrafficContract } from "@leaderlab/lnd-timing";
 import { statesWithTraffic } from "@leaderlab/lnd-timing";
-import type { TrafficContract } from "../../model/check-report.ts";
 import { leaderProxyDefaults } from "../proxies/leader-proxy-flags.ts";
 
 /** An lnd node that a generated configuration routes to. */

@@ -1,10 +1,4 @@
 export { allProxyFormats } from "../proxies/proxy-formats.ts";
-export {
-  bitcoinNetworks,
-  type GenerateOptions,
-  generateDefaults,
-  type LeaderProxyAddress,
-  type NamedNode,
-} from "./generate-options.ts";
+export { bitcoinNetworks, type GenerateOptions, generateDefaults } from "./generate-options.ts";
 export { type GeneratorName, generatorNames, generators } from "./generators.ts";
 export { choosePeerListenPort, getPeerPort } from "./peer-port.ts";

@@ -1,5 +1,5 @@
 import { networks } from "@leaderlab/lncli";
-import { createMemoryFiles, type Files } from "@leaderlab/lnd-sim";
+import { createMemoryFiles, type Files } from "@leaderlab/lnd-node";
 import type { SimulatedHost } from "./simulated-host.ts";
 
 const directoryFlag = /^--?(lnddir|datadir|tlscertpath|adminmacaroonpath)\b/;

@@ -5,7 +5,7 @@ import { connect } from "node:net";
 import { after, test } from "node:test";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { ListenError } from "@leaderlab/lnd-sim";
+import { ListenError } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
 import type { HeldState } from "../../model/check-report.ts";

@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { type Clock, createRealClock, createSystemRandom, type Random } from "@leaderlab/clock";
-import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
+import { createRunFolder } from "@leaderlab/lnd-node/run-folder";
 import { checkOptions, is, type OptionTable, type WithDurations } from "@leaderlab/options";
 import { type HeldState, heldStates } from "../../model/check-report.ts";
 import type { HeldNode, HeldNodeSlot, HeldPorts } from "./held-node.ts";

@@ -4,10 +4,10 @@ import {
   parseLndConfig,
   quickKey,
   silentLog,
-  startLndNode,
   thisMachine,
   type WalletState,
-} from "@leaderlab/lnd-sim";
+} from "@leaderlab/lnd-node";
+import { startLndNode } from "@leaderlab/lnd-sim";
 import type { HeldPorts } from "./held-node.ts";
 
 export interface HeldLndOptions {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Clock, Random } from "@leaderlab/clock";
 import { faultKinds, type Undo } from "@leaderlab/lnd-cluster/faults";
 import { type Relay, startRelay } from "@leaderlab/lnd-cluster/links";
-import type { WalletState } from "@leaderlab/lnd-sim";
+import type { WalletState } from "@leaderlab/lnd-node";
 import { lndStates } from "@leaderlab/lnd-timing";
 import { createCertificate } from "@leaderlab/rpc/certificate";
 import type { HeldState } from "../../model/check-report.ts";

@@ -7,7 +7,7 @@ import {
   runLncli,
   withOneSpace,
 } from "@leaderlab/lncli";
-import { createFakeEnvironment, type Files } from "@leaderlab/lnd-sim";
+import { createFakeEnvironment, type Files } from "@leaderlab/lnd-node";
 import { homeDir, type SimulatedHost } from "./simulated-host.ts";
 import type { LncliCallOptions, ProgramResult } from "./simulated-node.ts";
 

@@ -1,5 +1,5 @@
 import { createSeededRandom } from "@leaderlab/clock";
-import type { LndConfig } from "@leaderlab/lnd-sim";
+import type { LndConfig } from "@leaderlab/lnd-node";
 import type { HeldState } from "../../model/check-report.ts";
 import { addOtherNetworks } from "./client-files.ts";
 import { InMemoryNode } from "./in-memory-node.ts";

@@ -14,9 +14,9 @@ import {
   loadLndConfig,
   quickKey,
   silentLog,
-  startHostedNode,
   type WalletState,
-} from "@leaderlab/lnd-sim";
+} from "@leaderlab/lnd-node";
+import { startHostedNode } from "@leaderlab/lnd-sim";
 import type { GatewayHandler, Router } from "@leaderlab/rpc";
 import type { StartRecipe } from "./start-recipes.ts";
 

@@ -1,4 +1,4 @@
-import type { WalletState } from "@leaderlab/lnd-sim";
+import type { WalletState } from "@leaderlab/lnd-node";
 import { lndStates } from "@leaderlab/lnd-timing";
 import type { HeldState } from "../../model/check-report.ts";
 

@@ -1,4 +1,4 @@
-import { createFakeEnvironment, loadLndConfig } from "@leaderlab/lnd-sim";
+import { createFakeEnvironment, loadLndConfig } from "@leaderlab/lnd-node";
 import { isIpAddress } from "../../model/deployment/host.ts";
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
 import type { ConfEntry, ConfigError } from "../../model/deployment/lnd-settings.ts";

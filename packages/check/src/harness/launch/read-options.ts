@@ -1,4 +1,4 @@
-import { lndFlagRows } from "@leaderlab/lnd-sim";
+import { lndFlagRows } from "@leaderlab/lnd-node";
 import { ConfLineError, readConfLines } from "@leaderlab/lnd-timing";
 import type { MountedFile } from "../../model/deployment/launch.ts";
 import type { ConfEntry } from "../../model/deployment/lnd-settings.ts";

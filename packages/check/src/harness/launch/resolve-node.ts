@@ -1,4 +1,4 @@
-import { type LndRelease, leaderSettingFlags, parseLndRelease } from "@leaderlab/lnd-sim";
+import { type LndRelease, leaderSettingFlags, parseLndRelease } from "@leaderlab/lnd-node";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import { hasPlaceholder, hasUnknownOutput } from "../../model/deployment/launch.ts";
 import { listLoopbackPorts } from "../../model/deployment/listening-ports.ts";

@@ -5,7 +5,7 @@ import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { parseMacaroon } from "@leaderlab/lnd-sim/macaroon";
+import { parseMacaroon } from "@leaderlab/lnd-node/macaroon";
 import { WebSocketServer } from "ws";
 import { awaitResponse, type Transport } from "./app-client.ts";
 import { type LndCall, lndCalls } from "./lnd-calls.ts";

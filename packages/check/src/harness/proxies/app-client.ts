@@ -4,7 +4,7 @@ import { request as requestHttps } from "node:https";
 import { pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { AsyncQueue, createSeededRandom } from "@leaderlab/clock";
-import { bakeMacaroon, rootKeyBytes } from "@leaderlab/lnd-sim/macaroon";
+import { bakeMacaroon, rootKeyBytes } from "@leaderlab/lnd-node/macaroon";
 import { createRpcClient } from "@leaderlab/rpc/client";
 import type { LndCall } from "./lnd-calls.ts";
 import { noCaContext } from "./no-ca-context.ts";

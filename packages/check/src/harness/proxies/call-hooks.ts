@@ -1,5 +1,5 @@
 import type { Cluster, ClusterNode } from "@leaderlab/lnd-cluster";
-import type { CallHook } from "@leaderlab/lnd-sim";
+import type { CallHook } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { type Call, RpcError } from "@leaderlab/rpc";
 import type { Protocol } from "../../model/requirement.ts";

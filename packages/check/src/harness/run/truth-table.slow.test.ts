@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { startHeldLab } from "../../lab.ts";
 import { breaks, type HeldState, type TruthTable } from "../../model/check-report.ts";
 import {
   kubernetesTimings,
@@ -10,6 +9,7 @@ import {
   type ProbeAction,
   type ProbeRole,
 } from "../../model/deployment/probe.ts";
+import { startHeldLab } from "../lab/held-lab.ts";
 import { ProbeError } from "./run-settings.ts";
 import { getRunTimeout, truthTable } from "./truth-table.ts";
 

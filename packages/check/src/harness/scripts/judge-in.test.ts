@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { getSharedNodePool } from "../../harness/lab/node-pool.ts";
-import { RunnableScript } from "../../harness/scripts/runnable-script.ts";
 import type { HeldState } from "../../model/check-report.ts";
+import { getSharedNodePool } from "../lab/node-pool.ts";
 import { judgeIn } from "./judge-in.ts";
+import { RunnableScript } from "./runnable-script.ts";
 
 const serves = "lncli state | grep -q SERVER_ACTIVE";
 const onStandbyAndLeader = (script: string) =>

@@ -1,4 +1,4 @@
-import { readLeaderSettings } from "@leaderlab/lnd-sim/leader-settings";
+import { readLeaderSettings } from "@leaderlab/lnd-node/leader-settings";
 import { noticeMs } from "@leaderlab/lnd-timing";
 import type { Lane } from "../../model/check-report.ts";
 import { LaneRecorder } from "../lane-recorder.ts";

@@ -1,4 +1,4 @@
-import type { LndRelease } from "@leaderlab/lnd-sim";
+import type { LndRelease } from "@leaderlab/lnd-node";
 import type { Notice, Position } from "../finding.ts";
 import type { ImageVersion } from "./lnd-image.ts";
 import type { Guard, WatchdogLaunch } from "./watchdog.ts";

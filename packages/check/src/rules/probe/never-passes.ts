@@ -1,8 +1,7 @@
-import { recommendedProbe } from "@leaderlab/lnd-timing";
+import { lndStates, recommendedProbe } from "@leaderlab/lnd-timing";
 import { isLndQuery } from "../../facts/probes/called-command.ts";
 import type { ProbeResults } from "../../facts/probes/probe-results.ts";
 import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
-import { lndStates } from "../../model/check-report.ts";
 import { adviseCheck, adviseReady, pickCommand } from "../advice.ts";
 import { type CheckRule, explainsRun, type RuleMatch } from "../rule.ts";
 import type { ProbeInput } from "../rule-inputs.ts";

@@ -1,4 +1,4 @@
-import { describeRollback, masterRelease, parseLndRelease } from "@leaderlab/lnd-sim/release";
+import { describeRollback, masterRelease, parseLndRelease } from "@leaderlab/lnd-node/release";
 import { recommendedReleases } from "@leaderlab/lnd-timing";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import { hasPlaceholder } from "../../model/deployment/launch.ts";

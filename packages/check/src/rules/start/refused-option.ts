@@ -4,7 +4,7 @@ import {
   type LndRelease,
   lndFlagRows,
   parseLndRelease,
-} from "@leaderlab/lnd-sim";
+} from "@leaderlab/lnd-node";
 import { handoverOptions } from "@leaderlab/lnd-timing";
 import { nearest } from "@leaderlab/options";
 import type { Facts } from "../../facts/establish-facts.ts";

@@ -1,6 +1,7 @@
 import { sampleFile } from "../../testing/advice/advice-case.ts";
-import { ready, withFlag } from "../../testing/advice/cluster-cases.ts";
+import { withFlag } from "../../testing/advice/cluster-cases.ts";
 import { kubernetesCluster } from "../../testing/advice/deployments.ts";
+import { ready } from "../../testing/advice/probe-cases.ts";
 import { testAdvice } from "../../testing/advice/test-advice.ts";
 
 testAdvice("TIME002", [

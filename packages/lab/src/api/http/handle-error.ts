@@ -1,5 +1,6 @@
 import { FaultError, NodeStateError, TimeError } from "@leaderlab/lnd-cluster";
-import { CounterpartyError, OverrideError, PaymentError } from "@leaderlab/lnd-sim";
+import { OverrideError } from "@leaderlab/lnd-node";
+import { CounterpartyError, PaymentError } from "@leaderlab/lnd-sim";
 import { visibleLines } from "@leaderlab/options";
 import { createCommandMasker } from "@leaderlab/secrets";
 import type { ErrorRequestHandler } from "express";

@@ -1,5 +1,5 @@
 import { type Cluster, type ClusterNode, writeTimeline } from "@leaderlab/lnd-cluster";
-import { parseOverrides } from "@leaderlab/lnd-sim";
+import { parseOverrides } from "@leaderlab/lnd-node";
 import { formatInput } from "@leaderlab/options";
 import * as z from "zod";
 import { conflict, notFound } from "../../messages/refusals.ts";

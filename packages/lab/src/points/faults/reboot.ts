@@ -1,4 +1,4 @@
-import { checkRpcAllowed, createStateHub, type StateHub } from "@leaderlab/lnd-sim";
+import { checkRpcAllowed, createStateHub, type StateHub } from "@leaderlab/lnd-node";
 import { flushResponses } from "../injection.ts";
 import { spends } from "../point-names.ts";
 import { isAboutFunds, isSubscription } from "../traced-call.ts";

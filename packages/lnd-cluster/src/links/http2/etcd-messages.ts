@@ -1,4 +1,4 @@
-import type { Direction } from "../../faults/index.ts";
+import type { Direction } from "../../faults/toxic.ts";
 import type { Classify } from "./grpc-message-filter.ts";
 
 /** Which direction of an etcd stream to inspect, and how to classify its messages. */

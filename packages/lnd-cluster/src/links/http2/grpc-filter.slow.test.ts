@@ -4,7 +4,7 @@ import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { createEtcd3Client, type Etcd3Client } from "@leaderlab/election/etcd3";
 import { type EtcdServer, startEtcd } from "@leaderlab/etcd-server";
-import { faultKinds } from "../../faults/index.ts";
+import { faultKinds } from "../../faults/fault-table.ts";
 import { type Relay, startRelay } from "../relay.ts";
 
 interface Bench extends AsyncDisposable {

@@ -8,7 +8,7 @@ import {
   readFrameHead,
   withoutPadding,
 } from "@leaderlab/rpc/http2";
-import type { ChunkContent, Direction } from "../../faults/index.ts";
+import type { ChunkContent, Direction } from "../../faults/toxic.ts";
 import { buildDataFrames, buildWindowUpdates } from "./build-frames.ts";
 import { relevantStreams } from "./etcd-messages.ts";
 import { GrpcMessageFilter } from "./grpc-message-filter.ts";

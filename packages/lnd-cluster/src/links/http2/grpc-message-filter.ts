@@ -1,4 +1,4 @@
-import type { ChunkContent } from "../../faults/index.ts";
+import type { ChunkContent } from "../../faults/toxic.ts";
 
 /**
  * The classification of a message: its content, "other" if it is irrelevant, or "unknown" if more

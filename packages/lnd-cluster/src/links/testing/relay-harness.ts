@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
-import { type FaultSpec, faultKinds } from "../../faults/index.ts";
+import { type FaultSpec, faultKinds } from "../../faults/fault-table.ts";
 import { type Relay, startRelay } from "../relay.ts";
 
 /** One end of a connection, and what it has received. */

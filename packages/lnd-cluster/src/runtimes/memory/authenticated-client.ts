@@ -1,7 +1,7 @@
 import { abortable } from "@leaderlab/clock";
 import type { KeepAliveStream, KeyRange, LeaseId, WatchResult } from "@leaderlab/election";
 import { AuthToken, isStaleToken } from "@leaderlab/election/auth-token";
-import type { EtcdConnection } from "@leaderlab/lnd-sim";
+import type { EtcdConnection } from "@leaderlab/lnd-node";
 import type { Credentials } from "./etcd-messages.ts";
 import { MemoryEtcdClient, type MemoryEtcdClientOptions } from "./memory-etcd-client.ts";
 

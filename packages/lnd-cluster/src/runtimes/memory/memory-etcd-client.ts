@@ -10,7 +10,7 @@ import type {
   WatchResult,
 } from "@leaderlab/election";
 import { loginTimeoutMs } from "@leaderlab/election/auth-token";
-import type { EtcdConnection } from "@leaderlab/lnd-sim";
+import type { EtcdConnection } from "@leaderlab/lnd-node";
 import type { ConnectionTracer } from "../../trace/connection-tracer.ts";
 import { describeWrite } from "./describe-write.ts";
 import { callFailures, type EtcdCalls, type RunningCall } from "./etcd-calls.ts";

@@ -10,8 +10,8 @@ import {
   type LndConfig,
   loadLndConfig,
   quickKey,
-} from "@leaderlab/lnd-sim";
-import { openPostgresBackend } from "@leaderlab/lnd-sim/postgres";
+} from "@leaderlab/lnd-node";
+import { openPostgresBackend } from "@leaderlab/lnd-node/postgres";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import type { Tracer } from "../../trace/tracer.ts";
 import type { CreateWalletOptions, Host } from "../cluster-runtime.ts";

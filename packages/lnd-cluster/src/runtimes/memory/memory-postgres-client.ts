@@ -1,4 +1,4 @@
-import type { ConnectPostgres, KeyValue, PostgresConnection } from "@leaderlab/lnd-sim/postgres";
+import type { ConnectPostgres, KeyValue, PostgresConnection } from "@leaderlab/lnd-node/postgres";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
 import type { MemoryNetwork } from "./memory-network.ts";
 import type { PostgresResponse } from "./memory-postgres.ts";

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createHostClock, createSeededRandom, createVirtualClock } from "@leaderlab/clock";
-import type { KeyValueStore, LndConfig } from "@leaderlab/lnd-sim";
-import { openPostgresBackend, selectPaymentsStore } from "@leaderlab/lnd-sim/postgres";
-import { masterRelease } from "@leaderlab/lnd-sim/release";
+import type { KeyValueStore, LndConfig } from "@leaderlab/lnd-node";
+import { openPostgresBackend, selectPaymentsStore } from "@leaderlab/lnd-node/postgres";
+import { masterRelease } from "@leaderlab/lnd-node/release";
 import { MemoryNetwork } from "./memory-network.ts";
 import { MemoryPostgres } from "./memory-postgres.ts";
 import { createMemoryPostgresClient } from "./memory-postgres-client.ts";

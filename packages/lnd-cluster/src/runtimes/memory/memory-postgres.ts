@@ -3,7 +3,7 @@ import {
   adminShutdownError,
   type KeyValue,
   type PostgresStatement,
-} from "@leaderlab/lnd-sim/postgres";
+} from "@leaderlab/lnd-node/postgres";
 import { FaultError, type Undo } from "../../faults/fault-kind.ts";
 import type { ManagedPostgres } from "../managed-postgres.ts";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";

@@ -1,6 +1,6 @@
 import { createHostClock, createVirtualClock, type VirtualClock } from "@leaderlab/clock";
 import type { Etcd } from "@leaderlab/etcd-core";
-import type { EtcdConnection } from "@leaderlab/lnd-sim";
+import type { EtcdConnection } from "@leaderlab/lnd-node";
 import { type AppliedToxic, FaultError } from "../../faults/fault-kind.ts";
 import { formatLinkName, isPeerLink, type LinkName } from "../../faults/link-name.ts";
 import type { TimeControl } from "../../time/time-control.ts";

@@ -1,4 +1,4 @@
-import { type KeyValue, type PostgresStatement, scanMap } from "@leaderlab/lnd-sim/postgres";
+import { type KeyValue, type PostgresStatement, scanMap } from "@leaderlab/lnd-node/postgres";
 
 /** Values by latin1 key. Undefined stands for a row that does not exist. */
 type Rows = Map<string, Buffer | undefined>;

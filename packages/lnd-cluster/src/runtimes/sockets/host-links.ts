@@ -1,7 +1,8 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import type { Backend } from "@leaderlab/leader-proxy";
-import { ListenError, type LndConfig, type OpenPorts } from "@leaderlab/lnd-sim";
-import { faultKinds, type Undo } from "../../faults/index.ts";
+import { ListenError, type LndConfig, type OpenPorts } from "@leaderlab/lnd-node";
+import type { Undo } from "../../faults/fault-kind.ts";
+import { faultKinds } from "../../faults/fault-table.ts";
 import { Link } from "../../links/link.ts";
 import type { LinkRegistry } from "../../links/link-registry.ts";
 import type { Relay } from "../../links/relay.ts";

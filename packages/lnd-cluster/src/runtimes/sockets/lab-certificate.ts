@@ -1,6 +1,6 @@
 import { X509Certificate } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
-import type { HostEnvironment, LndConfig } from "@leaderlab/lnd-sim";
+import type { HostEnvironment, LndConfig } from "@leaderlab/lnd-node";
 import {
   type CertificateFiles,
   type CertificateRequest,

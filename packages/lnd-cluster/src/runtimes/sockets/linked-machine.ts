@@ -5,7 +5,7 @@ import {
   type OpenPorts,
   type OpenPortsOptions,
   thisMachine,
-} from "@leaderlab/lnd-sim";
+} from "@leaderlab/lnd-node";
 import type { LabEnvironment } from "../cluster-runtime.ts";
 import { HostLinks, type HostLinksOptions } from "./host-links.ts";
 import type { LabCertificate } from "./lab-certificate.ts";

@@ -1,7 +1,8 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import type { ClientUrlMapper } from "@leaderlab/etcd-server";
 import { quoteInput } from "@leaderlab/options";
-import { FaultError, formatLinkName, parseLinkName } from "../../faults/index.ts";
+import { FaultError } from "../../faults/fault-kind.ts";
+import { formatLinkName, parseLinkName } from "../../faults/link-name.ts";
 import { Link } from "../../links/link.ts";
 import type { LinkRegistry } from "../../links/link-registry.ts";
 import type { Relay } from "../../links/relay.ts";

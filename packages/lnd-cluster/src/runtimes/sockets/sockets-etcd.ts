@@ -11,7 +11,7 @@ import {
 } from "@leaderlab/etcd-server";
 import { type PausableEtcd, startPausableEtcd } from "@leaderlab/etcd-server/pausable";
 import { PortReservations } from "@leaderlab/rpc/ports";
-import { FaultError, type RpcFault, type Undo } from "../../faults/index.ts";
+import { FaultError, type RpcFault, type Undo } from "../../faults/fault-kind.ts";
 import { isFromForeignSite } from "../../links/foreign-site.ts";
 import type { ManagedEtcd } from "../cluster-runtime.ts";
 import type { EtcdSettings } from "../etcd-flags.ts";

@@ -1,9 +1,9 @@
 import { createHostClock, HeartbeatClock, type HostClock } from "@leaderlab/clock";
-import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-sim";
-import { cleanAndExpandPath } from "@leaderlab/lnd-sim/clean-path";
-import { systemEnvironment } from "@leaderlab/lnd-sim/environment";
-import { protectRealFiles } from "@leaderlab/lnd-sim/real-files";
-import { reportingCounters } from "@leaderlab/lnd-sim/versions";
+import { reportingCounters } from "@leaderlab/lnd-lightning/usage-files";
+import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-node";
+import { cleanAndExpandPath } from "@leaderlab/lnd-node/clean-path";
+import { systemEnvironment } from "@leaderlab/lnd-node/environment";
+import { protectRealFiles } from "@leaderlab/lnd-node/real-files";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import type { CreateWalletOptions, Host } from "../cluster-runtime.ts";
 import { initWallet } from "../create-wallet.ts";

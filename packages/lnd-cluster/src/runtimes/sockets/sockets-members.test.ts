@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { toBytes } from "@leaderlab/election";
-import { startCluster } from "../../index.ts";
+import { startCluster } from "../../cluster/cluster.ts";
 
 test("a dump restores a lab whose members have lost their disks", { timeout: 60_000 }, async () => {
   await using cluster = await startCluster({ nodes: 0, etcdMembers: 3 });

@@ -11,7 +11,7 @@ import {
   type MemberStartOptions,
   startEtcdCluster,
 } from "@leaderlab/etcd-server";
-import { FaultError, type RpcFault, type Undo } from "../../faults/index.ts";
+import { FaultError, type RpcFault, type Undo } from "../../faults/fault-kind.ts";
 import type {
   ClosableEtcdClient,
   ManagedEtcd,

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
-import { adminShutdownError } from "@leaderlab/lnd-sim/postgres";
+import { adminShutdownError } from "@leaderlab/lnd-node/postgres";
 import { PortReservations } from "@leaderlab/rpc/ports";
 import { FaultError } from "../../faults/fault-kind.ts";
 import type { ManagedPostgres } from "../managed-postgres.ts";

@@ -6,9 +6,9 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { createEtcd3Client } from "@leaderlab/election/etcd3";
 import type { Etcd } from "@leaderlab/etcd-core";
 import type { ControllableEtcd } from "@leaderlab/etcd-server";
-import type { KeyValueStore } from "@leaderlab/lnd-sim";
+import type { KeyValueStore } from "@leaderlab/lnd-node";
 import { channelOptionsFor } from "@leaderlab/rpc/client";
-import type { AppliedToxic, Undo } from "../../faults/index.ts";
+import type { AppliedToxic, Undo } from "../../faults/fault-kind.ts";
 import { isPeerLink } from "../../faults/link-name.ts";
 import { LinkRegistry } from "../../links/link-registry.ts";
 import type {

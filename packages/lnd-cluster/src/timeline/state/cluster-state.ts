@@ -1,4 +1,4 @@
-import type { WalletState } from "@leaderlab/lnd-sim";
+import type { WalletState } from "@leaderlab/lnd-node";
 import type { FaultSpec } from "../../faults/fault-table.ts";
 import type { NodeStatus } from "../node-status.ts";
 import type { TimelineEvent } from "../timeline-event.ts";

@@ -5,7 +5,6 @@
  * const state = new StateHistory(parseTimeline(text, "run.jsonl").events).at(30_000);
  */
 
-export type { WalletState } from "@leaderlab/lnd-sim";
 export type { FaultSpec } from "../../faults/fault-table.ts";
 export { isPartition } from "../../faults/is-partition.ts";
 export { selectsEtcdLink } from "../../faults/link-name.ts";
@@ -26,7 +25,6 @@ export { decideVerdict, type RunVerdict } from "../verdict.ts";
 export { type ClosedWindow, type WindowName, windowNames } from "../window-table.ts";
 export {
   type ClusterState,
-  type FaultState,
   initialState,
   type KeyState,
   type NodeState,
@@ -38,18 +36,9 @@ export { countFirst } from "./count-first.ts";
 export { eventWords } from "./describe-event.ts";
 export type { EventTone, EventWords } from "./event-description.ts";
 export { findPartition } from "./find-partition.ts";
-export {
-  findWorstRun,
-  type Harm,
-  type HarmKind,
-  HarmMeter,
-  harmKinds,
-  harmWords,
-  worstHarm,
-} from "./harm.ts";
+export { findWorstRun, type Harm, HarmMeter, harmKinds, harmWords, worstHarm } from "./harm.ts";
 export { findLastRequest, listFailingNodes } from "./last-request.ts";
 export { type ChannelBalances, formatSatoshis } from "./ledger-events.ts";
-export { leadingMember, type MemberState } from "./member-state.ts";
 export {
   countReachable,
   type MemberAppearance,

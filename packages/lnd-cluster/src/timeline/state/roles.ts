@@ -1,5 +1,3 @@
-// What a command needs to name each node's role in a running lab. Unlike index.ts, this does not load
-// the schemas of the faults.
 export { type ClusterState, nextState } from "./cluster-state.ts";
 export { listFailingNodes } from "./last-request.ts";
 export { leadingMember } from "./member-state.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createFakeEnvironment, loadLndConfig } from "@leaderlab/lnd-sim";
+import { createFakeEnvironment, loadLndConfig } from "@leaderlab/lnd-node";
 import { judgeFile } from "../../../check/judge-file.ts";
 import { readYaml } from "../../../model/files/yaml-document.ts";
 import { itemsAt, toPlainValue } from "../../../model/files/yaml-node.ts";

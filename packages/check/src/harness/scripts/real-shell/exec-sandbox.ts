@@ -10,8 +10,8 @@ import {
 } from "node:fs";
 import { delimiter, join } from "node:path";
 import { findProgram } from "@leaderlab/files/system";
-import { toNodeVariables } from "@leaderlab/lnd-sim/real-files";
-import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
+import { toNodeVariables } from "@leaderlab/lnd-node/real-files";
+import { createRunFolder } from "@leaderlab/lnd-node/run-folder";
 import { singleQuote } from "@leaderlab/options";
 import type { HeldNode, HeldPorts } from "../../lab/held-node.ts";
 import type { RunSettings } from "../../run/run-settings.ts";

@@ -1,2 +1,0 @@
-export { type OverTimeOptions, probeOverTime } from "./probe-over-time.ts";
-export { timeScenarios } from "./time-scenarios.ts";

@@ -1,1 +1,0 @@
-export { discardedSeedKey, labClientKey } from "@leaderlab/lnd-node/metadata-keys";

@@ -1,1 +1,0 @@
-export * from "@leaderlab/lnd-node/run-folder";
