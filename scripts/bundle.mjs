@@ -24,7 +24,7 @@ const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 const modules = Object.values(manifest.exports)
   .filter((target) => typeof target === "object")
   .map(({ require: { types }, default: { default: file } }) => ({
-    in: types.replace(/^\.\/dist\/types\/((?:packages|apps)\/[^/]+)\/(.*)\.d\.ts$/, "$1/src/$2.ts"),
+    in: types.replace(/^\.\/dist\/types\/(apps\/[^/]+)\/(.*)\.d\.ts$/, "$1/src/$2.ts"),
     out: file.replace(/^\.\/dist\/(.*)\.js$/, "$1"),
   }));
 const command = { in: "apps/cli/src/main.ts", out: "command" };
@@ -60,7 +60,7 @@ export async function bundle() {
       js: 'import { createRequire as $createRequire } from "node:module";\nconst require = $createRequire(import.meta.url);',
     },
     // Each export of these files replaces the global of the same name.
-    inject: ["packages/clock/src/unfaked/globals.ts", "scripts/bundle/realm-globals.mjs"],
+    inject: ["packages/shared/clock/src/unfaked/globals.ts", "scripts/bundle/realm-globals.mjs"],
     define: { "process.env": "callerProcess.env" },
     plugins: [rewriteSources, keepNodeTimers, inlineEtcd3Protos, skipDescriptors],
     logLevel: "warning",

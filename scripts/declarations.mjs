@@ -1,5 +1,5 @@
 // Copies the declarations that emit-declarations.mjs wrote into the npm package.
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync, realpathSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
 import { declarationsFolder } from "./emit-declarations.mjs";
 import { root } from "./install.mjs";
@@ -24,7 +24,7 @@ export function copyToPackage() {
   const { exports } = readJson("package.json");
   const entries = Object.values(exports).filter((target) => typeof target === "object");
   const queue = entries.map(({ require }) =>
-    require.types.replace(/^\.\/dist\/types\/((?:packages|apps)\/[^/]+)/, "$1/src"),
+    require.types.replace(/^\.\/dist\/types\/(apps\/[^/]+)/, "$1/src"),
   );
   const seen = new Set(queue);
   const outputs = [
@@ -96,7 +96,7 @@ function resolveDeclaration(specifier, file) {
   }
   const [, name, subpath = ""] = /^@leaderlab\/([^/]+)(\/.*)?$/.exec(specifier) ?? [];
   if (name === undefined) return undefined;
-  const folder = join(existsSync(join(root, "apps", name)) ? "apps" : "packages", name);
+  const folder = relative(root, realpathSync(join(root, "node_modules", "@leaderlab", name)));
   return join(
     folder,
     readJson(folder, "package.json").exports[`.${subpath}`].replace(/\.ts$/, ".d.ts"),
@@ -104,14 +104,14 @@ function resolveDeclaration(specifier, file) {
 }
 
 /**
- * Maps a declaration file such as `packages/lab/src/api/routes.d.ts` to its path in dist/types, which
- * is `packages/lab/api.routes.d.ts`. Only the entry points keep their subfolders, because each folder
- * takes a block of the user's disk.
+ * Maps a declaration file such as `packages/lab/core/src/api/routes.d.ts` to its path in dist/types,
+ * which is `packages/lab/core.api.routes.d.ts`. Only the entry points keep their subfolders, because
+ * each folder takes a block of the user's disk.
  * @param {string} file
  */
 function toOutputPath(file) {
-  const [parent = "", name = "", ...rest] = file.split(/[\\/]/);
-  return join(types, parent, name, rest.slice(1).join(parent === "apps" ? sep : "."));
+  const [parent = "", name = "", ...rest] = file.split(/[\\/]/).filter((part) => part !== "src");
+  return join(types, parent, name, rest.join(parent === "apps" ? sep : "."));
 }
 
 /** @param {string[]} path */

@@ -5,7 +5,7 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "./install.mjs";
 
-/** The declaration of `packages/clock/src/index.ts` is at the same path in this folder. */
+/** The declaration of `packages/shared/clock/src/index.ts` is at the same path in this folder. */
 export const declarationsFolder = join(root, ".cache", "declarations");
 
 /** Runs the compiler, and returns its exit code. */

@@ -116,7 +116,7 @@ function readCommandLine() {
     console.log(usage);
     process.exit(0);
   }
-  if (paths.length === 0) exitWithUsage("expected a folder, such as packages/ledger");
+  if (paths.length === 0) exitWithUsage("expected a folder, such as packages/bitcoin/ledger");
   const testPaths =
     values.tests ?? paths.map((path) => (path.endsWith(".ts") ? dirname(path) : path));
   const missing = [...paths, ...testPaths].find((path) => !existsSync(path));

@@ -5,7 +5,7 @@
  */
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { flagTable } from "../packages/etcd-server/src/command/config/flag-table.ts";
+import { flagTable } from "../packages/etcd/server/src/command/config/flag-table.ts";
 import { renderComparisons, renderRecordedDifferences } from "./fidelity/comparisons.ts";
 import { renderDifferences, renderRankedDifferences } from "./fidelity/differences.ts";
 import { electionDifferences, etcdDifferences } from "./fidelity/etcd-differences.ts";

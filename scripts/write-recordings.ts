@@ -5,7 +5,7 @@
 import { writeFileSync } from "node:fs";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { startCluster, writeTimeline } from "@leaderlab/lnd-cluster";
+import { startCluster, writeTimeline } from "@leaderlab/cluster-core";
 import { temporaryFolder } from "../test/harness/temporary-folder.ts";
 
 const lessons = new URL("../apps/page/lessons/", import.meta.url);

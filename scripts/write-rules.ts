@@ -4,7 +4,13 @@
  */
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { policy, type RuleFamily, type RuleId, ruleIds, ruleTable } from "@leaderlab/check/rules";
+import {
+  policy,
+  type RuleFamily,
+  type RuleId,
+  ruleIds,
+  ruleTable,
+} from "@leaderlab/check-core/rules";
 import { slugify } from "./manual/markdown.ts";
 import { generatedBy, toMarkdown } from "./reference/markdown.ts";
 

@@ -8,13 +8,13 @@ import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { schema } from "@leaderlab/proto";
 import { apiStatus } from "@leaderlab/proto/lnd-history";
-import { getFieldRules } from "../packages/lnd-lightning/src/fields/refuse-fields.ts";
-import { inactiveServices } from "../packages/lnd-lightning/src/services/inactive-services.ts";
-import { listEndpoints } from "../packages/lnd-lightning/src/services/list-endpoints.ts";
-import { hasMethod } from "../packages/lnd-lightning/src/versions/as-version.ts";
+import { getFieldRules } from "../packages/lnd/lightning/src/fields/refuse-fields.ts";
+import { inactiveServices } from "../packages/lnd/lightning/src/services/inactive-services.ts";
+import { listEndpoints } from "../packages/lnd/lightning/src/services/list-endpoints.ts";
+import { hasMethod } from "../packages/lnd/lightning/src/versions/as-version.ts";
 
-const sources = ["lnd-node", "lnd-lightning"].flatMap((name) => {
-  const folder = new URL(`../packages/${name}/src/`, import.meta.url);
+const sources = ["node", "lightning"].flatMap((name) => {
+  const folder = new URL(`../packages/lnd/${name}/src/`, import.meta.url);
   const paths = readdirSync(folder, { recursive: true, encoding: "utf8" });
   return paths.map((path) => ({ folder, path }));
 });
@@ -69,7 +69,7 @@ function ignoredFields(
   });
 }
 
-test("each field of a served request is read by its handler, or listed in packages/lnd-lightning/src/fields", () => {
+test("each field of a served request is read by its handler, or listed in packages/lnd/lightning/src/fields", () => {
   const ignored = listEndpoints().flatMap(({ service, method, handler }) => {
     if (handler === undefined || !hasMethod("master", method.path)) return [];
     if (inactiveServices.some((one) => one.service === service)) return [];

@@ -8,18 +8,18 @@ import {
   createInvoice,
   invoices,
   ln,
-} from "../packages/lnd-lightning/src/testing/memory-lab.ts";
+} from "../packages/lnd/lightning/src/testing/memory-lab.ts";
 import {
   measureHoldExpiry,
   outcomeOf,
   type Pair,
   readFirstStatus,
   startPair,
-} from "../packages/lnd-lightning/src/testing/probes.ts";
-import { createFakeEnvironment } from "../packages/lnd-node/src/config/fake-environment.ts";
-import type { FlagRow } from "../packages/lnd-node/src/config/flag-row.ts";
-import { loadLndConfig } from "../packages/lnd-node/src/config/load-lnd-config.ts";
-import { lndFlagRows } from "../packages/lnd-node/src/config/release-flags.ts";
+} from "../packages/lnd/lightning/src/testing/probes.ts";
+import { createFakeEnvironment } from "../packages/lnd/node/src/config/fake-environment.ts";
+import type { FlagRow } from "../packages/lnd/node/src/config/flag-row.ts";
+import { loadLndConfig } from "../packages/lnd/node/src/config/load-lnd-config.ts";
+import { lndFlagRows } from "../packages/lnd/node/src/config/release-flags.ts";
 import { shippedFiles } from "./tidy/source-files.ts";
 
 /** The arguments for a flag whose type does not suggest a valid value, with the flags it needs. */
@@ -70,7 +70,9 @@ const withoutSetting = ["version", "bitcoin.regtest", "cluster.leader-elector"];
 test("every flag that is listed as working changes a setting that the node reads", () => {
   const nodeSource = shippedFiles()
     .filter(({ path }) =>
-      /^packages\/(lnd-node|lnd-lightning|ledger|rpc)\/src\/(?!config\/|testing\/)/.test(path),
+      /^packages\/(lnd\/(node|lightning)|bitcoin\/ledger|shared\/rpc)\/src\/(?!config\/|testing\/)/.test(
+        path,
+      ),
     )
     .map(({ text }) => text)
     .join("\n");

@@ -46,7 +46,7 @@ test("links between the repository's folders lead to the site's pages", () => {
 
 test("a link to a file that the site lacks fails the build", () => {
   assert.throws(
-    () => render({ "docs/a.md": "[raft](../packages/raft)" }),
+    () => render({ "docs/a.md": "[raft](../packages/etcd/raft)" }),
     /docs\/a\.md: \.\.\/packages\/raft/,
   );
 });

@@ -3,9 +3,9 @@ import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { pglitePackages } from "@leaderlab/lnd-cluster";
+import { pglitePackages } from "@leaderlab/cluster-core";
 import { mapLinks } from "../scripts/manual/markdown.ts";
-import { root, typeScriptFiles } from "./tidy/source-files.ts";
+import { listWorkspaces, root, typeScriptFiles } from "./tidy/source-files.ts";
 
 type Dependencies = Readonly<Record<string, string>>;
 
@@ -39,9 +39,7 @@ function listPackedFiles(): readonly string[] {
 }
 
 test("the package depends on the versions that the workspace is tested with", () => {
-  const folders = ["packages", "apps"].flatMap((place) =>
-    readdirSync(join(root, place)).map((name) => `${place}/${name}`),
-  );
+  const folders = listWorkspaces();
   const used = Object.assign({}, ...folders.map((folder) => manifestOf(folder).dependencies));
   const wanted = { ...manifest.dependencies, ...manifest.peerDependencies };
   // With "*", the package shares whichever copy the user's project has.
@@ -61,7 +59,7 @@ test("TypeScript finds the same types when it ignores exports, as it does for Co
 
 test("modules that are loaded by name are dependencies of the package", () => {
   const loaded = typeScriptFiles()
-    .filter(({ path }) => /^(packages|apps)\/[^/]+\/src\//.test(path) && !path.includes(".test."))
+    .filter(({ path }) => /^(packages|apps)\/.*\/src\//.test(path) && !path.includes(".test."))
     .flatMap(({ text }) => [
       ...text.matchAll(/createRequire\(import\.meta\.url\)(?:\.resolve)?\(\s*"([^"]+)"/g),
     ])

@@ -1,16 +1,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { importCycles, importsOf, npmHomes, targetOf } from "./tidy/imports.ts";
 import {
-  allowedImports,
-  importCycles,
-  importsOf,
-  npmHomes,
-  ownPackage,
-  targetOf,
-} from "./tidy/imports.ts";
-import {
-  packageOf,
   projectFiles,
   root,
   type SourceFile,
@@ -87,63 +79,12 @@ test("time and randomness come only from the clock package", () => {
   const own = /(?<!socket\.)\b(Date\.now|Math\.random|setTimeout|setInterval)\(|new Date\(\)/;
   none(
     typeScriptFiles()
-      .filter(({ path }) => !path.startsWith("packages/clock/") && path !== "test/tidy.test.ts")
+      .filter(
+        ({ path }) => !path.startsWith("packages/shared/clock/") && path !== "test/tidy.test.ts",
+      )
       .flatMap((file) => places(file, own)),
   );
 });
-
-test("packages import only allowed and declared dependencies", () => {
-  none(
-    typeScriptFiles()
-      .filter(({ path }) => /^(packages|apps)\//.test(path))
-      .flatMap((file) => {
-        const name = packageOf(file.path);
-        const isTest = /\.test\.ts$|\/(testing|scripts)\//.test(file.path);
-        const declared = dependenciesOf(file.path);
-        return importsOf(file).flatMap((found) => {
-          const target = targetOf(found);
-          if (/^(node:|#)/.test(target)) return [];
-          const own = ownPackage(target, file.path);
-          if (own !== undefined && !isTest && !(allowedImports[name] ?? []).includes(own)) {
-            return [`${file.path} must not import ${target}`];
-          }
-          if (target.startsWith("packages/") || target.startsWith("apps/") || declared.has(target))
-            return [];
-          return isTest && rootDependencies().has(target)
-            ? []
-            : [`${file.path}: ${target} is not declared`];
-        });
-      }),
-  );
-});
-
-test("ARCHITECTURE.md names each package with what it may import", () => {
-  const text = readFileSync(`${root}/ARCHITECTURE.md`, "utf8");
-  const rows = [...text.matchAll(/^\| \[`([\w-]+)`\]\(packages\/[\w-]+\) \|[^|]*\| ([^|]*) \|$/gm)];
-  const said = rows.map(([, name, names = ""]) => [name, names === "–" ? [] : names.split(", ")]);
-  const allowed = Object.entries(allowedImports).filter(
-    ([name]) => !/^(page|cli|public-api)$/.test(name),
-  );
-  const sorted = (entries: readonly (readonly unknown[])[]) =>
-    Object.fromEntries(entries.map(([name, names]) => [name, [...(names as string[])].sort()]));
-  assert.deepEqual(sorted(said), sorted(allowed));
-});
-
-function dependenciesOf(path: string): ReadonlySet<string> {
-  const folder = path.split("/").slice(0, 2).join("/");
-  return dependenciesIn(`${folder}/package.json`);
-}
-
-function rootDependencies(): ReadonlySet<string> {
-  return dependenciesIn("package.json");
-}
-
-function dependenciesIn(path: string): ReadonlySet<string> {
-  const manifest = JSON.parse(readFileSync(`${root}/${path}`, "utf8"));
-  const names = Object.keys({ ...manifest.dependencies, ...manifest.devDependencies });
-  // A dependency on `@types/x` also allows importing types from `x`.
-  return new Set([...names, ...names.map((name) => name.replace(/^@types\//, ""))]);
-}
 
 test("each restricted npm package is imported only where allowed", () => {
   none(

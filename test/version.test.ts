@@ -17,7 +17,7 @@ test("the workspaces, the lock file and the Python client have the package's ver
     "pyproject.toml": /^version = "(.*)"/m.exec(read("clients/python/pyproject.toml"))?.[1],
   };
   for (const { path, text } of files) {
-    const folder = /^((?:packages|apps)\/[^/]+|test)\/package\.json$/.exec(path)?.[1];
+    const folder = /^((?:packages\/[^/]+|apps)\/[^/]+|test)\/package\.json$/.exec(path)?.[1];
     if (folder === undefined) continue;
     stated[path] = JSON.parse(text).version;
     stated[`${folder} in the lock file`] = lock.packages[folder]?.version;

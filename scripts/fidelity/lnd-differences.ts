@@ -1,4 +1,4 @@
-import { unsupportedCommands } from "../../packages/lncli/src/commands/unsupported.ts";
+import { unsupportedCommands } from "../../packages/lnd/lncli/src/commands/unsupported.ts";
 import { codeList } from "../reference/markdown.ts";
 import type { Differences } from "./differences.ts";
 

@@ -1,7 +1,7 @@
 import type { Endpoint } from "@leaderlab/rpc";
-import { getFieldRules } from "../../packages/lnd-lightning/src/fields/refuse-fields.ts";
-import { inactiveServices } from "../../packages/lnd-lightning/src/services/inactive-services.ts";
-import { listEndpoints } from "../../packages/lnd-lightning/src/services/list-endpoints.ts";
+import { getFieldRules } from "../../packages/lnd/lightning/src/fields/refuse-fields.ts";
+import { inactiveServices } from "../../packages/lnd/lightning/src/services/inactive-services.ts";
+import { listEndpoints } from "../../packages/lnd/lightning/src/services/list-endpoints.ts";
 import { codeList, groupBy, table } from "../reference/markdown.ts";
 
 /** Matches the reasons of the fields that lnd ignores too, which are no difference. */

@@ -1,8 +1,8 @@
-import { parseLndRelease } from "../../packages/lnd-node/src/config/lnd-release.ts";
+import { parseLndRelease } from "../../packages/lnd/node/src/config/lnd-release.ts";
 import {
   databaseChanges,
   getDatabaseFormat,
-} from "../../packages/lnd-node/src/versions/database-changes.ts";
+} from "../../packages/lnd/node/src/versions/database-changes.ts";
 import { table } from "../reference/markdown.ts";
 
 /** Renders how to choose a release of lnd, and how releases treat each other's databases. */

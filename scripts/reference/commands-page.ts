@@ -3,7 +3,7 @@ import type { Flags } from "../../apps/cli/src/command-line/flag.ts";
 import { groupFlags } from "../../apps/cli/src/command-line/format-help.ts";
 import { listCommands, topics } from "../../apps/cli/src/command-table.ts";
 import { labCommands } from "../../apps/cli/src/lab/lab-commands.ts";
-import { versionChoices } from "../../packages/lnd-node/src/config/lnd-release.ts";
+import { versionChoices } from "../../packages/lnd/node/src/config/lnd-release.ts";
 import { codeBlock, generatedBy, groupBy, splitSentences, table, toMarkdown } from "./markdown.ts";
 
 type Line = CommandLine<Flags, unknown>;

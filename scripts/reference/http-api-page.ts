@@ -1,5 +1,5 @@
-import { describeApi } from "../../packages/lab/src/api/openapi/describe-api.ts";
-import { routes as routeTable } from "../../packages/lab/src/api/routes/api.ts";
+import { describeApi } from "../../packages/lab/core/src/api/openapi/describe-api.ts";
+import { routes as routeTable } from "../../packages/lab/core/src/api/routes/api.ts";
 import { codeList, generatedBy, splitSentences, table, toMarkdown } from "./markdown.ts";
 import { formatField, type Schema } from "./schema-table.ts";
 

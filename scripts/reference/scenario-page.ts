@@ -1,11 +1,11 @@
-import { eventFields } from "../../packages/experiments/src/scenarios/event-kinds.ts";
-import { scenarioJsonSchema } from "../../packages/experiments/src/scenarios/scenario.ts";
 import {
   faultJsonSchema,
   faultKinds,
   faultNames,
   preferredFaultName,
-} from "../../packages/lnd-cluster/src/faults/fault-table.ts";
+} from "../../packages/cluster/core/src/faults/fault-table.ts";
+import { eventFields } from "../../packages/cluster/experiments/src/scenarios/event-kinds.ts";
+import { scenarioJsonSchema } from "../../packages/cluster/experiments/src/scenarios/scenario.ts";
 import { generatedBy, table, toMarkdown } from "./markdown.ts";
 import { fieldTable, formatField, type Schema } from "./schema-table.ts";
 

@@ -84,7 +84,7 @@ function createBuildOptions(files, folder, replaced) {
 }
 
 /**
- * `packages/rpc/src/tls.test.ts` → `packages/rpc/src/tls.test.mjs`
+ * `packages/shared/rpc/src/tls.test.ts` → `packages/shared/rpc/src/tls.test.mjs`
  * @param {string} file
  */
 export function compiledName(file) {

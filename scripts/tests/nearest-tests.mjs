@@ -39,7 +39,7 @@ export function selectNearestTests(edited, files) {
   const tests = files.filter((file) => file.endsWith(".test.ts") && !isSlow(file));
   /** @type {(folder: string) => string[]} */
   const findClosest = (folder) => {
-    if (!folder.includes("/")) return [];
+    if (!/^(packages\/[^/]+|apps)\/./.test(folder)) return [];
     const found = tests.filter((test) => test.startsWith(`${folder}/`));
     return found.length > 0 ? found : findClosest(posix.dirname(folder));
   };

@@ -21,7 +21,9 @@ export function groupIntoBatches(files, mustRunAlone) {
   /** @type {Map<string, string[]>} */
   const byPackage = new Map();
   for (const file of files) {
-    const [key = file] = mustRunAlone(file) ? [] : (/\b(packages|apps)\/[^/]+/.exec(file) ?? []);
+    const [key = file] = mustRunAlone(file)
+      ? []
+      : (/\b(packages\/[^/]+|apps)\/[^/]+/.exec(file) ?? []);
     byPackage.set(key, [...(byPackage.get(key) ?? []), file]);
   }
   return [...byPackage.values()].flatMap(split).sort((a, b) => b.length - a.length);

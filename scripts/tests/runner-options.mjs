@@ -71,7 +71,8 @@ export function parseRunnerOptions(args = process.argv.slice(2)) {
  * @returns {import("./suites.mjs").Suite}
  */
 function selectSuite(paths, { except = [], quick, slow }) {
-  if (paths.length === 0) exitWithUsage("expected a folder or a file, such as packages/election");
+  if (paths.length === 0)
+    exitWithUsage("expected a folder or a file, such as packages/election/core");
   const missing = [...paths, ...except].find((path) => !existsSync(path));
   if (missing !== undefined) exitWithUsage(`${missing} does not exist`);
   const files = selectFiles(paths, except).filter((file) => !(isSlow(file) ? quick : slow));

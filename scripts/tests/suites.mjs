@@ -64,31 +64,31 @@ const memberSweep = named("test/simulation/members", "members.slow");
 function listGate() {
   const costlyOrInRealTime = [
     ...named(
-      "packages/check/src/check",
+      "packages/check/core/src/check",
       "people-files.slow entry-links.slow lint-file.property.slow includes.slow scripts-in-context.slow",
     ),
-    ...named("packages/check/src", "rules/advice.slow"),
+    ...named("packages/check/core/src", "rules/advice.slow"),
     ...named(
       "apps/cli/src",
       "race/race.slow scenario/scenario.slow timing/timing-and-check.slow timing/timing-report.slow",
     ),
     ...named("apps/page/src", "lessons/lessons.slow"),
-    ...named("packages/etcd-server/src", "server/slow-watcher.slow"),
+    ...named("packages/etcd/server/src", "server/slow-watcher.slow"),
     ...named(
-      "packages/experiments/src",
+      "packages/cluster/experiments/src",
       `comparison/predict.slow scenarios/satoshis.slow scenarios/steps.slow scenarios/lnd-incidents.slow
        timing/bounds.slow timing/abridged-search.slow`,
     ),
-    ...named("packages/lab/src", "nodes/describe-lab-network.slow"),
-    ...named("packages/lnd-lightning/src", "server/restart.slow versions/behaviour-changes.slow"),
-    ...named("packages/lnd-node/src", "db/postgres-store.slow"),
-    ...named("packages/proto/src", "codec/schema-codec.slow"),
+    ...named("packages/lab/core/src", "nodes/describe-lab-network.slow"),
+    ...named("packages/lnd/lightning/src", "server/restart.slow versions/behaviour-changes.slow"),
+    ...named("packages/lnd/node/src", "db/postgres-store.slow"),
+    ...named("packages/shared/proto/src", "codec/schema-codec.slow"),
     ...named(
-      "packages/race/src",
+      "packages/tools/race/src",
       "start-race.slow live/live-harness.slow schedule/false-passes.slow",
     ),
     ...named(
-      "packages/lnd-cluster/src",
+      "packages/cluster/core/src",
       `cluster/cluster.slow cluster/cluster-defaults.slow cluster/counterparty.slow
        cluster/deposed-write.slow cluster/invoice-failover.slow cluster/proxy-failovers.slow
        database/postgres.slow runtimes/sockets/sockets-faults.slow`,
@@ -166,7 +166,7 @@ function listEtcdArea() {
   // `.ci/run` runs the cases with run-conformance.ts, which compares ours with both real etcds.
   const cases = named("test/conformance", "etcd-cases.slow");
   const spoiledConfig = named(
-    "packages/etcd-server/src/command/config",
+    "packages/etcd/server/src/command/config",
     "spoiled-configuration.slow",
   );
   const expectations = select([...clients, ...etcdctl, "test/conformance"], [members, ...cases]);
@@ -178,7 +178,7 @@ function listEtcdArea() {
         ["test/conformance"],
         [...cases, ...named("test/conformance", "differential.slow")],
       ),
-      ...packages("bbolt election etcd-core etcd-member etcd-server golang proto raft rpc"),
+      ...packages("election etcd shared/golang shared/proto shared/rpc"),
       ...named("test/simulation", "raft-rules.slow replicas/replicas.slow"),
       "test/simulation/members",
     ],
@@ -219,10 +219,8 @@ function listClusterArea() {
       ),
       ...named("test/simulation", "determinism.slow timing.slow"),
       ...named("test", "lnd-flag-effects.slow"),
-      ...packages(
-        "bitcoind clock drill experiments files leader-proxy ledger lncli options secrets",
-      ),
-      ...packages("lab lnd-cluster lnd-lightning lnd-node lnd-sim lnd-timing"),
+      ...packages("bitcoin cluster lab lnd tools/drill"),
+      ...select(["packages/shared"], packages("shared/golang shared/proto shared/rpc")),
       ...select(["apps/cli"], ["apps/cli/src/race"]),
     ],
     [
@@ -244,7 +242,7 @@ function listClusterArea() {
       // The nodes have the TTL that ships, so a member must restart in time.
       quietSuite("", named("test/interop", "etcd-upgrade")),
       // These tests' clients and nodes share an event loop, so a busy machine stretches every takeover.
-      quietSuite("", named("packages/lnd-cluster/src/cluster", "proxy-failovers.slow")),
+      quietSuite("", named("packages/cluster/core/src/cluster", "proxy-failovers.slow")),
       quietSuite("", named("test/e2e", "scenarios")),
       // On a busy machine, the leader misses HAProxy's health checks.
       quietSuite("", named("test/e2e", "drill")),
@@ -277,7 +275,7 @@ function listCheckArea() {
 function listRaceArea() {
   // Eight races share an event loop, and their workers time out after as little as 0.3 s.
   const timed = quietSuite("", named("test/race", "usual-mistakes"));
-  return listArea(["test/race", "packages/race", "apps/cli/src/race"], [timed]);
+  return listArea(["test/race", "packages/tools/race", "apps/cli/src/race"], [timed]);
 }
 
 function listInstallArea() {

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { checkPaths, outcomeOf } from "@leaderlab/check";
+import { checkPaths, outcomeOf } from "@leaderlab/check-core";
 import { leaderlabBin } from "../harness/leaderlab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { listProjectPaths, root } from "../tidy/source-files.ts";

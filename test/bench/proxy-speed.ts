@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { cpus } from "node:os";
 import { join } from "node:path";
-import { generateDefaults, generators } from "@leaderlab/check/generate";
+import { generateDefaults, generators } from "@leaderlab/check-core/generate";
 import { TestProcess } from "../harness/child-process.ts";
 import { freePort } from "../harness/free-port.ts";
 import { leaderlabBin } from "../harness/leaderlab.ts";

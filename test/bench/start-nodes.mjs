@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { startCluster } from "@leaderlab/lnd-cluster";
+import { startCluster } from "@leaderlab/cluster-core";
 
 const nodes = Number(process.argv[2]);
 const folder = mkdtempSync(join(tmpdir(), "leaderlab-bench-"));

@@ -1,6 +1,6 @@
 import { cpus } from "node:os";
 import { createRealClock } from "@leaderlab/clock/real";
-import { startLab } from "@leaderlab/lab";
+import { startLab } from "@leaderlab/lab-core";
 import { depositAndWithdrawal, labOptions, sweepWallet } from "../sweep/flows.ts";
 import { median } from "./lab-speed.ts";
 import { measuredWith } from "./measured-with.ts";

@@ -6,7 +6,7 @@ import { writeReport } from "@leaderlab/experiments/comparison";
 import {
   buildReport,
   partitionRun,
-} from "../../packages/experiments/src/comparison/testing/partition-run.ts";
+} from "../../packages/cluster/experiments/src/comparison/testing/partition-run.ts";
 import { openPage } from "../harness/browser.ts";
 import { inEveryLook } from "../harness/every-look.ts";
 import { leaderlab } from "../harness/leaderlab.ts";

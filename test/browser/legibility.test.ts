@@ -1,17 +1,20 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { formatReports } from "@leaderlab/check";
+import { formatReports } from "@leaderlab/check-core";
+import { writeTimeline } from "@leaderlab/cluster-core";
 import { writeReport } from "@leaderlab/experiments/comparison";
-import { writeTimeline } from "@leaderlab/lnd-cluster";
 import type { Page } from "playwright-core";
 import { corePath, coreQuestions } from "../../apps/page/src/course/curriculum.ts";
 import { raceRecording, raceScript } from "../../apps/page/src/testing/race.ts";
 import { buildTimeline } from "../../apps/page/src/testing/timelines.ts";
-import { brokenReport, sampleSource } from "../../packages/check/src/testing/sample-reports.ts";
+import {
+  brokenReport,
+  sampleSource,
+} from "../../packages/check/core/src/testing/sample-reports.ts";
 import {
   buildReport,
   partitionRun,
-} from "../../packages/experiments/src/comparison/testing/partition-run.ts";
+} from "../../packages/cluster/experiments/src/comparison/testing/partition-run.ts";
 import { inEveryFont, openPage } from "../harness/browser.ts";
 import { drawn } from "../harness/every-look.ts";
 import { freePorts } from "../harness/lab-command.ts";

@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { startCluster, writeTimeline } from "@leaderlab/lnd-cluster";
+import { startCluster, writeTimeline } from "@leaderlab/cluster-core";
 import { playgroundScenario } from "../../apps/page/src/run-link.ts";
 import { startRun } from "../../apps/page/src/simulation/start-run.ts";
 import { raceRecording, raceScript } from "../../apps/page/src/testing/race.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, afterEach, before, test } from "node:test";
-import { writeTimeline } from "@leaderlab/lnd-cluster";
+import { writeTimeline } from "@leaderlab/cluster-core";
 import type { Page } from "playwright-core";
 import {
   buildTimeline,

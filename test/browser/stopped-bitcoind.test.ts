@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startLab } from "@leaderlab/lab";
+import { startLab } from "@leaderlab/lab-core";
 import { openPage } from "../harness/browser.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";

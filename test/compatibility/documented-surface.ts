@@ -1,7 +1,7 @@
 import type { Command } from "../../apps/cli/src/command-line/command-line.ts";
 import { listCommands } from "../../apps/cli/src/command-table.ts";
 import { runAt } from "../../apps/cli/src/testing/fake-terminal.ts";
-import { describeApi } from "../../packages/lab/src/api/openapi/describe-api.ts";
+import { describeApi } from "../../packages/lab/core/src/api/openapi/describe-api.ts";
 import { readSnapshot } from "./published-names.ts";
 
 /** The names that a release documents. */

@@ -4,7 +4,7 @@ import { request } from "node:https";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { createRealClock } from "@leaderlab/clock/real";
-import type { NodeInfo } from "@leaderlab/lab/folder";
+import type { NodeInfo } from "@leaderlab/lab-core/folder";
 
 /** A node's REST API. Its replies are compared with stored JSON, so they have no types. */
 export class RestClient {

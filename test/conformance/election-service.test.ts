@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
-import { Election, Mutex, openSession } from "@leaderlab/election";
+import { Election, Mutex, openSession } from "@leaderlab/election-core";
 import { etcd } from "@leaderlab/proto";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import { contendersWhen } from "../harness/contenders.ts";

@@ -101,7 +101,7 @@ function load(folder: string, files: readonly string[]): Nodes {
 }
 
 function loadOurs(): Nodes {
-  const folder = fileURLToPath(new URL("../../packages/proto/protos", import.meta.url));
+  const folder = fileURLToPath(new URL("../../packages/shared/proto/protos", import.meta.url));
   const files = readdirSync(join(folder, "lnd"));
   return load(
     folder,

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
-import type { ClusterSnapshot, FaultSnapshot } from "@leaderlab/lnd-cluster";
+import type { ClusterSnapshot, FaultSnapshot } from "@leaderlab/cluster-core";
 import { freePort } from "../harness/free-port.ts";
 import { type Lab, startLab } from "../harness/lab-command.ts";
 import { leaderlab } from "../harness/leaderlab.ts";

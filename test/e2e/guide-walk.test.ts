@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { EtcdClient } from "@leaderlab/election";
+import type { EtcdClient } from "@leaderlab/election-core";
 import type { TestProcess } from "../harness/child-process.ts";
 import { autoTlsFiles, startEtcdTarget, targetName } from "../harness/etcd-target.ts";
 import { freePort, isFree } from "../harness/free-port.ts";

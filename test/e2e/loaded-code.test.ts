@@ -44,7 +44,9 @@ async function measureLoad(...args: readonly string[]) {
   const urls = readFileSync(listFile, "utf8").match(/^file:.*\/dist\/[^/]+\.js$/gm) ?? [];
   const text = [...new Set(urls)].map((url) => readFileSync(fileURLToPath(url), "utf8")).join("");
   // esbuild puts a comment with its path above each source file.
-  const paths = text.matchAll(/^\/\/ (?:.*node_modules|packages|apps)\/((?:@[^/]+\/)?[^/]+)\//gm);
+  const paths = text.matchAll(
+    /^\/\/ (?:.*node_modules|packages\/[^/]+|apps)\/((?:@[^/]+\/)?[^/]+)\//gm,
+  );
   const packages = new Set(Array.from(paths, ([, name]) => name));
   assert.ok(packages.has("cli"), [...packages].join(" "));
   return { kilobytes: text.length / 1000, packages };
@@ -62,7 +64,7 @@ for (const line of [
   test(`leaderlab ${line} loads neither the simulation nor an npm package`, async () => {
     const [name = "", ...args] = line.split(" ");
     const { kilobytes, packages } = await measureLoad(name, "--dir", dir, ...args);
-    const unneeded = [...grpcClients, "zod", "@noble/curves", "rpc", "ledger", "lnd-lightning"];
+    const unneeded = [...grpcClients, "zod", "@noble/curves", "rpc", "ledger", "lightning"];
     assert.deepEqual(
       unneeded.filter((name) => packages.has(name)),
       [],
@@ -77,7 +79,7 @@ test("a check that runs in memory loads no gRPC client", async () => {
   writeFileSync(manifest, generated.output);
   for (const args of [[manifest], ["--command", "lncli state | grep -q SERVER_ACTIVE"]]) {
     const { packages } = await measureLoad("check", ...args);
-    assert.ok(packages.has("lnd-node"));
+    assert.ok(packages.has("node"));
     assert.deepEqual(
       grpcClients.filter((name) => packages.has(name)),
       [],

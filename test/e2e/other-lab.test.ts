@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { type Lab, startLab } from "@leaderlab/lab";
+import { type Lab, startLab } from "@leaderlab/lab-core";
 import { runToEnd } from "../harness/child-process.ts";
 import { leaderlabBin } from "../harness/leaderlab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";

@@ -1,7 +1,13 @@
 /** A cluster with a channel, through pauses, failovers and split brain. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Connection, type Lab, type LabNode, type LabOptions, startLab } from "@leaderlab/lab";
+import {
+  type Connection,
+  type Lab,
+  type LabNode,
+  type LabOptions,
+  startLab,
+} from "@leaderlab/lab-core";
 import { addInvoice, callRest, readBalance } from "../harness/lab-app.ts";
 
 const startCluster = (options?: LabOptions) =>

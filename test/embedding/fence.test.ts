@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startLab } from "@leaderlab/lab";
+import { startLab } from "@leaderlab/lab-core";
 import { addInvoice } from "../harness/lab-app.ts";
 import { attemptLateWrite } from "../harness/late-write.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";

@@ -9,14 +9,14 @@ import {
   formatReports,
   manifestContract,
   probeContract,
-} from "@leaderlab/check";
+} from "@leaderlab/check-core";
 import { createVirtualClock } from "@leaderlab/clock";
-import { Election, Mutex, openSession } from "@leaderlab/election";
-import { createEtcd3Client } from "@leaderlab/election/etcd3";
+import { awaitEvent, startCluster, startMemoryCluster } from "@leaderlab/cluster-core";
+import { Election, Mutex, openSession } from "@leaderlab/election-core";
+import { createEtcd3Client } from "@leaderlab/election-core/etcd3";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { simulate } from "@leaderlab/experiments";
 import { startLeaderProxy } from "@leaderlab/leader-proxy";
-import { awaitEvent, startCluster, startMemoryCluster } from "@leaderlab/lnd-cluster";
 import { startLnd, startNetwork } from "@leaderlab/lnd-sim";
 import { startRace } from "@leaderlab/race";
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { getSeeds } from "@leaderlab/clock/testing";
-import { type Lab, LabError, type LabOptions } from "@leaderlab/lab";
+import { type Lab, LabError, type LabOptions } from "@leaderlab/lab-core";
 import { PaymentError } from "@leaderlab/lnd-sim";
 import fc from "fast-check";
 import { startHurriedLab } from "../harness/hurried-lab.ts";

@@ -1,6 +1,6 @@
 /** The calls of a `Lab` as fast-check commands, with what each may do and must leave behind. */
 import assert from "node:assert/strict";
-import type { Lab, LabOptions } from "@leaderlab/lab";
+import type { Lab, LabOptions } from "@leaderlab/lab-core";
 import fc from "fast-check";
 import { callRest } from "../harness/lab-app.ts";
 

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { request } from "node:https";
 import { createServer } from "node:net";
 import { test } from "node:test";
-import { LabError, type LabOptions, startLab } from "@leaderlab/lab";
+import { LabError, type LabOptions, startLab } from "@leaderlab/lab-core";
 import { addInvoice } from "../harness/lab-app.ts";
 
 /** Returns the error of a call, which must be a LabError. */

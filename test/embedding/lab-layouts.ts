@@ -1,5 +1,5 @@
 /** The labs on which properties run: together, they have every valid pair of these options' values. */
-import type { LabOptions } from "@leaderlab/lab";
+import type { LabOptions } from "@leaderlab/lab-core";
 
 const choices: { readonly [Name in keyof LabOptions]: readonly (LabOptions[Name] | undefined)[] } =
   {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { queryObjects } from "node:v8";
 import { settle } from "@leaderlab/clock";
-import { startLab } from "@leaderlab/lab";
+import { startLab } from "@leaderlab/lab-core";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
 
 const cluster = { nodes: 2, clock: "virtual", ttl: "90s" } as const;

@@ -4,7 +4,7 @@ import { dirname } from "node:path";
 import { describe, test } from "node:test";
 import { settle } from "@leaderlab/clock";
 import { getSeeds } from "@leaderlab/clock/testing";
-import { type Lab, LabError, type LabOptions } from "@leaderlab/lab";
+import { type Lab, LabError, type LabOptions } from "@leaderlab/lab-core";
 import fc from "fast-check";
 import { type HurriedLab, startHurriedLab } from "../harness/hurried-lab.ts";
 import { addInvoice } from "../harness/lab-app.ts";

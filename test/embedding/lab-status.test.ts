@@ -1,9 +1,9 @@
 /** Holds `status` and `close-channel` to what has happened in the lab. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Lab, startLab } from "@leaderlab/lab";
+import { type Lab, startLab } from "@leaderlab/lab-core";
 import { runCommand } from "../../apps/cli/src/run-command.ts";
-import { createFakeTerminal } from "../../packages/lncli/src/testing/fake-terminal.ts";
+import { createFakeTerminal } from "../../packages/lnd/lncli/src/testing/fake-terminal.ts";
 import { callRest } from "../harness/lab-app.ts";
 import { clock } from "../real-cluster/wait-for.ts";
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { settle } from "@leaderlab/clock";
-import { type Lab, type LabOptions, startLab } from "@leaderlab/lab";
+import { type Lab, type LabOptions, startLab } from "@leaderlab/lab-core";
 import { startHurriedLab } from "../harness/hurried-lab.ts";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
 

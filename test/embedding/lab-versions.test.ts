@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { type Lab, startLab } from "@leaderlab/lab";
+import { type Lab, startLab } from "@leaderlab/lab-core";
 import { callRest } from "../harness/lab-app.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import { type Connection, type Lab, startLab } from "@leaderlab/lab";
+import { type Connection, type Lab, startLab } from "@leaderlab/lab-core";
 import { startLnd } from "@leaderlab/lnd-sim";
 import { startHurriedLab } from "../harness/hurried-lab.ts";
 import { addInvoice, callRest } from "../harness/lab-app.ts";

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { type Connection, type Lab, startLab } from "@leaderlab/lab";
+import { type Connection, type Lab, startLab } from "@leaderlab/lab-core";
 import { runCommand } from "../../apps/cli/src/run-command.ts";
-import { createFakeTerminal } from "../../packages/lncli/src/testing/fake-terminal.ts";
+import { createFakeTerminal } from "../../packages/lnd/lncli/src/testing/fake-terminal.ts";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
 import {
   listCalls,

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { request } from "node:https";
 import { type TestContext, test } from "node:test";
 import { nextTurn } from "@leaderlab/clock";
-import { startLab } from "@leaderlab/lab";
+import { startLab } from "@leaderlab/lab-core";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
 

@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkCommand, probeContract } from "@leaderlab/check";
-import { startHeldLab } from "@leaderlab/check/lab";
+import { checkCommand, probeContract } from "@leaderlab/check-core";
+import { startHeldLab } from "@leaderlab/check-core/lab";
 import { createVirtualClock } from "@leaderlab/clock";
-import { createEtcd3Client } from "@leaderlab/election/etcd3";
+import { startCluster } from "@leaderlab/cluster-core";
+import { startMemoryCluster } from "@leaderlab/cluster-core/memory";
+import { createEtcd3Client } from "@leaderlab/election-core/etcd3";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { startLeaderProxy } from "@leaderlab/leader-proxy";
-import { startCluster } from "@leaderlab/lnd-cluster";
-import { startMemoryCluster } from "@leaderlab/lnd-cluster/memory";
 import { startLnd, startNetwork } from "@leaderlab/lnd-sim";
 
 /** Bypasses the type checker, as a JavaScript caller would. */

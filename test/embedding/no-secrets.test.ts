@@ -14,20 +14,20 @@ import { join } from "node:path";
 import { after, before, mock, test } from "node:test";
 import { inspect } from "node:util";
 import workerThreads from "node:worker_threads";
-import { checkFile, checkUrl } from "@leaderlab/check";
+import { checkFile, checkUrl } from "@leaderlab/check-core";
 import { createRealClock } from "@leaderlab/clock/real";
+import { parseTimeline, startCluster } from "@leaderlab/cluster-core";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { readScenario } from "@leaderlab/experiments/scenarios";
-import { type Lab, startLab } from "@leaderlab/lab";
+import { type Lab, startLab } from "@leaderlab/lab-core";
 import { startLeaderProxy } from "@leaderlab/leader-proxy";
-import { parseTimeline, startCluster } from "@leaderlab/lnd-cluster";
 import { startLnd, startNetwork } from "@leaderlab/lnd-sim";
 import { startRace } from "@leaderlab/race";
 import { commands, findCommand } from "../../apps/cli/src/command-table.ts";
 import { runCommand } from "../../apps/cli/src/run-command.ts";
-import { describeApi } from "../../packages/lab/src/api/openapi/describe-api.ts";
-import { labOptionTable } from "../../packages/lab/src/options/lab-options.ts";
-import { createFakeTerminal } from "../../packages/lncli/src/testing/fake-terminal.ts";
+import { describeApi } from "../../packages/lab/core/src/api/openapi/describe-api.ts";
+import { labOptionTable } from "../../packages/lab/core/src/options/lab-options.ts";
+import { createFakeTerminal } from "../../packages/lnd/lncli/src/testing/fake-terminal.ts";
 
 const marker = "Zq7Marker";
 /** The marker is on both sides of a special character, so that printing either half fails the test. */

@@ -3,13 +3,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { createSeededRandom, type Random } from "@leaderlab/clock";
-import { type LabOptions, startLab } from "@leaderlab/lab";
 import {
   awaitCondition,
   type Cluster,
   type ClusterNode,
   startCluster,
-} from "@leaderlab/lnd-cluster";
+} from "@leaderlab/cluster-core";
+import { type LabOptions, startLab } from "@leaderlab/lab-core";
 import { methods, NodeClient, type TestInvoice } from "../harness/node-client.ts";
 
 const isThorough = Boolean(process.env["LEADERLAB_THOROUGH"]);

@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { type Lab, type LabOptions, startLab } from "@leaderlab/lab";
+import { type Lab, type LabOptions, startLab } from "@leaderlab/lab-core";
 import { freePort } from "../harness/free-port.ts";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";

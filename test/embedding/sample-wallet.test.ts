@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { poll } from "@leaderlab/clock";
-import { type Lab, startLab } from "@leaderlab/lab";
+import { type Lab, startLab } from "@leaderlab/lab-core";
 import { TestProcess } from "../harness/child-process.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { walletScript } from "../real-cluster/programs.ts";

@@ -3,15 +3,15 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import { type Clock, createRealClock, createScaledClock, type Duration } from "@leaderlab/clock";
-import { startEtcd } from "@leaderlab/etcd-server";
-import { namedScenario, scenarioCluster } from "@leaderlab/experiments";
-import { startLab } from "@leaderlab/lab";
 import {
   type Cluster,
   type ClusterNode,
   startCluster,
   startMemoryCluster,
-} from "@leaderlab/lnd-cluster";
+} from "@leaderlab/cluster-core";
+import { startEtcd } from "@leaderlab/etcd-server";
+import { namedScenario, scenarioCluster } from "@leaderlab/experiments";
+import { startLab } from "@leaderlab/lab-core";
 import { type Counterparty, type Lnd, startLnd, startNetwork } from "@leaderlab/lnd-sim";
 import { lightning } from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { parseEnv } from "node:util";
-import { startLab } from "@leaderlab/lab";
+import { startLab } from "@leaderlab/lab-core";
 import { runToEnd } from "../harness/child-process.ts";
 import { startHurriedLab } from "../harness/hurried-lab.ts";
 import { addInvoice, callRest, readBalance } from "../harness/lab-app.ts";

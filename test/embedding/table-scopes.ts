@@ -1,10 +1,10 @@
 /** The variables with which the snippets in the docs' tables run. */
 
 import { createRealClock } from "@leaderlab/clock/real";
-import { Election, Mutex, observeLeader, openSession } from "@leaderlab/election";
-import { createEtcd3Client } from "@leaderlab/election/etcd3";
+import { Election, Mutex, observeLeader, openSession } from "@leaderlab/election-core";
+import { createEtcd3Client } from "@leaderlab/election-core/etcd3";
 import { startEtcd } from "@leaderlab/etcd-server";
-import { startLab } from "@leaderlab/lab";
+import { startLab } from "@leaderlab/lab-core";
 import { startLnd } from "@leaderlab/lnd-sim";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
 

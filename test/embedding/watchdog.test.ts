@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Lab, startLab } from "@leaderlab/lab";
-import { awaitEvent, startCluster } from "@leaderlab/lnd-cluster";
+import { awaitEvent, startCluster } from "@leaderlab/cluster-core";
+import { type Lab, startLab } from "@leaderlab/lab-core";
 import { addInvoice } from "../harness/lab-app.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 

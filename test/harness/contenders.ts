@@ -1,4 +1,4 @@
-import { contenderPrefix, type EtcdClient, prefixEnd } from "@leaderlab/election";
+import { contenderPrefix, type EtcdClient, prefixEnd } from "@leaderlab/election-core";
 
 /** A key in the queue of an election or a lock. */
 export interface Contender {

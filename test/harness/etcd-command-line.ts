@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { comparableLines } from "../../packages/etcd-server/src/testing/comparable-lines.ts";
+import { comparableLines } from "../../packages/etcd/server/src/testing/comparable-lines.ts";
 import { temporaryFolder } from "./temporary-folder.ts";
 
 /** An etcd command line. FOLDER in arguments, variables and files stands for a temporary folder. */
@@ -23,7 +23,7 @@ export interface CommandLineOutcome {
 
 /** The recording of how a real etcd handled each command line, with one JSON array per line. */
 export const recordedCommandLines = new URL(
-  "../../packages/etcd-server/src/command/config/recorded-command-lines.jsonl",
+  "../../packages/etcd/server/src/command/config/recorded-command-lines.jsonl",
   import.meta.url,
 );
 

@@ -1,7 +1,7 @@
 import { createScaledClock, createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { type LabOptions, launchLabWith } from "@leaderlab/lab";
-import { labDefaults } from "@leaderlab/lab/options";
+import { type LabOptions, launchLabWith } from "@leaderlab/lab-core";
+import { labDefaults } from "@leaderlab/lab-core/options";
 
 /** A call that waits for 60 s then takes about two. */
 const hurriedSpeed = 30;

@@ -1,6 +1,6 @@
 import { request } from "node:https";
 import { json } from "node:stream/consumers";
-import type { Connection } from "@leaderlab/lab";
+import type { Connection } from "@leaderlab/lab-core";
 
 /** Calls a node over REST as an app does, on a new connection. With a body, it is a POST. */
 export function callRest(

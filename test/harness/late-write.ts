@@ -1,5 +1,5 @@
-import { type LabOptions, startLab } from "@leaderlab/lab";
-import { awaitEvent } from "@leaderlab/lnd-cluster";
+import { awaitEvent } from "@leaderlab/cluster-core";
+import { type LabOptions, startLab } from "@leaderlab/lab-core";
 import { addInvoice, callRest } from "./lab-app.ts";
 
 /**

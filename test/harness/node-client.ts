@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { Clock } from "@leaderlab/clock";
-import type { ClusterNode } from "@leaderlab/lnd-cluster";
+import type { ClusterNode } from "@leaderlab/cluster-core";
 import type { MethodDefinition, MethodTypes } from "@leaderlab/proto";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { RpcClient } from "@leaderlab/rpc/client";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { LabInfo, NodeInfo } from "@leaderlab/lab/folder";
+import type { LabInfo, NodeInfo } from "@leaderlab/lab-core/folder";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import type { TestProcess } from "./child-process.ts";

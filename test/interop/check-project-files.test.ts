@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { type CheckPathsOptions, checkPaths, overallOutcome } from "@leaderlab/check";
+import { type CheckPathsOptions, checkPaths, overallOutcome } from "@leaderlab/check-core";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 

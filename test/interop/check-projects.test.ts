@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { checkFile, manifestContract, outcomeOf } from "@leaderlab/check";
+import { checkFile, manifestContract, outcomeOf } from "@leaderlab/check-core";
 import { leaderlabBin } from "../harness/leaderlab.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";

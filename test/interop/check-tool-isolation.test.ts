@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { delimiter, dirname, join } from "node:path";
 import { test } from "node:test";
-import { checkPaths } from "@leaderlab/check";
+import { checkPaths } from "@leaderlab/check-core";
 import { leaderlabBin } from "../harness/leaderlab.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";

@@ -2,14 +2,14 @@ import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { breaks, judgeFile, proposeFixes, ruleTable, shells } from "@leaderlab/check";
-import { startHeldLab } from "@leaderlab/check/lab";
-import { truthTable } from "@leaderlab/check/run";
+import { breaks, judgeFile, proposeFixes, ruleTable, shells } from "@leaderlab/check-core";
+import { startHeldLab } from "@leaderlab/check-core/lab";
+import { truthTable } from "@leaderlab/check-core/run";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import type { TrafficContract } from "@leaderlab/lnd-timing";
 import { lncliInProcess } from "../../apps/cli/src/lncli/lncli-in-process.ts";
-import { fixtures } from "../../packages/check/src/testing/fixtures.ts";
+import { fixtures } from "../../packages/check/core/src/testing/fixtures.ts";
 import { needs, parts } from "../harness/required-part.ts";
 
 const { dash, bash, busybox, anyPython } = parts;

@@ -7,14 +7,14 @@ import {
   type ProbeRun,
   shells,
   type TruthTable,
-} from "@leaderlab/check";
-import { startHeldLab } from "@leaderlab/check/lab";
-import { truthTable } from "@leaderlab/check/run";
+} from "@leaderlab/check-core";
+import { startHeldLab } from "@leaderlab/check-core/lab";
+import { truthTable } from "@leaderlab/check-core/run";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { lncliInProcess } from "../../apps/cli/src/lncli/lncli-in-process.ts";
-import { judgeFile } from "../../packages/check/src/check/judge-file.ts";
-import { type Fixture, fixtures } from "../../packages/check/src/testing/fixtures.ts";
+import { judgeFile } from "../../packages/check/core/src/check/judge-file.ts";
+import { type Fixture, fixtures } from "../../packages/check/core/src/testing/fixtures.ts";
 import { needs, parts } from "../harness/required-part.ts";
 
 const { curl, jq, nc, dash, bash, busybox } = parts;

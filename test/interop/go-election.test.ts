@@ -2,7 +2,13 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
-import { Election, type EtcdClient, Mutex, observeLeader, openSession } from "@leaderlab/election";
+import {
+  Election,
+  type EtcdClient,
+  Mutex,
+  observeLeader,
+  openSession,
+} from "@leaderlab/election-core";
 import { contendersWhen, revokeLeader } from "../harness/contenders.ts";
 import { startEtcdTarget, targetName } from "../harness/etcd-target.ts";
 import { freePort } from "../harness/free-port.ts";

@@ -3,11 +3,11 @@ import { spawn } from "node:child_process";
 import { chmodSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { getSharedNodePool } from "../../packages/check/src/harness/lab/node-pool.ts";
-import type { SimulatedNode } from "../../packages/check/src/harness/lab/simulated-node.ts";
-import { RunnableScript } from "../../packages/check/src/harness/scripts/runnable-script.ts";
-import { fixtures } from "../../packages/check/src/testing/fixtures.ts";
-import { lndStates } from "../../packages/lnd-timing/src/lnd-states.ts";
+import { getSharedNodePool } from "../../packages/check/core/src/harness/lab/node-pool.ts";
+import type { SimulatedNode } from "../../packages/check/core/src/harness/lab/simulated-node.ts";
+import { RunnableScript } from "../../packages/check/core/src/harness/scripts/runnable-script.ts";
+import { fixtures } from "../../packages/check/core/src/testing/fixtures.ts";
+import { lndStates } from "../../packages/lnd/timing/src/lnd-states.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
-import { generateDefaults, generators } from "@leaderlab/check/generate";
+import { generateDefaults, generators } from "@leaderlab/check-core/generate";
 import { type RealApiServer, startRealApiServer } from "../harness/real-api-server.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";

@@ -7,7 +7,7 @@ import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { getSeeds } from "@leaderlab/clock/testing";
-import { Replay } from "../../packages/raft/src/testing/replay.ts";
+import { Replay } from "../../packages/etcd/raft/src/testing/replay.ts";
 import { runToEnd } from "../harness/child-process.ts";
 import { buildGo } from "../harness/go-program.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
@@ -40,10 +40,10 @@ test(`${seeds.length} random scripts of ${steps} steps give the same output on t
   }
 });
 
-// To record it again: cd test/interop/go && go run ./raft 221 4000 | gzip -9n > ../../../packages/raft/src/testing/real-raft.txt.gz
+// To record it again: cd test/interop/go && go run ./raft 221 4000 | gzip -9n > ../../../packages/etcd/raft/src/testing/real-raft.txt.gz
 test("the recorded run matches the real raft", { skip }, async () => {
   const { output } = await runToEnd([program, "221", "4000"]);
-  const url = new URL("../../packages/raft/src/testing/real-raft.txt.gz", import.meta.url);
+  const url = new URL("../../packages/etcd/raft/src/testing/real-raft.txt.gz", import.meta.url);
   assert.equal(gunzipSync(readFileSync(url)).toString().trimEnd(), output.trimEnd());
 });
 

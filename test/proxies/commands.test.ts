@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { generateDefaults, generators } from "@leaderlab/check/generate";
+import { generateDefaults, generators } from "@leaderlab/check-core/generate";
 import { leaderlab, leaderlabBin } from "../harness/leaderlab.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";

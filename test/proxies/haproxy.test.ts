@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { generateDefaults, generators } from "@leaderlab/check/generate";
+import { generateDefaults, generators } from "@leaderlab/check-core/generate";
 import { TestProcess } from "../harness/child-process.ts";
 import { freePort } from "../harness/free-port.ts";
 import { needs, parts } from "../harness/required-part.ts";

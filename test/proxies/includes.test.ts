@@ -3,13 +3,13 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { generateDefaults, generators } from "@leaderlab/check/generate";
-import { toRunnableSource } from "../../packages/check/src/check/included-sources.ts";
-import { checkFile } from "../../packages/check/src/check/project/check-paths.ts";
+import { generateDefaults, generators } from "@leaderlab/check-core/generate";
+import { toRunnableSource } from "../../packages/check/core/src/check/included-sources.ts";
+import { checkFile } from "../../packages/check/core/src/check/project/check-paths.ts";
 import {
   createSiblingLister,
   createSiblingReader,
-} from "../../packages/check/src/check/project/sibling-reader.ts";
+} from "../../packages/check/core/src/check/project/sibling-reader.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 

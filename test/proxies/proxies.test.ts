@@ -3,14 +3,14 @@ import { spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, test } from "node:test";
-import { judgeFile, proposeFixes, type ScenarioVerdict } from "@leaderlab/check";
-import { type GeneratorName, generateDefaults, generators } from "@leaderlab/check/generate";
+import { judgeFile, proposeFixes, type ScenarioVerdict } from "@leaderlab/check-core";
+import { type GeneratorName, generateDefaults, generators } from "@leaderlab/check-core/generate";
 import {
   checkProxy,
   type LabScenarioName,
   type NamedProxy,
   type ProxyEngineName,
-} from "@leaderlab/check/proxy-contract";
+} from "@leaderlab/check-core/proxy-contract";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { freePort } from "../harness/free-port.ts";

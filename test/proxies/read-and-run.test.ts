@@ -1,7 +1,7 @@
 // How the rules' findings and a run of the same proxy add up.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { checkFolder } from "../../packages/check/src/testing/check-folder.ts";
+import { checkFolder } from "../../packages/check/core/src/testing/check-folder.ts";
 import { needs, parts } from "../harness/required-part.ts";
 
 describe("a proxy that is read and run", { concurrency: 2 }, () => {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startCluster } from "@leaderlab/lnd-cluster";
+import { startCluster } from "@leaderlab/cluster-core";
 import { Etcd3 } from "etcd3";
 
 interface MemberList {

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { join } from "node:path";
-import { toScript } from "../../packages/lnd-lightning/src/testing/memory-lab.ts";
+import { toScript } from "../../packages/lnd/lightning/src/testing/memory-lab.ts";
 import { connectRealNodes, type RealNode } from "../conformance/stories/real-network.ts";
 import type { StoryNetwork } from "../conformance/stories/story-network.ts";
 import { type NodeName, nodeNames } from "../conformance/stories/values.ts";

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { test } from "node:test";
-import { type Cluster, type MemoryClusterOptions, startCluster } from "@leaderlab/lnd-cluster";
+import { type Cluster, type MemoryClusterOptions, startCluster } from "@leaderlab/cluster-core";
 import { build } from "esbuild";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { root } from "../tidy/source-files.ts";

@@ -12,7 +12,7 @@ import {
   startCluster,
   startInvoiceWorkload,
   startReadinessProbes,
-} from "@leaderlab/lnd-cluster";
+} from "@leaderlab/cluster-core";
 
 const rounds = process.env["LEADERLAB_THOROUGH"] === "1" ? 30 : 12;
 const roundMs = 15_000;

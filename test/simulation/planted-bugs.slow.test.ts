@@ -1,13 +1,16 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { drawSchedule } from "../../packages/experiments/src/simulation/chaos.ts";
-import { describeScheduledFault } from "../../packages/experiments/src/simulation/scheduled-fault.ts";
-import { type FailingRun, shrink } from "../../packages/experiments/src/simulation/shrink.ts";
+import { plantedBugs } from "../../packages/cluster/core/src/testing/planted-bugs.ts";
+import { drawSchedule } from "../../packages/cluster/experiments/src/simulation/chaos.ts";
+import { describeScheduledFault } from "../../packages/cluster/experiments/src/simulation/scheduled-fault.ts";
+import {
+  type FailingRun,
+  shrink,
+} from "../../packages/cluster/experiments/src/simulation/shrink.ts";
 import {
   type SimulationOptions,
   simulate,
-} from "../../packages/experiments/src/simulation/simulate.ts";
-import { plantedBugs } from "../../packages/lnd-cluster/src/testing/planted-bugs.ts";
+} from "../../packages/cluster/experiments/src/simulation/simulate.ts";
 
 const shape = { nodes: 3, ttlSeconds: 5, durationMs: 300_000 };
 

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import type { Lab, SweepOptions } from "@leaderlab/lab";
+import type { Lab, SweepOptions } from "@leaderlab/lab-core";
 import type { Bug } from "./planted-bugs.ts";
 import { Wallet } from "./wallet.ts";
 

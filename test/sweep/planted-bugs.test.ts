@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type LabOptions, startLab } from "@leaderlab/lab";
+import { type LabOptions, startLab } from "@leaderlab/lab-core";
 import { depositAndWithdrawal, flows, labOptions, sweepWallet } from "./flows.ts";
 import { type Bug, plantedBugs } from "./planted-bugs.ts";
 

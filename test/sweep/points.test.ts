@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { request } from "node:https";
 import { test } from "node:test";
 import { nextTurn } from "@leaderlab/clock";
-import { type Lab, startLab } from "@leaderlab/lab";
+import { type Lab, startLab } from "@leaderlab/lab-core";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
 import { WebSocket } from "ws";

@@ -1,7 +1,7 @@
 // The failover guide's steps and the sample wallet, on a node with a history and common settings.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startLab } from "@leaderlab/lab";
+import { startLab } from "@leaderlab/lab-core";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { readRefundSteps } from "../harness/refund-steps.ts";
 import { type Edit, runFlows, sweepWith } from "./copy-example.ts";

@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { setMaxListeners } from "node:events";
 import { createSystemRandom, poll } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import type { Connection } from "@leaderlab/lab";
+import type { Connection } from "@leaderlab/lab-core";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { RpcError } from "@leaderlab/rpc";
 import { type CallSettings, createRpcClient, type RpcClient } from "@leaderlab/rpc/client";

@@ -31,7 +31,7 @@ function findMissingPaths(markdown: string): readonly string[] {
 }
 
 test("a path in backticks is reported if the repository does not have it", () => {
-  const present = "`packages/clock/`, `tidy/imports.ts`, `test/NAME.ts` and `lnd.conf`";
+  const present = "`packages/shared/clock/`, `tidy/imports.ts`, `test/NAME.ts` and `lnd.conf`";
   const missing = "`packages/clo`, `unjudged-parts.ts` and `node scripts/gone.mjs`";
   assert.deepEqual(findMissingPaths(`${present}, but not ${missing}`), [
     "packages/clo",

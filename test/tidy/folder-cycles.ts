@@ -3,16 +3,19 @@ import type { SourceFile } from "./source-files.ts";
 
 /**
  * Finds the imports that take part in a cycle between the top-level folders of a package. Type
- * imports count, and the files directly under `src/` or `web/` count as one more folder.
+ * imports count, and the files directly under `src/` or `web/` count as one more folder. A
+ * package's index.ts does not count, because only other packages import it.
  */
 export function importsInFolderCycles(files: readonly SourceFile[]): string[] {
-  const imports = files.flatMap((file) =>
-    importsOf(file)
-      .filter(({ specifier }) => specifier.startsWith("."))
-      .map((found) => ({ path: file.path, target: targetOf(found) }))
-      .map((found) => ({ ...found, from: topFolder(found.path), to: topFolder(found.target) }))
-      .filter(({ from, to }) => from !== to),
-  );
+  const imports = files
+    .filter(({ path }) => !path.endsWith("/src/index.ts"))
+    .flatMap((file) =>
+      importsOf(file)
+        .filter(({ specifier }) => specifier.startsWith("."))
+        .map((found) => ({ path: file.path, target: targetOf(found) }))
+        .map((found) => ({ ...found, from: topFolder(found.path), to: topFolder(found.target) }))
+        .filter(({ from, to }) => from !== to),
+    );
   const edges = new Map<string, Set<string>>();
   for (const { from, to } of imports) edges.set(from, (edges.get(from) ?? new Set()).add(to));
   const reachable = (start: string) => {
@@ -25,7 +28,7 @@ export function importsInFolderCycles(files: readonly SourceFile[]): string[] {
     .map(({ path, target }) => `${path} imports ${target}`);
 }
 
-/** Maps `packages/rpc/src/grpc/http2/frame.ts` to `packages/rpc/src/grpc`. */
+/** Maps `packages/shared/rpc/src/grpc/http2/frame.ts` to `packages/shared/rpc/src/grpc`. */
 function topFolder(path: string): string {
-  return path.split("/").slice(0, -1).slice(0, 4).join("/");
+  return /^.*?\/(src|web)(\/[^/]+(?=\/))?/.exec(path)?.[0] ?? path;
 }

@@ -4,7 +4,7 @@ import { importsInFolderCycles } from "./folder-cycles.ts";
 import { shippedFiles } from "./source-files.ts";
 
 const file = (path: string, specifier: string) => ({
-  path: `packages/example/src/${path}`,
+  path: `packages/group/example/src/${path}`,
   text: `import type { Example } from "${specifier}";`,
 });
 

@@ -5,49 +5,49 @@ import { shippedFiles, typeScriptFiles } from "./source-files.ts";
 /** Helpers that are quicker to write again than to find, each with the signs of a second copy. */
 const helpers = [
   {
-    home: "packages/clock/src/parse-duration.ts",
+    home: "packages/shared/clock/src/parse-duration.ts",
     use: "parseDuration or toMilliseconds from @leaderlab/clock",
     sign: /function (?:parseDuration|parseSpan|toMilliseconds)\(.*\): number|\(ms\|s\|m\|h\)\/g/,
   },
   {
-    home: "packages/clock/src/timeout.ts",
+    home: "packages/shared/clock/src/timeout.ts",
     use: "withTimeout or abortable from @leaderlab/clock",
     sign: /(?:function|const) (?:withTimeout|abortable|unlessAborted|waitAtMost)\b/,
   },
   {
-    home: "packages/clock/src/poll.ts",
+    home: "packages/shared/clock/src/poll.ts",
     use: "poll from @leaderlab/clock",
     sign: /function poll(?:Until)?[<(]|(?:while|for) \(.*clock\.now\(\) < (?:deadline|until)Ms.*\)(?: \{\s+.*\s+| )await clock\.sleep/,
   },
   {
-    home: "packages/rpc/src/ports.ts",
+    home: "packages/shared/rpc/src/ports.ts",
     use: "findFreePort or tryListen from @leaderlab/rpc/ports",
     sign: /function (?:tryListen|isFree|allocatePort|\w*(?:[fF]ree|[uU]nused)Port)\(/,
   },
   {
-    home: "packages/secrets/src/secret-masker.ts",
+    home: "packages/shared/secrets/src/secret-masker.ts",
     use: "maskSecrets or SecretMasker from @leaderlab/secrets",
     sign: /function (?:mask(?:Secrets|Passwords|Text)|findPasswords)\(|["'$\d]\*{3,4}@?["']\)|= "\*{3}"/,
   },
   {
-    home: "packages/options/src/quote-for-shell.ts",
+    home: "packages/shared/options/src/quote-for-shell.ts",
     use: "quoteForShell from @leaderlab/options",
     sign: /'\\+''|'\\?"'\\?"'|(?:function|const) (?:shellQuote|quoteForShell)\b/,
   },
   {
-    home: "packages/options/src/pluralize.ts",
+    home: "packages/shared/options/src/pluralize.ts",
     use: "pluralize from @leaderlab/options",
     sign: /(?:function|const) plural(?:ize)?\b|1 \? (?:"(\w*)" : "\1s"|"s" : "")/,
     // The ledger imports no other package.
-    exempt: ["packages/ledger/"],
+    exempt: ["packages/bitcoin/ledger/"],
   },
   {
-    home: "packages/options/src/near-names.ts",
+    home: "packages/shared/options/src/near-names.ts",
     use: "nearest from @leaderlab/options",
     sign: /(?:function|const) (?:editDistance|levenshtein\w*)\b/,
   },
   {
-    home: "packages/golang/src/crc32c.ts",
+    home: "packages/shared/golang/src/crc32c.ts",
     use: "crc32c or Crc32c from @leaderlab/golang",
     sign: /0x82f63b78/i,
   },
@@ -78,7 +78,7 @@ const plumbing = [
     what: "backs off in a loop",
     use: "poll from @leaderlab/clock with maxIntervalMs",
     sign: /for \(.*; (\w+) = Math\.min\((?:[\d.]+ \* \1|\1 \* [\d.]+)/,
-    exempt: ["packages/clock/src/poll.ts"],
+    exempt: ["packages/shared/clock/src/poll.ts"],
   },
   {
     what: "measures wide characters",
@@ -103,7 +103,7 @@ test("tests share one posixOnly", () => {
   const definitions = typeScriptFiles().filter(({ text }) => /const posixOnly\b =/.test(text));
   assert.deepEqual(
     definitions.map(({ path }) => path),
-    ["packages/files/src/testing/posix-only.ts"],
+    ["packages/shared/files/src/testing/posix-only.ts"],
     "Use posixOnly from @leaderlab/files/testing.",
   );
 });

@@ -50,7 +50,8 @@ export function typeScriptFiles(): readonly SourceFile[] {
 /** Lists the sources of packages and apps, with the helpers in `testing/` but without tests. */
 export function workspaceSources(): readonly SourceFile[] {
   return typeScriptFiles().filter(
-    ({ path }) => /^(packages|apps)\/[^/]+\/(src|web)\//.test(path) && !path.endsWith(".test.ts"),
+    ({ path }) =>
+      /^(packages\/[^/]+|apps)\/[^/]+\/(src|web)\//.test(path) && !path.endsWith(".test.ts"),
   );
 }
 
@@ -59,7 +60,15 @@ export function shippedFiles(): readonly SourceFile[] {
   return workspaceSources().filter(({ path }) => !path.includes("/testing/"));
 }
 
-/** Returns the package that contains a path, such as `etcd-core` for `packages/etcd-core/src/…`. */
-export function packageOf(path: string): string {
-  return path.split("/")[1] ?? "";
+/** Returns the folder of the workspace that contains a path, such as `packages/etcd/core`. */
+export function findWorkspace(path: string): string | undefined {
+  return /^(packages\/[^/]+|apps)\/[^/]+(?=\/)/.exec(path)?.[0];
+}
+
+/** Lists the folders of the packages and apps. */
+export function listWorkspaces(): readonly string[] {
+  return projectFiles().flatMap(({ path }) => {
+    const folder = findWorkspace(path);
+    return folder !== undefined && path === `${folder}/package.json` ? [folder] : [];
+  });
 }

@@ -2,20 +2,21 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { importsOf, targetOf } from "./imports.ts";
-import { projectFiles, root } from "./source-files.ts";
+import { listWorkspaces, projectFiles, root } from "./source-files.ts";
 
 const files = projectFiles();
-const workspaces = files.flatMap(({ path, text }) => {
-  const folder = /^((?:packages|apps)\/[^/]+)\/package\.json$/.exec(path)?.[1];
-  return folder === undefined ? [] : [{ folder, scripts: JSON.parse(text).scripts ?? {} }];
-});
+const workspaces = listWorkspaces().map((folder) => ({
+  folder,
+  scripts: JSON.parse(readFileSync(`${root}/${folder}/package.json`, "utf8")).scripts ?? {},
+}));
 const testFiles = files.map(({ path }) => path).filter((path) => /\.test\.[cm]?[jt]s$/.test(path));
 
 test("every workspace is typechecked, and runs the tests that it has", () => {
   assert.ok(workspaces.length > 20);
   const { include } = JSON.parse(readFileSync(`${root}/tsconfig.json`, "utf8"));
   for (const { folder, scripts } of workspaces) {
-    assert.ok(include.includes(`${folder.split("/")[0]}/*/src`), `tsconfig.json omits ${folder}`);
+    const pattern = `${folder.replaceAll(/\/[^/]+/g, "/*")}/src`;
+    assert.ok(include.includes(pattern), `tsconfig.json omits ${folder}`);
     if (!testFiles.some((path) => path.startsWith(`${folder}/`))) continue;
     assert.ok(scripts.test, `${folder} has no test script`);
   }

@@ -76,9 +76,9 @@ for (const { taskId, directory, command } of testTasks) {
 
 test("an edit to check, the lab or the page does not rerun the conformance tests", () => {
   const hashed = [...listHashedFiles("@leaderlab/test#test")];
-  assert.ok(hashed.includes("packages/etcd-core/src/index.ts"));
+  assert.ok(hashed.includes("packages/etcd/core/src/index.ts"));
   // Every command uses these files to print its errors.
-  const shared = /lab\/src\/messages\//;
+  const shared = /lab\/core\/src\/messages\//;
   assert.deepEqual(
     hashed.filter(
       (file) => /^(packages\/(check|lab)|apps\/page)\//.test(file) && !shared.test(file),

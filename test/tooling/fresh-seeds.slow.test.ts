@@ -80,6 +80,6 @@ test("only one module reads the variables that choose seeds", () => {
   );
   assert.deepEqual(
     readers.map(({ path }) => path),
-    ["packages/clock/src/testing/seeds.ts"],
+    ["packages/shared/clock/src/testing/seeds.ts"],
   );
 });

@@ -2,23 +2,29 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { selectNearestTests } from "../../scripts/tests/nearest-tests.mjs";
 
-const lease = "packages/a/src/core/lease.test.ts";
-const lock = "packages/a/src/core/lock.test.ts";
-const wire = "packages/a/src/wire.test.ts";
-const files = [lease, lock, wire, "packages/a/src/core/watch.slow.test.ts"];
+const lease = "packages/group/a/src/core/lease.test.ts";
+const lock = "packages/group/a/src/core/lock.test.ts";
+const wire = "packages/group/a/src/wire.test.ts";
+const files = [lease, lock, wire, "packages/group/a/src/core/watch.slow.test.ts"];
 
 test("the tests of edited files run once each, newest edit first", () => {
-  const edited = ["packages/a/src/wire.ts", "packages/a/src/core/lock.ts", lock];
+  const edited = ["packages/group/a/src/wire.ts", "packages/group/a/src/core/lock.ts", lock];
   assert.deepEqual(selectNearestTests(edited, files), [wire, lock]);
 });
 
 test("a file without a quick test gets those of the closest folder in its package", () => {
-  assert.deepEqual(selectNearestTests(["packages/a/src/core/watch.ts"], files), [lease, lock]);
-  assert.deepEqual(selectNearestTests(["packages/a/src/core/deep/b.ts"], files), [lease, lock]);
-  assert.deepEqual(selectNearestTests(["packages/b/src/index.ts"], files), []);
+  assert.deepEqual(selectNearestTests(["packages/group/a/src/core/watch.ts"], files), [
+    lease,
+    lock,
+  ]);
+  assert.deepEqual(selectNearestTests(["packages/group/a/src/core/deep/b.ts"], files), [
+    lease,
+    lock,
+  ]);
+  assert.deepEqual(selectNearestTests(["packages/group/b/src/index.ts"], files), []);
 });
 
 test("a large edit does not delay the first verdict", () => {
-  const many = Array.from({ length: 50 }, (_, index) => `packages/a/src/${index}.test.ts`);
-  assert.deepEqual(selectNearestTests(["packages/a/src/index.ts"], many), many.slice(0, 8));
+  const many = Array.from({ length: 50 }, (_, index) => `packages/group/a/src/${index}.test.ts`);
+  assert.deepEqual(selectNearestTests(["packages/group/a/src/index.ts"], many), many.slice(0, 8));
 });

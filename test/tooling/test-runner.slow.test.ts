@@ -28,7 +28,7 @@ function runTests(files: Record<string, string>, options: RunOptions = {}) {
   mkdirSync(join(root, ".cache"), { recursive: true });
   const home = mkdtempSync(join(root, ".cache", "runner-"));
   try {
-    const folder = join(home, "packages", "example");
+    const folder = join(home, "packages", "group", "example");
     mkdirSync(folder, { recursive: true });
     for (const [name, text] of Object.entries(files)) {
       writeFileSync(join(folder, `${name}.test.ts`), imports + text);

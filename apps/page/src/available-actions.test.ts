@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startCluster } from "@leaderlab/lnd-cluster";
-import { StateHistory } from "@leaderlab/lnd-cluster/state";
+import { startCluster } from "@leaderlab/cluster-core";
+import { StateHistory } from "@leaderlab/cluster-core/state";
 import { listAvailableActions } from "./available-actions.ts";
 import { buildFault, isFaultType } from "./faults.ts";
 import { cut, leads, members, type Script, stateAfter, waits } from "./testing/timelines.ts";

@@ -4,7 +4,7 @@ import {
   isPartitioned,
   type MemberView,
   viewMembers,
-} from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core/state";
 import { getFaultId } from "./faults.ts";
 import type { Action } from "./run-link.ts";
 import { type DisplayedState, type NodeView, viewNodes } from "./view/node-view.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startCluster } from "@leaderlab/lnd-cluster";
-import { StateHistory } from "@leaderlab/lnd-cluster/state";
+import { startCluster } from "@leaderlab/cluster-core";
+import { StateHistory } from "@leaderlab/cluster-core/state";
 import {
   buildFault,
   faultTypes,

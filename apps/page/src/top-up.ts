@@ -1,4 +1,4 @@
-import type { ChannelBalances } from "@leaderlab/lnd-cluster/state";
+import type { ChannelBalances } from "@leaderlab/cluster-core/state";
 
 /** lnd's smallest channel reserve, which is its dust limit, in satoshis. */
 const minReserve = 354;

@@ -8,10 +8,10 @@
  * @module
  */
 
+export { startMemoryCluster } from "@leaderlab/cluster-core/memory";
 export { simulate } from "@leaderlab/experiments/memory";
-export { startMemoryCluster } from "@leaderlab/lnd-cluster/memory";
 
 // The types of their arguments and results.
 
+export type { Cluster, MemoryClusterOptions } from "@leaderlab/cluster-core/memory";
 export type { SimulationOptions, SimulationResult } from "@leaderlab/experiments/memory";
-export type { Cluster, MemoryClusterOptions } from "@leaderlab/lnd-cluster/memory";

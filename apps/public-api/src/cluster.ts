@@ -8,14 +8,6 @@
  */
 
 export {
-  recordedRun,
-  replay,
-  runScenario,
-  scenarioCluster,
-  simulate,
-} from "@leaderlab/experiments";
-export { namedScenario, readScenario } from "@leaderlab/experiments/scenarios";
-export {
   awaitEvent,
   FaultError,
   MissingPackageError,
@@ -27,33 +19,21 @@ export {
   startReadinessProbes,
   TimeError,
   TimelineFileError,
-} from "@leaderlab/lnd-cluster";
-export { ScenarioError } from "@leaderlab/lnd-cluster/formats";
+} from "@leaderlab/cluster-core";
+export { ScenarioError } from "@leaderlab/cluster-core/formats";
+export {
+  recordedRun,
+  replay,
+  runScenario,
+  scenarioCluster,
+  simulate,
+} from "@leaderlab/experiments";
+export { namedScenario, readScenario } from "@leaderlab/experiments/scenarios";
 export { OverrideError } from "@leaderlab/lnd-node";
 export { CounterpartyError, PaymentError } from "@leaderlab/lnd-sim";
 
 // The types of their arguments and results.
 
-export type {
-  FaultProfile,
-  RecordedRun,
-  ReplayOutcome,
-  ScenarioEvidence,
-  ScenarioOutcome,
-  ScheduledFault,
-  SimulationEvidence,
-  SimulationHooks,
-  SimulationOptions,
-  SimulationResult,
-  Violation,
-  WindowTotals,
-} from "@leaderlab/experiments";
-export type {
-  EventPattern,
-  ExpectationResult,
-  ParsedScenario,
-  Scenario,
-} from "@leaderlab/experiments/scenarios";
 export type {
   AcknowledgedInvoice,
   ActiveFault,
@@ -102,7 +82,27 @@ export type {
   TimeMode,
   WindowName,
   WindowSummary,
-} from "@leaderlab/lnd-cluster";
+} from "@leaderlab/cluster-core";
+export type {
+  FaultProfile,
+  RecordedRun,
+  ReplayOutcome,
+  ScenarioEvidence,
+  ScenarioOutcome,
+  ScheduledFault,
+  SimulationEvidence,
+  SimulationHooks,
+  SimulationOptions,
+  SimulationResult,
+  Violation,
+  WindowTotals,
+} from "@leaderlab/experiments";
+export type {
+  EventPattern,
+  ExpectationResult,
+  ParsedScenario,
+  Scenario,
+} from "@leaderlab/experiments/scenarios";
 export type { MissedEvent } from "@leaderlab/lnd-lightning";
 export type { OverrideSettings } from "@leaderlab/lnd-node";
 export type {

@@ -7,7 +7,7 @@
  * @module
  */
 
-export { judgeFile, proposeFixes } from "@leaderlab/check/lint";
+export { judgeFile, proposeFixes } from "@leaderlab/check-core/lint";
 
 // The types of their arguments and results.
 
@@ -33,5 +33,5 @@ export type {
   TruthTable,
   Unfixed,
   Unjudged,
-} from "@leaderlab/check/lint";
+} from "@leaderlab/check-core/lint";
 export type { TrafficContract } from "@leaderlab/lnd-timing";

@@ -20,7 +20,7 @@ export {
   outcomeOf,
   probeContract,
   proxyContract,
-} from "@leaderlab/check";
+} from "@leaderlab/check-core";
 
 // The types of their arguments and results.
 
@@ -66,5 +66,5 @@ export type {
   Survival,
   SurvivalAnswer,
   TruthTable,
-} from "@leaderlab/check";
+} from "@leaderlab/check-core";
 export type { TrafficContract } from "@leaderlab/lnd-timing";

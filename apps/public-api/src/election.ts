@@ -19,7 +19,7 @@ export {
   observeLeader,
   openSession,
   Session,
-} from "@leaderlab/election";
+} from "@leaderlab/election-core";
 
 // The types of their arguments and results.
 
@@ -57,4 +57,4 @@ export type {
   TxnResult,
   WatchEvent,
   WatchResult,
-} from "@leaderlab/election";
+} from "@leaderlab/election-core";

@@ -4,10 +4,11 @@
  * @module
  */
 
-export { LabError, startLab } from "@leaderlab/lab";
+export { LabError, startLab } from "@leaderlab/lab-core";
 
 // The types of its argument and result, and of what the lab's methods return.
 
+export type { ActiveFault, InvariantReport } from "@leaderlab/cluster-core";
 export type {
   ClosedChannel,
   Lab,
@@ -16,5 +17,4 @@ export type {
   LabProcess,
   LabStatus,
   RemovedPeer,
-} from "@leaderlab/lab";
-export type { ActiveFault, InvariantReport } from "@leaderlab/lnd-cluster";
+} from "@leaderlab/lab-core";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { TimelineEvent } from "@leaderlab/lnd-cluster";
+import type { TimelineEvent } from "@leaderlab/cluster-core";
 import { hashSafeguards } from "../../real-cluster/programs.ts";
 import { fenceIncidents } from "./fence-incidents.ts";
 import { playIncident } from "./network.ts";

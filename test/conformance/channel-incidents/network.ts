@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { type Cluster, startCluster } from "@leaderlab/lnd-cluster";
+import { type Cluster, startCluster } from "@leaderlab/cluster-core";
 import { NodeClient } from "../../harness/node-client.ts";
 import type { Facts } from "./recordings.ts";
 

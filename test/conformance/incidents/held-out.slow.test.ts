@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
+import { startCluster } from "@leaderlab/cluster-core";
 import { runScenario, scenarioCluster } from "@leaderlab/experiments";
 import { readScenario } from "@leaderlab/experiments/scenarios";
-import { startCluster } from "@leaderlab/lnd-cluster";
 
 const folder = new URL("held-out/", import.meta.url);
 

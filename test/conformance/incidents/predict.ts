@@ -1,6 +1,6 @@
+import { startCluster, type TimelineEvent } from "@leaderlab/cluster-core";
 import { runScenario, type ScenarioOutcome, scenarioCluster } from "@leaderlab/experiments";
 import { type ParsedScenario, walletStates } from "@leaderlab/experiments/scenarios";
-import { startCluster, type TimelineEvent } from "@leaderlab/lnd-cluster";
 import type { RecordedEvent, Run } from "./recordings.ts";
 
 /** An incident begins this long after the leader's SERVER_ACTIVE, unless it starts the nodes itself. */

@@ -1,9 +1,9 @@
 import { createVirtualClock } from "@leaderlab/clock";
 import type { FinishedRun } from "@leaderlab/experiments/comparison";
 import type { ParsedScenario } from "@leaderlab/experiments/scenarios";
-import { observeWindows } from "../../../packages/lnd-cluster/src/invariants/windows.ts";
-import { createTimeline } from "../../../packages/lnd-cluster/src/timeline/timeline.ts";
-import type { EventBody } from "../../../packages/lnd-cluster/src/timeline/timeline-event.ts";
+import { observeWindows } from "../../../packages/cluster/core/src/invariants/windows.ts";
+import { createTimeline } from "../../../packages/cluster/core/src/timeline/timeline.ts";
+import type { EventBody } from "../../../packages/cluster/core/src/timeline/timeline-event.ts";
 import type { RecordedEvent, Run } from "./recordings.ts";
 
 /**

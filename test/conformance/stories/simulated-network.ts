@@ -6,9 +6,9 @@ import type { HttpListener } from "@leaderlab/rpc";
 import {
   createChainLab,
   toScript,
-} from "../../../packages/lnd-lightning/src/testing/memory-lab.ts";
-import { MemoryNode } from "../../../packages/lnd-lightning/src/testing/memory-node.ts";
-import { createRestListener } from "../../../packages/lnd-node/src/host/listeners.ts";
+} from "../../../packages/lnd/lightning/src/testing/memory-lab.ts";
+import { MemoryNode } from "../../../packages/lnd/lightning/src/testing/memory-node.ts";
+import { createRestListener } from "../../../packages/lnd/node/src/host/listeners.ts";
 import type { StoryDefinition } from "./play-story.ts";
 import { startSimulatedBitcoind } from "./regtest/simulated-bitcoind.ts";
 import type { StoryNetwork } from "./story-network.ts";

@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { nextTurn } from "@leaderlab/clock";
-import { awaitEvent, startCluster } from "@leaderlab/lnd-cluster";
+import { awaitEvent, startCluster } from "@leaderlab/cluster-core";
 import { type Counterparty, type Lnd, startNetwork } from "@leaderlab/lnd-sim";
-import { createMemoryLab } from "../../../packages/lnd-lightning/src/testing/memory-lab.ts";
+import { createMemoryLab } from "../../../packages/lnd/lightning/src/testing/memory-lab.ts";
 import {
   endStreams,
   nodeFlags,

@@ -1,5 +1,5 @@
-import type { SimulatedCluster } from "../../../packages/etcd-member/src/testing/simulated-cluster.ts";
-import type { SimulatedMember } from "../../../packages/etcd-member/src/testing/simulated-member.ts";
+import type { SimulatedCluster } from "../../../packages/etcd/member/src/testing/simulated-cluster.ts";
+import type { SimulatedMember } from "../../../packages/etcd/member/src/testing/simulated-member.ts";
 import { requireRule } from "./violation.ts";
 
 /** Checks that members with the same applied index have equal stores. */

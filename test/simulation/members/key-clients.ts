@@ -1,6 +1,6 @@
 import type { Etcd } from "@leaderlab/etcd-core";
-import type { SimulatedCluster } from "../../../packages/etcd-member/src/testing/simulated-cluster.ts";
-import type { SimulatedMember } from "../../../packages/etcd-member/src/testing/simulated-member.ts";
+import type { SimulatedCluster } from "../../../packages/etcd/member/src/testing/simulated-cluster.ts";
+import type { SimulatedMember } from "../../../packages/etcd/member/src/testing/simulated-member.ts";
 import { checkByObject, type Operation } from "../../linearizability/checker.ts";
 import { type SwapOp, swapModel } from "../../linearizability/swap-model.ts";
 import { awaitAnswer } from "./await-answer.ts";

@@ -1,5 +1,5 @@
-import type { Member } from "../../../packages/etcd-member/src/member/member.ts";
-import type { SimulatedCluster } from "../../../packages/etcd-member/src/testing/simulated-cluster.ts";
+import type { Member } from "../../../packages/etcd/member/src/member/member.ts";
+import type { SimulatedCluster } from "../../../packages/etcd/member/src/testing/simulated-cluster.ts";
 import { awaitAnswer } from "./await-answer.ts";
 import { Draws } from "./draws.ts";
 import { requireRule } from "./violation.ts";

@@ -2,7 +2,7 @@ import type { ReplicatedEtcd } from "@leaderlab/etcd-core";
 import {
   type PlantedBug,
   withMethods,
-} from "../../../packages/etcd-member/src/testing/planted-bug.ts";
+} from "../../../packages/etcd/member/src/testing/planted-bug.ts";
 
 /** A planted bug, with the rule that it breaks and a seed that shows it. */
 export interface PlantedMemberBug extends PlantedBug {

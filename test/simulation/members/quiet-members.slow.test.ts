@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { getSeeds } from "@leaderlab/clock/testing";
-import { SimulatedCluster } from "../../../packages/etcd-member/src/testing/simulated-cluster.ts";
+import { SimulatedCluster } from "../../../packages/etcd/member/src/testing/simulated-cluster.ts";
 
 const isThorough = process.env["LEADERLAB_THOROUGH"] === "1";
 const quietMinutes = isThorough ? 60 : 5;

@@ -1,6 +1,6 @@
-import type { Member } from "../../../packages/etcd-member/src/member/member.ts";
-import type { SimulatedCluster } from "../../../packages/etcd-member/src/testing/simulated-cluster.ts";
-import type { SimulatedMember } from "../../../packages/etcd-member/src/testing/simulated-member.ts";
+import type { Member } from "../../../packages/etcd/member/src/member/member.ts";
+import type { SimulatedCluster } from "../../../packages/etcd/member/src/testing/simulated-cluster.ts";
+import type { SimulatedMember } from "../../../packages/etcd/member/src/testing/simulated-member.ts";
 import { awaitAnswer } from "./await-answer.ts";
 
 /** The operator's timeout for a membership change. */

@@ -1,5 +1,5 @@
-import type { PlantedBug } from "../../../packages/etcd-member/src/testing/planted-bug.ts";
-import { SimulatedCluster } from "../../../packages/etcd-member/src/testing/simulated-cluster.ts";
+import type { PlantedBug } from "../../../packages/etcd/member/src/testing/planted-bug.ts";
+import { SimulatedCluster } from "../../../packages/etcd/member/src/testing/simulated-cluster.ts";
 import { Draws } from "./draws.ts";
 import { EqualStores } from "./equal-stores.ts";
 import { KeyClients } from "./key-clients.ts";

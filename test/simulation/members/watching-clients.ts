@@ -1,7 +1,7 @@
 import type { WatchEvent, WatchStream } from "@leaderlab/etcd-core";
-import { RecordingOutbox } from "../../../packages/etcd-core/src/testing/recording-outbox.ts";
-import type { SimulatedCluster } from "../../../packages/etcd-member/src/testing/simulated-cluster.ts";
-import type { SimulatedMember } from "../../../packages/etcd-member/src/testing/simulated-member.ts";
+import { RecordingOutbox } from "../../../packages/etcd/core/src/testing/recording-outbox.ts";
+import type { SimulatedCluster } from "../../../packages/etcd/member/src/testing/simulated-cluster.ts";
+import type { SimulatedMember } from "../../../packages/etcd/member/src/testing/simulated-member.ts";
 import { Draws } from "./draws.ts";
 import { requireRule } from "./violation.ts";
 

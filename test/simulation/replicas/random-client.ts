@@ -4,7 +4,7 @@ import type {
   Outcome,
   Replica,
   ReplicaCluster,
-} from "../../../packages/etcd-server/src/testing/replica-cluster.ts";
+} from "../../../packages/etcd/server/src/testing/replica-cluster.ts";
 import { Draws } from "../members/draws.ts";
 import type { ReplicaChecker } from "./replica-checker.ts";
 

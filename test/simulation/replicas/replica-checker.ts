@@ -3,7 +3,7 @@ import {
   clientTimeout,
   type Outcome,
   type ReplicaCluster,
-} from "../../../packages/etcd-server/src/testing/replica-cluster.ts";
+} from "../../../packages/etcd/server/src/testing/replica-cluster.ts";
 import { requireRule } from "../members/violation.ts";
 
 /** Errors after which a write may or may not have been applied. Every other error is a definite no. */

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { getSeeds, includesDefaultSeeds } from "@leaderlab/clock/testing";
 import { type Etcd, EtcdError, type MemberStore } from "@leaderlab/etcd-core";
 import { Member } from "@leaderlab/etcd-member";
-import { withMethods } from "../../../packages/etcd-member/src/testing/planted-bug.ts";
+import { withMethods } from "../../../packages/etcd/member/src/testing/planted-bug.ts";
 import { runReplicas } from "./run-replicas.ts";
 
 const defaultSeeds = 8;

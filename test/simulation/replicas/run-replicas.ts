@@ -2,7 +2,7 @@ import type { Etcd } from "@leaderlab/etcd-core";
 import {
   type Replica,
   ReplicaCluster,
-} from "../../../packages/etcd-server/src/testing/replica-cluster.ts";
+} from "../../../packages/etcd/server/src/testing/replica-cluster.ts";
 import { Draws } from "../members/draws.ts";
 import { requireRule } from "../members/violation.ts";
 import { RandomClient } from "./random-client.ts";

@@ -8,8 +8,8 @@ import {
   type LabInfo,
   readLabInfo,
   splitLabId,
-} from "@leaderlab/lab/folder";
-import { spellFlag } from "@leaderlab/lab/messages";
+} from "@leaderlab/lab-core/folder";
+import { spellFlag } from "@leaderlab/lab-core/messages";
 import { CommandError } from "@leaderlab/options";
 import { toCommandError } from "../command-line/usage-error.ts";
 import { requireRunningLab } from "../lab/find-lab.ts";

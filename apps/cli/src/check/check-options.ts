@@ -2,16 +2,16 @@ import {
   type HelmOptions,
   isKubernetesVersion,
   type RunningProxySettings,
-} from "@leaderlab/check/check";
+} from "@leaderlab/check-core/check";
 import {
   type CheckContract,
   fileKinds,
   type ProbeRole,
   type Shell,
   shells,
-} from "@leaderlab/check/lint";
-import { type ReportFormatName, reportFormats } from "@leaderlab/check/report";
-import type { RuleId } from "@leaderlab/check/rules";
+} from "@leaderlab/check-core/lint";
+import { type ReportFormatName, reportFormats } from "@leaderlab/check-core/report";
+import type { RuleId } from "@leaderlab/check-core/rules";
 import { quoteInput, UsageError } from "@leaderlab/options";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { parseMs } from "../command-line/duration.ts";

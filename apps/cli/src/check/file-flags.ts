@@ -1,4 +1,4 @@
-import { ruleIdOf } from "@leaderlab/check/rules";
+import { ruleIdOf } from "@leaderlab/check-core/rules";
 import { quoteInput, UsageError } from "@leaderlab/options";
 import { choice, repeatedFlag } from "../command-line/flag.ts";
 

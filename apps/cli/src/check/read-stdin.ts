@@ -1,4 +1,4 @@
-import { maxSourceBytes, tooLarge } from "@leaderlab/check/lint";
+import { maxSourceBytes, tooLarge } from "@leaderlab/check-core/lint";
 import type { TerminalInput } from "../terminal/terminal-input.ts";
 
 /**

@@ -15,7 +15,7 @@ import {
   logLines,
   overallOutcome,
   shortConclusionOf,
-} from "@leaderlab/check/check";
+} from "@leaderlab/check-core/check";
 import { writeOutput } from "@leaderlab/files";
 import { removeRunFolders } from "@leaderlab/lnd-node/run-folder";
 import { InputError, wrapText } from "@leaderlab/options";

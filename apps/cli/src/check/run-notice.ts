@@ -1,4 +1,4 @@
-import { logLines } from "@leaderlab/check/check";
+import { logLines } from "@leaderlab/check-core/check";
 
 /** The maximum number of lines that are shown for one command. */
 const maxLines = 20;

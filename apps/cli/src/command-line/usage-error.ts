@@ -1,4 +1,4 @@
-import { canDescribe, OptionError, spellFlag } from "@leaderlab/lab/messages";
+import { canDescribe, OptionError, spellFlag } from "@leaderlab/lab-core/messages";
 import { CommandError, InputError } from "@leaderlab/options";
 
 /**

@@ -1,4 +1,4 @@
-import { nearRules, ruleIdOf, ruleIds, ruleLines, ruleTable } from "@leaderlab/check/rules";
+import { nearRules, ruleIdOf, ruleIds, ruleLines, ruleTable } from "@leaderlab/check-core/rules";
 import { InputError, quoteInput, wrapText } from "@leaderlab/options";
 import { type CommandLine, defineCommand } from "../command-line/command-line.ts";
 import { toggle } from "../command-line/flag.ts";

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
-import { getLabPaths, LabFolderError, LabInUseError, readLabDir } from "@leaderlab/lab/folder";
-import { spellFlag } from "@leaderlab/lab/messages";
+import { getLabPaths, LabFolderError, LabInUseError, readLabDir } from "@leaderlab/lab-core/folder";
+import { spellFlag } from "@leaderlab/lab-core/messages";
 import { CommandError, UsageError } from "@leaderlab/options";
 import { type Command, defineCommand } from "../command-line/command-line.ts";
 import { anyString, type Flags, type FlagValues, flag, toggle } from "../command-line/flag.ts";

@@ -1,6 +1,6 @@
 import { createSeededRandom } from "@leaderlab/clock";
-import { formatLinkName, type LinkName, parseLinkName } from "@leaderlab/lnd-cluster/faults";
-import { type Address, startStandaloneLink } from "@leaderlab/lnd-cluster/links";
+import { formatLinkName, type LinkName, parseLinkName } from "@leaderlab/cluster-core/faults";
+import { type Address, startStandaloneLink } from "@leaderlab/cluster-core/links";
 import { CommandError, quoteInput, UsageError, wrapText } from "@leaderlab/options";
 import { type CommandLine, defineCommand } from "../command-line/command-line.ts";
 import { flag, integerBetween, port, toggle } from "../command-line/flag.ts";

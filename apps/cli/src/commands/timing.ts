@@ -1,5 +1,5 @@
+import { decideVerdict, type RunVerdict } from "@leaderlab/cluster-core/state";
 import type { SearchedTimings } from "@leaderlab/experiments/worst-case";
-import { decideVerdict, type RunVerdict } from "@leaderlab/lnd-cluster/state";
 import {
   computeTimings,
   describeTables,
@@ -118,7 +118,7 @@ async function readDeployments({
   toTimedNode,
 }: TimingOptions): Promise<TimingOptions["nodes"]> {
   if (deployments.length === 0) return [];
-  const { readConfiguredNodes } = await import("@leaderlab/check/read-configured-nodes");
+  const { readConfiguredNodes } = await import("@leaderlab/check-core/read-configured-nodes");
   const nodes = await Promise.all(deployments.map(readConfiguredNodes)).catch((error: unknown) => {
     if ((error as Error).name !== "SourceError") throw error;
     throw new InputError(

@@ -1,6 +1,6 @@
-import { probePrograms } from "@leaderlab/check/run";
+import { probePrograms } from "@leaderlab/check-core/run";
 import { getInstallHint, isWindows } from "@leaderlab/files/system";
-import { defaultWebPort } from "@leaderlab/lab/options";
+import { defaultWebPort } from "@leaderlab/lab-core/options";
 import { program } from "@leaderlab/options";
 import { tryListen } from "@leaderlab/rpc/ports";
 import { upFlags as flags } from "../up/up-flags.ts";

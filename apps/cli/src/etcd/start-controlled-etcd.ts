@@ -1,6 +1,6 @@
+import { controlEtcd } from "@leaderlab/cluster-core";
 import type { ControllableEtcd, ControlledEtcd } from "@leaderlab/etcd-server";
-import { startApiServer } from "@leaderlab/lab/api";
-import { controlEtcd } from "@leaderlab/lnd-cluster";
+import { startApiServer } from "@leaderlab/lab-core/api";
 import { removeRunFolders } from "@leaderlab/lnd-node/run-folder";
 import type { Terminal } from "../terminal/terminal.ts";
 

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
+import { parseTimeline, type Timeline, type TimelineEvent } from "@leaderlab/cluster-core";
 import { posixOnly } from "@leaderlab/files/testing";
-import { parseTimeline, type Timeline, type TimelineEvent } from "@leaderlab/lnd-cluster";
 import { checkTimelineFile, recordTimeline } from "./record-timeline.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "record-timeline-"));

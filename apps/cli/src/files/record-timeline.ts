@@ -1,11 +1,11 @@
 import type { Clock } from "@leaderlab/clock";
-import { FileReplacement, GrowingFile, isStream, StreamWriter } from "@leaderlab/files";
 import {
   type Cluster,
   type Timeline,
   timelineEventLine,
   timelineHeaderLine,
-} from "@leaderlab/lnd-cluster";
+} from "@leaderlab/cluster-core";
+import { FileReplacement, GrowingFile, isStream, StreamWriter } from "@leaderlab/files";
 
 /**
  * Checks that a timeline can be written to `path`, without changing the file. Returns an error

@@ -6,7 +6,7 @@ import {
   describeEmptyInput,
   findChartPart,
   readRestApi,
-} from "@leaderlab/check/check";
+} from "@leaderlab/check-core/check";
 import {
   explainEncoding,
   type Finding,
@@ -18,7 +18,7 @@ import {
   restoreBom,
   SourceError,
   type SourceText,
-} from "@leaderlab/check/lint";
+} from "@leaderlab/check-core/lint";
 import { replaceFile } from "@leaderlab/files";
 import { visibleText, wrapText } from "@leaderlab/options";
 import { readSource } from "../check/read-source.ts";
@@ -163,7 +163,7 @@ async function validateFix(
   settings: LintFileSettings,
   terminal: Terminal,
 ): Promise<void> {
-  const { askProxy } = await import("@leaderlab/check/ask-proxy");
+  const { askProxy } = await import("@leaderlab/check-core/ask-proxy");
   const answer = await askProxy({ ...source, text }, settings, terminal.clock);
   if (answer?.status === "not-asked")
     printMessage(`${source.file} was not tested by its proxy: ${answer.reason}`, terminal);

@@ -1,4 +1,4 @@
-import { fileKinds, type LintFileSettings } from "@leaderlab/check/lint";
+import { fileKinds, type LintFileSettings } from "@leaderlab/check-core/lint";
 import { UsageError } from "@leaderlab/options";
 import { checkContractFlag, checkFiles, ignoreFlag, kindFlag, roles } from "../check/file-flags.ts";
 import type { CommandLine } from "../command-line/command-line.ts";

@@ -5,7 +5,7 @@ import {
   type GeneratorName,
   generateDefaults,
   generatorNames,
-} from "@leaderlab/check/generate";
+} from "@leaderlab/check-core/generate";
 import { quoteInput, UsageError } from "@leaderlab/options";
 import { contractFlag } from "../check/file-flags.ts";
 import type { CommandLine } from "../command-line/command-line.ts";

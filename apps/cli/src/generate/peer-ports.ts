@@ -4,7 +4,7 @@ import {
   type GenerateOptions,
   type GeneratorName,
   getPeerPort,
-} from "@leaderlab/check/generate";
+} from "@leaderlab/check-core/generate";
 import { UsageError } from "@leaderlab/options";
 
 /** Returns a warning if a proxy unexpectedly routes no peers. Throws a UsageError if a peer port is taken. */

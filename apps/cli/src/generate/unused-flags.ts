@@ -2,7 +2,7 @@ import {
   allProxyFormats,
   type GenerateOptions,
   type GeneratorName,
-} from "@leaderlab/check/generate";
+} from "@leaderlab/check-core/generate";
 import type { GivenFlags } from "../command-line/command-line.ts";
 
 /**

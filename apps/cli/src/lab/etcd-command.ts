@@ -1,4 +1,4 @@
-import type { ClusterSnapshot } from "@leaderlab/lnd-cluster";
+import type { ClusterSnapshot } from "@leaderlab/cluster-core";
 import { UsageError } from "@leaderlab/options";
 import type { LabApi } from "./lab-api.ts";
 import type { LabCommandResult } from "./lab-command.ts";

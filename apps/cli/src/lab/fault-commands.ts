@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import type { FaultSnapshot } from "@leaderlab/lnd-cluster";
+import type { FaultSnapshot } from "@leaderlab/cluster-core";
 import { UsageError } from "@leaderlab/options";
 import { toggle } from "../command-line/flag.ts";
 import type { LabCommand } from "./lab-command.ts";

@@ -1,6 +1,6 @@
 import { existsSync, realpathSync } from "node:fs";
 import { type Clock, poll, withTimeout } from "@leaderlab/clock";
-import type { LabStatus } from "@leaderlab/lab";
+import type { LabStatus } from "@leaderlab/lab-core";
 import {
   getLabPaths,
   isLabRunning,
@@ -8,7 +8,7 @@ import {
   type LabInfo,
   readLabInfo,
   readRunningLab,
-} from "@leaderlab/lab/folder";
+} from "@leaderlab/lab-core/folder";
 import { LabApi } from "./lab-api.ts";
 
 /** How long a lab may take to start or stop. */

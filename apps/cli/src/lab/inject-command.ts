@@ -1,4 +1,4 @@
-import type { FaultSnapshot } from "@leaderlab/lnd-cluster";
+import type { FaultSnapshot } from "@leaderlab/cluster-core";
 import {
   type FaultField,
   type FaultName,
@@ -8,7 +8,7 @@ import {
   parseFaultSpec,
   preferredFaultName,
   resolveFaultName,
-} from "@leaderlab/lnd-cluster/faults";
+} from "@leaderlab/cluster-core/faults";
 import { quoteInput, UsageError } from "@leaderlab/options";
 import { parseMs } from "../command-line/duration.ts";
 import { duration, type Flag, flag } from "../command-line/flag.ts";

@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import type { InvariantReport, InvariantStatus, WindowSummary } from "@leaderlab/lnd-cluster";
+import type { InvariantReport, InvariantStatus, WindowSummary } from "@leaderlab/cluster-core";
 import { pluralize, UsageError } from "@leaderlab/options";
 import { toggle } from "../command-line/flag.ts";
 import { formatMissing, formatSplitBrain, verdictCodes } from "../terminal/verdict-text.ts";

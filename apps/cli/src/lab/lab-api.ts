@@ -1,6 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import { readBody } from "@leaderlab/files/streams";
-import { splitLabId } from "@leaderlab/lab/folder";
+import { splitLabId } from "@leaderlab/lab-core/folder";
 import { CommandError, program } from "@leaderlab/options";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 

@@ -5,7 +5,7 @@ import { join, parse } from "node:path";
 import { type TestContext, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
 import { lockForOwner } from "@leaderlab/files";
-import { getLabId, getLabPaths } from "@leaderlab/lab/folder";
+import { getLabId, getLabPaths } from "@leaderlab/lab-core/folder";
 import { interceptRequests } from "../testing/fake-lab.ts";
 import { defaultApi } from "./lab-api.ts";
 import { findProjectLab, locateLab } from "./locate-lab.ts";

@@ -7,7 +7,7 @@ import {
   isLabRunning,
   readLabInfo,
   splitLabId,
-} from "@leaderlab/lab/folder";
+} from "@leaderlab/lab-core/folder";
 import { visibleText } from "@leaderlab/options";
 import type { Terminal } from "../terminal/terminal.ts";
 import { tryReadStatus } from "./find-lab.ts";

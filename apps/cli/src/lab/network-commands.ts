@@ -4,7 +4,7 @@ import type {
   LabStatus,
   NodeDetails,
   RemovedPeer,
-} from "@leaderlab/lab";
+} from "@leaderlab/lab-core";
 import { InputError, UsageError } from "@leaderlab/options";
 import { anyString, type FlagValues, flag, repeatedFlag, toggle } from "../command-line/flag.ts";
 import { parseAmount } from "./chain-commands.ts";

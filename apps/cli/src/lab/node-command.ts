@@ -1,5 +1,5 @@
-import type { ClusterSnapshot } from "@leaderlab/lnd-cluster";
-import { leadingMember } from "@leaderlab/lnd-cluster/roles";
+import type { ClusterSnapshot } from "@leaderlab/cluster-core";
+import { leadingMember } from "@leaderlab/cluster-core/roles";
 import { UsageError } from "@leaderlab/options";
 import { controlEtcd } from "./etcd-command.ts";
 import { LabError } from "./lab-api.ts";

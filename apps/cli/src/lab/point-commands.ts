@@ -1,4 +1,4 @@
-import type { LabFaultName, PointsStatus } from "@leaderlab/lab";
+import type { LabFaultName, PointsStatus } from "@leaderlab/lab-core";
 import { program, UsageError } from "@leaderlab/options";
 import { duration, flag } from "../command-line/flag.ts";
 import type { LabCommand } from "./lab-command.ts";

@@ -5,8 +5,8 @@ import {
   measureService,
   type NodeAppearance,
   nextState,
-} from "@leaderlab/lnd-cluster/roles";
-import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core/roles";
+import type { TimelineEvent } from "@leaderlab/cluster-core/state";
 import type { Style } from "../terminal/style.ts";
 import type { LabApi } from "./lab-api.ts";
 

@@ -1,14 +1,14 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
 import { poll } from "@leaderlab/clock";
-import type { LabStatus, NodeDetails } from "@leaderlab/lab";
+import type { LabStatus, NodeDetails } from "@leaderlab/lab-core";
 import {
   getLabPaths,
   isLabRunning,
   type NodeInfo,
   readExitReason,
   readLabInfo,
-} from "@leaderlab/lab/folder";
+} from "@leaderlab/lab-core/folder";
 import { judgeEvents } from "@leaderlab/lnd-sim/judge-events";
 import {
   CommandError,

@@ -5,17 +5,17 @@ import { after, before, test } from "node:test";
 import { createSeededRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import {
+  type Cluster,
+  type ClusterNode,
+  startCluster,
+  walletPassword,
+} from "@leaderlab/cluster-core";
+import {
   createFakeTerminal,
   type FakeTerminalOptions,
   startSimulatedNode,
   temporaryFolder,
 } from "@leaderlab/lncli/testing";
-import {
-  type Cluster,
-  type ClusterNode,
-  startCluster,
-  walletPassword,
-} from "@leaderlab/lnd-cluster";
 import { runCommand } from "../run-command.ts";
 import { runAt } from "../testing/fake-terminal.ts";
 

@@ -1,5 +1,5 @@
-import type { LabStatus } from "@leaderlab/lab";
-import { splitLabId } from "@leaderlab/lab/folder";
+import type { LabStatus } from "@leaderlab/lab-core";
+import { splitLabId } from "@leaderlab/lab-core/folder";
 import { CommandError } from "@leaderlab/options";
 import { requireRunningLab, tryReadStatus } from "../lab/find-lab.ts";
 import { LabApi } from "../lab/lab-api.ts";

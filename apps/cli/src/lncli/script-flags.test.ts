@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import type { LabInfo } from "@leaderlab/lab/folder";
+import type { LabInfo } from "@leaderlab/lab-core/folder";
 import { toNodeArguments } from "./script-flags.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "script-flags-"));

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { getDefaultNode, type LabInfo, type NodeInfo } from "@leaderlab/lab/folder";
+import { getDefaultNode, type LabInfo, type NodeInfo } from "@leaderlab/lab-core/folder";
 import { splitGlobalFlags } from "@leaderlab/lncli";
 import { CommandError, program } from "@leaderlab/options";
 

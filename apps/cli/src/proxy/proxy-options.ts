@@ -1,4 +1,4 @@
-import { parseEtcdEndpoint, parseEtcdUser } from "@leaderlab/lab/options";
+import { parseEtcdEndpoint, parseEtcdUser } from "@leaderlab/lab-core/options";
 import { type Backend, parseAddress, type SocketAddress } from "@leaderlab/leader-proxy";
 import type { TrafficContract } from "@leaderlab/lnd-timing";
 import { quoteInput, UsageError } from "@leaderlab/options";

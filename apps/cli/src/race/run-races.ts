@@ -1,6 +1,6 @@
 import { formatSeconds } from "@leaderlab/clock";
+import { killAllGroups } from "@leaderlab/cluster-core/processes";
 import { writeOutput } from "@leaderlab/files";
-import { killAllGroups } from "@leaderlab/lnd-cluster/processes";
 import { InputError, program as leaderlab, wrapText } from "@leaderlab/options";
 import {
   RaceError,

@@ -1,6 +1,6 @@
 import { formatSeconds } from "@leaderlab/clock";
+import { readTimeline } from "@leaderlab/cluster-core";
 import { type ReplayOutcome, replay } from "@leaderlab/experiments";
-import { readTimeline } from "@leaderlab/lnd-cluster";
 import { InputError } from "@leaderlab/options";
 import { readLines } from "../files/read-file.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";

@@ -1,4 +1,4 @@
-import { TimelineFileError } from "@leaderlab/lnd-cluster";
+import { TimelineFileError } from "@leaderlab/cluster-core";
 import { InputError } from "@leaderlab/options";
 
 /**

@@ -1,7 +1,7 @@
+import { parseTimeline } from "@leaderlab/cluster-core";
 import { isReport, parseReport, summarizeComparison } from "@leaderlab/experiments/comparison";
 import { decodeText } from "@leaderlab/files";
-import { startRecordingPage } from "@leaderlab/lab/api";
-import { parseTimeline } from "@leaderlab/lnd-cluster";
+import { startRecordingPage } from "@leaderlab/lab-core/api";
 import { CommandError } from "@leaderlab/options";
 import { readInputFile } from "../files/read-file.ts";
 import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";

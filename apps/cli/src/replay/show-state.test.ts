@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
+import { startCluster, writeTimeline } from "@leaderlab/cluster-core";
 import { createFakeTerminal } from "@leaderlab/lncli/testing";
-import { startCluster, writeTimeline } from "@leaderlab/lnd-cluster";
 import { runCommand } from "../run-command.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "leaderlab-replay-"));

@@ -1,12 +1,12 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { decodeText } from "@leaderlab/files";
-import { describeFault, FaultError, parseTimeline } from "@leaderlab/lnd-cluster";
+import { describeFault, FaultError, parseTimeline } from "@leaderlab/cluster-core";
 import {
   type ClusterState,
   type NodeState,
   placeOf,
   StateHistory,
-} from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core/state";
+import { decodeText } from "@leaderlab/files";
 import { formatTable, InputError } from "@leaderlab/options";
 import { readInputFile } from "../files/read-file.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";

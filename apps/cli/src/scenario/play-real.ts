@@ -1,4 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
+import { killAllGroups } from "@leaderlab/cluster-core/processes";
 import {
   checkRealScenario,
   estimateDurationMs,
@@ -10,7 +11,6 @@ import {
   runRealScenario,
 } from "@leaderlab/experiments/real";
 import type { Scenario } from "@leaderlab/experiments/scenarios";
-import { killAllGroups } from "@leaderlab/lnd-cluster/processes";
 import { removeRunFolders } from "@leaderlab/lnd-node/run-folder";
 import { InputError } from "@leaderlab/options";
 import {

@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs";
+import type { Cluster } from "@leaderlab/cluster-core";
+import { FlagsError } from "@leaderlab/cluster-core/flags-error";
 import { namedScenario, scenarioJsonSchema, scenarioNames } from "@leaderlab/experiments/scenarios";
-import type { Cluster } from "@leaderlab/lnd-cluster";
-import { FlagsError } from "@leaderlab/lnd-cluster/flags-error";
 import { createRunFolder } from "@leaderlab/lnd-node/run-folder";
 import { InputError } from "@leaderlab/options";
 import { formatJsonReport } from "../terminal/json-report.ts";
@@ -102,7 +102,7 @@ async function start(
   terminal: Terminal,
 ): Promise<Cluster> {
   const { scenarioCluster } = await import("@leaderlab/experiments");
-  const { startCluster } = await import("@leaderlab/lnd-cluster");
+  const { startCluster } = await import("@leaderlab/cluster-core");
   const { scenario, runtime, etcd, seed } = options;
   const clusterOptions = scenarioCluster(scenario);
   if (folder === undefined || runtime === "memory")

@@ -1,8 +1,8 @@
 import { formatSeconds } from "@leaderlab/clock";
+import { FlagsError } from "@leaderlab/cluster-core/flags-error";
+import { ScenarioError } from "@leaderlab/cluster-core/formats";
+import { type Harm, harmKinds, harmWords, worstHarm } from "@leaderlab/cluster-core/state";
 import { type SearchRun, WorstCaseSearch } from "@leaderlab/experiments/worst-case";
-import { FlagsError } from "@leaderlab/lnd-cluster/flags-error";
-import { ScenarioError } from "@leaderlab/lnd-cluster/formats";
-import { type Harm, harmKinds, harmWords, worstHarm } from "@leaderlab/lnd-cluster/state";
 import { InputError, pluralize } from "@leaderlab/options";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { createStyle } from "../terminal/style.ts";

@@ -1,7 +1,7 @@
 import { type Clock, formatSeconds, parseDuration } from "@leaderlab/clock";
+import type { TimelineEvent } from "@leaderlab/cluster-core";
 import type { Scenario, ScenarioOutcome } from "@leaderlab/experiments";
 import { longestWindowMs } from "@leaderlab/experiments/worst-case";
-import type { TimelineEvent } from "@leaderlab/lnd-cluster";
 import { leaderDefaults } from "@leaderlab/lnd-timing";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { colorize, renderEvent } from "../terminal/event-line.ts";

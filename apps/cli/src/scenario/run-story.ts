@@ -7,8 +7,8 @@ import {
   isServing,
   nextState,
   type TimelineEvent,
-} from "@leaderlab/lnd-cluster";
-import type { EventWords } from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core";
+import type { EventWords } from "@leaderlab/cluster-core/state";
 
 /** The events that only say how something came about, or that repeat every second. */
 const details: ReadonlySet<TimelineEvent["kind"]> = new Set([

@@ -1,5 +1,5 @@
+import { type Cluster, writeTimeline } from "@leaderlab/cluster-core";
 import { writeOutput } from "@leaderlab/files";
-import { type Cluster, writeTimeline } from "@leaderlab/lnd-cluster";
 import { formatCommand, InputError } from "@leaderlab/options";
 import { checkTimelineFile, getTimelineOptions } from "../files/record-timeline.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";

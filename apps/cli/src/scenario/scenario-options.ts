@@ -1,3 +1,5 @@
+import type { EtcdEndpoint } from "@leaderlab/cluster-core";
+import { maxScenarioBytes, ScenarioError } from "@leaderlab/cluster-core/formats";
 import {
   explainUnsupported,
   namedScenario,
@@ -6,9 +8,7 @@ import {
   scenarioNames,
 } from "@leaderlab/experiments/scenarios";
 import { goErrorReason } from "@leaderlab/golang";
-import { parseEtcdEndpoint } from "@leaderlab/lab/options";
-import type { EtcdEndpoint } from "@leaderlab/lnd-cluster";
-import { maxScenarioBytes, ScenarioError } from "@leaderlab/lnd-cluster/formats";
+import { parseEtcdEndpoint } from "@leaderlab/lab-core/options";
 import { InputError, program, UsageError } from "@leaderlab/options";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {

@@ -3,8 +3,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
+import { parseTimeline } from "@leaderlab/cluster-core";
 import { createFakeTerminal } from "@leaderlab/lncli/testing";
-import { parseTimeline } from "@leaderlab/lnd-cluster";
 import { runCommand } from "../run-command.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "leaderlab-scenario-"));

@@ -1,4 +1,4 @@
-import type { HeldNodeSlot } from "@leaderlab/check/lab";
+import type { HeldNodeSlot } from "@leaderlab/check-core/lab";
 import { formatTable } from "@leaderlab/options";
 import { toGrpcHost } from "@leaderlab/rpc";
 

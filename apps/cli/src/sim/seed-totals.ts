@@ -1,5 +1,5 @@
+import type { InvariantName } from "@leaderlab/cluster-core";
 import type { SimulationResult } from "@leaderlab/experiments";
-import type { InvariantName } from "@leaderlab/lnd-cluster";
 
 /** Sums the faults, elections and invariant checks of all passing seeds. */
 export class SeedTotals {

@@ -1,5 +1,11 @@
 import { join } from "node:path";
 import {
+  type RunVerdict,
+  type TimelineEvent,
+  timelineEventLine,
+  timelineHeaderLine,
+} from "@leaderlab/cluster-core";
+import {
   drawSchedule,
   type FailingRun,
   type ScheduledFault,
@@ -8,12 +14,6 @@ import {
   simulate,
 } from "@leaderlab/experiments";
 import { FileReplacement, isSameFile, makeFolder } from "@leaderlab/files";
-import {
-  type RunVerdict,
-  type TimelineEvent,
-  timelineEventLine,
-  timelineHeaderLine,
-} from "@leaderlab/lnd-cluster";
 import type { Terminal } from "../terminal/terminal.ts";
 import { SeedTotals } from "./seed-totals.ts";
 import { canRunInParallel, type SeedResult, searchSeeds } from "./seed-workers.ts";

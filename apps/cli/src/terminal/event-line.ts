@@ -1,6 +1,6 @@
 import { type Clock, formatTimeOfDay } from "@leaderlab/clock";
-import { describeFault, type TimelineEvent } from "@leaderlab/lnd-cluster";
-import { type EventTone, eventWords } from "@leaderlab/lnd-cluster/state";
+import { describeFault, type TimelineEvent } from "@leaderlab/cluster-core";
+import { type EventTone, eventWords } from "@leaderlab/cluster-core/state";
 import { escapeStrings } from "./escaping-terminal.ts";
 import type { Style } from "./style.ts";
 

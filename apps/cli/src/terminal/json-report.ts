@@ -1,4 +1,4 @@
-import type { RunVerdict } from "@leaderlab/lnd-cluster";
+import type { RunVerdict } from "@leaderlab/cluster-core";
 
 /**
  * Formats a result for `--json`, as one line. `status` is the verdict of a command that gives one.

@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import type { InvariantChecks, RunVerdict } from "@leaderlab/lnd-cluster";
+import type { InvariantChecks, RunVerdict } from "@leaderlab/cluster-core";
 import { pluralize } from "@leaderlab/options";
 
 /** The exit code of each verdict. */

@@ -1,6 +1,6 @@
+import { findWorstRun } from "@leaderlab/cluster-core/state";
 import { formatRunFile, type SearchRun } from "@leaderlab/experiments/worst-case";
 import { writeOutput } from "@leaderlab/files";
-import { findWorstRun } from "@leaderlab/lnd-cluster/state";
 import { formatCommand } from "@leaderlab/options";
 import { SaveError } from "../command-line/usage-error.ts";
 import type { Terminal } from "../terminal/terminal.ts";

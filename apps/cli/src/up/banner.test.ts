@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ClusterNode } from "@leaderlab/lnd-cluster";
-import { startMemoryCluster } from "@leaderlab/lnd-cluster/memory";
+import type { ClusterNode } from "@leaderlab/cluster-core";
+import { startMemoryCluster } from "@leaderlab/cluster-core/memory";
 import { createChainNetwork, createLightningNetwork } from "@leaderlab/lnd-lightning";
 import { createStyle } from "../terminal/style.ts";
 import { type BannerInfo, renderBanner } from "./banner.ts";

@@ -1,7 +1,7 @@
 import { dirname, join } from "node:path";
-import type { NodeDetails } from "@leaderlab/lab";
-import { defaultWebPort, loopback } from "@leaderlab/lab/options";
-import { type ClusterNode, type ClusterSnapshot, walletPassword } from "@leaderlab/lnd-cluster";
+import { type ClusterNode, type ClusterSnapshot, walletPassword } from "@leaderlab/cluster-core";
+import type { NodeDetails } from "@leaderlab/lab-core";
+import { defaultWebPort, loopback } from "@leaderlab/lab-core/options";
 import { allowsDirectPayments, type LightningNetwork } from "@leaderlab/lnd-lightning";
 import { masterRelease } from "@leaderlab/lnd-node/release";
 import { grantedTtlMs } from "@leaderlab/lnd-timing";

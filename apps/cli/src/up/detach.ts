@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import type { LogFile } from "@leaderlab/lab";
+import type { LogFile } from "@leaderlab/lab-core";
 import { CommandError } from "@leaderlab/options";
 import { createCommandMasker } from "@leaderlab/secrets";
 import { getStderrColumns } from "../terminal/stderr-columns.ts";

@@ -3,7 +3,7 @@ import childProcess from "node:child_process";
 import { EventEmitter } from "node:events";
 import { test } from "node:test";
 import { settle } from "@leaderlab/clock";
-import { startCluster } from "@leaderlab/lnd-cluster";
+import { startCluster } from "@leaderlab/cluster-core";
 import { replaceBuiltin } from "../testing/fixtures.ts";
 import { listenToKeys } from "./lab-keys.ts";
 import { openPage } from "./open-page.ts";

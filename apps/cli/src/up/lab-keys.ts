@@ -1,4 +1,4 @@
-import type { Cluster } from "@leaderlab/lnd-cluster";
+import type { Cluster } from "@leaderlab/cluster-core";
 import type { TerminalKeys } from "../terminal/terminal-keys.ts";
 
 /** Dependencies of `listenToKeys`. */

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
-import type { LabStatus, NodeDetails } from "@leaderlab/lab";
+import type { LabStatus, NodeDetails } from "@leaderlab/lab-core";
 import { createFakeTerminal } from "@leaderlab/lncli/testing";
 import { lightning, router } from "@leaderlab/proto/lnd";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";

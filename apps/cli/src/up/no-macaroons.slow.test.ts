@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
-import { startLab } from "@leaderlab/lab";
+import { startLab } from "@leaderlab/lab-core";
 import { startNetwork } from "@leaderlab/lnd-sim";
 import { runAt } from "../testing/fake-terminal.ts";
 

@@ -1,8 +1,8 @@
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { electionPrefix, type LaunchedLab, LogFile, launchLabWith } from "@leaderlab/lab";
-import { spellFlag } from "@leaderlab/lab/messages";
-import { type ClusterNode, isServing, type TimelineEvent } from "@leaderlab/lnd-cluster";
+import { type ClusterNode, isServing, type TimelineEvent } from "@leaderlab/cluster-core";
+import { electionPrefix, type LaunchedLab, LogFile, launchLabWith } from "@leaderlab/lab-core";
+import { spellFlag } from "@leaderlab/lab-core/messages";
 import { removeRunFolders } from "@leaderlab/lnd-node/run-folder";
 import { CommandError, InputError, UsageError } from "@leaderlab/options";
 import { toGrpcHost } from "@leaderlab/rpc";

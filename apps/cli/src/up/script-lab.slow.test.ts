@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
-import type { LabStatus } from "@leaderlab/lab";
+import type { LabStatus } from "@leaderlab/lab-core";
 import { createFakeTerminal } from "@leaderlab/lncli/testing";
 import { runCommand } from "../run-command.ts";
 import { startAt } from "../testing/fake-terminal.ts";

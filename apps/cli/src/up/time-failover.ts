@@ -1,4 +1,4 @@
-import { causesOf, isPartition, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import { causesOf, isPartition, type TimelineEvent } from "@leaderlab/cluster-core/state";
 
 /**
  * Times a failover from the fault that caused it, for display. The event's own duration includes the

@@ -1,6 +1,6 @@
-import { launchLabWith } from "@leaderlab/lab";
-import { spellFlag } from "@leaderlab/lab/messages";
-import { labDefaults } from "@leaderlab/lab/options";
+import { launchLabWith } from "@leaderlab/lab-core";
+import { spellFlag } from "@leaderlab/lab-core/messages";
+import { labDefaults } from "@leaderlab/lab-core/options";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 

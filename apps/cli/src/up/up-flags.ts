@@ -1,4 +1,4 @@
-import { defaultBitcoindPort } from "@leaderlab/lab/folder";
+import { defaultBitcoindPort } from "@leaderlab/lab-core/folder";
 import {
   defaultTtlSeconds,
   defaultWebPort,
@@ -7,7 +7,7 @@ import {
   loopback,
   type ProxyPorts,
   usualPorts,
-} from "@leaderlab/lab/options";
+} from "@leaderlab/lab-core/options";
 import { quoteInput, UsageError } from "@leaderlab/options";
 import {
   anyString,

@@ -4,7 +4,7 @@ import {
   labDefaults,
   resolveSettings,
   toOptionName,
-} from "@leaderlab/lab/options";
+} from "@leaderlab/lab-core/options";
 import type { CommandLine, GivenFlags } from "../command-line/command-line.ts";
 import type { FlagValues } from "../command-line/flag.ts";
 import { checkOutput } from "../files/check-output.ts";

@@ -1,4 +1,4 @@
-import type { ClusterNode } from "@leaderlab/lnd-cluster";
+import type { ClusterNode } from "@leaderlab/cluster-core";
 import { toGrpcHost } from "@leaderlab/rpc";
 
 const placeholders = new Map<string, (node: ClusterNode) => string>([

@@ -1,8 +1,8 @@
 import { rm } from "node:fs/promises";
-import { isSetByLab, launchLabWith } from "@leaderlab/lab";
-import { spellFlag } from "@leaderlab/lab/messages";
-import { labDefaults } from "@leaderlab/lab/options";
-import { killAllGroups, ProcessGroup, SpawnError } from "@leaderlab/lnd-cluster/processes";
+import { killAllGroups, ProcessGroup, SpawnError } from "@leaderlab/cluster-core/processes";
+import { isSetByLab, launchLabWith } from "@leaderlab/lab-core";
+import { spellFlag } from "@leaderlab/lab-core/messages";
+import { labDefaults } from "@leaderlab/lab-core/options";
 import { readUsage, usageVariable } from "@leaderlab/lnd-lightning/usage-files";
 import { versionVariable } from "@leaderlab/lnd-node/release";
 import { createRunFolder, removeRunFolders } from "@leaderlab/lnd-node/run-folder";

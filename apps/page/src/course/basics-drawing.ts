@@ -1,4 +1,4 @@
-import { type EventBody, StateHistory } from "@leaderlab/lnd-cluster/state";
+import { type EventBody, StateHistory } from "@leaderlab/cluster-core/state";
 import { selectParts } from "../mechanism/drawing/select-parts.ts";
 import { type LndDrawing, viewDrawing } from "../mechanism/drawing/view-drawing.ts";
 import { basicsDowntimeSeconds, basicsTtlSeconds } from "./basics.ts";

@@ -1,4 +1,4 @@
-import { formatSatoshis } from "@leaderlab/lnd-cluster/state";
+import { formatSatoshis } from "@leaderlab/cluster-core/state";
 import type { LabCall } from "@leaderlab/lnd-sim";
 import { pluralize } from "@leaderlab/options";
 import { describeFailure, quoteMemo } from "./format.ts";

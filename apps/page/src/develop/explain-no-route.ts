@@ -1,4 +1,4 @@
-import { formatSatoshis } from "@leaderlab/lnd-cluster/state";
+import { formatSatoshis } from "@leaderlab/cluster-core/state";
 import type { NetworkPayment, NetworkStatus } from "@leaderlab/lnd-sim";
 
 /** What stands in a payment's way, and what would remove it. */

@@ -1,4 +1,4 @@
-import { formatSatoshis } from "@leaderlab/lnd-cluster/state";
+import { formatSatoshis } from "@leaderlab/cluster-core/state";
 import type { Payment } from "@leaderlab/lnd-sim";
 
 const maxMemoLength = 48;

@@ -1,6 +1,6 @@
 /** Turns the lab's network into what the graph and the side panel show. */
 
-import { formatSatoshis } from "@leaderlab/lnd-cluster/state";
+import { formatSatoshis } from "@leaderlab/cluster-core/state";
 import type { LabCall, NetworkChannel, NetworkNode, NetworkStatus } from "@leaderlab/lnd-sim";
 import { pluralize } from "@leaderlab/options";
 import type { NodeConnection } from "./connection.ts";

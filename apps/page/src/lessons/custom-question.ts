@@ -1,5 +1,5 @@
+import { measureService, StateHistory, type TimelineEvent } from "@leaderlab/cluster-core/state";
 import { type EventPattern, matches } from "@leaderlab/experiments/scenarios";
-import { measureService, StateHistory, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import type { QuestionRun, QuestionWithRun } from "./prompt.ts";
 
 /** The maximum length of the description in a question's link. */

@@ -1,10 +1,10 @@
+import { readYaml } from "@leaderlab/cluster-core/formats";
+import { spanSchema } from "@leaderlab/cluster-core/time";
 import {
   eventPatternSchema,
   expectationSchema,
   scenarioSchema,
 } from "@leaderlab/experiments/scenarios";
-import { readYaml } from "@leaderlab/lnd-cluster/formats";
-import { spanSchema } from "@leaderlab/lnd-cluster/time";
 import { lndStates } from "@leaderlab/lnd-timing";
 import * as z from "zod";
 import { type Topic, topics } from "../course/curriculum.ts";

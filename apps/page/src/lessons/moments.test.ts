@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import type { TimelineEvent } from "@leaderlab/cluster-core/state";
 import { explainRun } from "./moments.ts";
 
 test("a moment is dated by its event, although playback waits later", () => {

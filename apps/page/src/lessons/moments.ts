@@ -1,6 +1,6 @@
 import { parseDuration } from "@leaderlab/clock";
+import type { TimelineEvent } from "@leaderlab/cluster-core/state";
 import { matches } from "@leaderlab/experiments/scenarios";
-import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import type { Lesson } from "./lesson.ts";
 import type { ShownParts } from "./shown-parts.ts";
 

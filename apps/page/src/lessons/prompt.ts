@@ -1,6 +1,6 @@
 import { parseDuration } from "@leaderlab/clock";
-import type { EtcdSample, TraceRecord } from "@leaderlab/lnd-cluster/memory";
-import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import type { EtcdSample, TraceRecord } from "@leaderlab/cluster-core/memory";
+import type { TimelineEvent } from "@leaderlab/cluster-core/state";
 import type { Safeguards } from "../view/safeguards.ts";
 import type { DiagramLabels, Lesson } from "./lesson.ts";
 import type { Explanation } from "./moments.ts";

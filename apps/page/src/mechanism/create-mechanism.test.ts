@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { TimelineEvent } from "@leaderlab/cluster-core/state";
 import { ScenarioRun } from "@leaderlab/experiments/memory";
 import type { Scenario } from "@leaderlab/experiments/scenarios";
-import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import { createMechanism } from "./create-mechanism.ts";
 import type { Mechanism, ParticipantView } from "./mechanism-view.ts";
 

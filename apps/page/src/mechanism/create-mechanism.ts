@@ -1,5 +1,5 @@
-import type { TraceRecord } from "@leaderlab/lnd-cluster/memory";
-import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import type { TraceRecord } from "@leaderlab/cluster-core/memory";
+import type { TimelineEvent } from "@leaderlab/cluster-core/state";
 import { buildSeries } from "./build-series.ts";
 import type { Mechanism, MechanismView } from "./mechanism-view.ts";
 import { TraceIndex } from "./trace-index.ts";

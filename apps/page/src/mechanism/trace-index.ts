@@ -1,5 +1,5 @@
-import type { TraceRecord } from "@leaderlab/lnd-cluster/memory";
-import { countFirst, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import type { TraceRecord } from "@leaderlab/cluster-core/memory";
+import { countFirst, type TimelineEvent } from "@leaderlab/cluster-core/state";
 
 /** The trace records of one kind. */
 export type Traced<Kind extends TraceRecord["kind"]> = Extract<TraceRecord, { kind: Kind }>;

@@ -1,4 +1,4 @@
-import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import type { TimelineEvent } from "@leaderlab/cluster-core/state";
 import { countDown } from "./countdown.ts";
 import type {
   ConnectionView,

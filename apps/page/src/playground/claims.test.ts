@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeededRandom } from "@leaderlab/clock";
-import { type Cluster, type ClusterSnapshot, startDryRuns } from "@leaderlab/lnd-cluster";
-import { startMemoryCluster } from "@leaderlab/lnd-cluster/memory";
-import { listFailingNodes, measureService, StateHistory } from "@leaderlab/lnd-cluster/state";
+import { type Cluster, type ClusterSnapshot, startDryRuns } from "@leaderlab/cluster-core";
+import { startMemoryCluster } from "@leaderlab/cluster-core/memory";
+import { listFailingNodes, measureService, StateHistory } from "@leaderlab/cluster-core/state";
 import { listAvailableActions } from "../available-actions.ts";
 import { selectParts } from "../mechanism/drawing/select-parts.ts";
 import { viewDrawing } from "../mechanism/drawing/view-drawing.ts";

@@ -1,4 +1,4 @@
-import { countFirst, type Outage, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import { countFirst, type Outage, type TimelineEvent } from "@leaderlab/cluster-core/state";
 import { formatDuration } from "../view/format-time.ts";
 import type { Lanes } from "../view/lanes.ts";
 import type { StoryLine } from "../view/story.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { measureService, StateHistory } from "@leaderlab/lnd-cluster/state";
+import { measureService, StateHistory } from "@leaderlab/cluster-core/state";
 import {
   buildTimeline,
   cut,

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeededRandom } from "@leaderlab/clock";
-import { startMemoryCluster } from "@leaderlab/lnd-cluster/memory";
-import { StateHistory } from "@leaderlab/lnd-cluster/state";
+import { startMemoryCluster } from "@leaderlab/cluster-core/memory";
+import { StateHistory } from "@leaderlab/cluster-core/state";
 import { act, chooseAction } from "../testing/random-actions.ts";
 import {
   cut,

@@ -4,7 +4,7 @@ import {
   isShuttingDown,
   type StateHistory,
   selectsEtcdLink,
-} from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core/state";
 import {
   type FaultButton,
   listAvailableActions,

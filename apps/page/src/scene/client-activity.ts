@@ -1,4 +1,4 @@
-import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import type { TimelineEvent } from "@leaderlab/cluster-core/state";
 import { formatDuration } from "../view/format-time.ts";
 import type { Headline } from "../view/headline.ts";
 import type { ProcessView } from "./scene.ts";

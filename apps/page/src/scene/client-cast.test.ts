@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { StateHistory } from "@leaderlab/lnd-cluster/state";
+import { StateHistory } from "@leaderlab/cluster-core/state";
 import { changeScenario, readLesson } from "../lessons/lesson.ts";
 import { explainRun } from "../lessons/moments.ts";
 import { createMechanism } from "../mechanism/create-mechanism.ts";

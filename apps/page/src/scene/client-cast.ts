@@ -1,5 +1,5 @@
-import type { EtcdSample } from "@leaderlab/lnd-cluster/memory";
-import { countFirst, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import type { EtcdSample } from "@leaderlab/cluster-core/memory";
+import { countFirst, type TimelineEvent } from "@leaderlab/cluster-core/state";
 import type { DrawingInput } from "../mechanism/drawing/drawing-input.ts";
 import type { LessonLane } from "../mechanism/drawing/lesson-lanes.ts";
 import type { Mechanism } from "../mechanism/mechanism-view.ts";

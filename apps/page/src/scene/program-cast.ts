@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { isPartitioned } from "@leaderlab/lnd-cluster/state";
+import { isPartitioned } from "@leaderlab/cluster-core/state";
 import { pluralize } from "@leaderlab/options";
 import { etcdStatus } from "../view/etcd-status.ts";
 import { formatDuration } from "../view/format-time.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { StateHistory } from "@leaderlab/lnd-cluster/state";
+import { StateHistory } from "@leaderlab/cluster-core/state";
 import { raceRecording, raceScript } from "../testing/race.ts";
 import { buildTimeline, leads } from "../testing/timelines.ts";
 import { RaceCast } from "./race-cast.ts";

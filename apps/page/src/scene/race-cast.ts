@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { isPartition } from "@leaderlab/lnd-cluster/state";
+import { isPartition } from "@leaderlab/cluster-core/state";
 import { pluralize } from "@leaderlab/options";
 import { formatDuration } from "../view/format-time.ts";
 import type { Headline } from "../view/headline.ts";

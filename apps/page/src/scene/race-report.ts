@@ -1,4 +1,4 @@
-import type { RaceRecording, TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import type { RaceRecording, TimelineEvent } from "@leaderlab/cluster-core/state";
 import { Lanes } from "../view/lanes.ts";
 
 /** A race as the page replays it. Recordings of earlier releases have no verdict or command. */

@@ -1,4 +1,4 @@
-import type { MemberView, NodeAppearance } from "@leaderlab/lnd-cluster/state";
+import type { MemberView, NodeAppearance } from "@leaderlab/cluster-core/state";
 import type { Mechanism } from "../mechanism/mechanism-view.ts";
 import type { EtcdStatus } from "../view/etcd-status.ts";
 import type { Headline } from "../view/headline.ts";

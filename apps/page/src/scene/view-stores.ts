@@ -1,4 +1,4 @@
-import { type ClusterState, type MemberView, viewMembers } from "@leaderlab/lnd-cluster/state";
+import { type ClusterState, type MemberView, viewMembers } from "@leaderlab/cluster-core/state";
 
 /** Returns etcd's members, or one box for a single-member etcd or another backend. */
 export function viewStores(state: ClusterState, name = "etcd"): readonly MemberView[] {

@@ -1,5 +1,5 @@
+import type { TimelineEvent } from "@leaderlab/cluster-core/state";
 import { type EventPattern, matches } from "@leaderlab/experiments/scenarios";
-import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import type { LessonScenario, Question } from "../lessons/lesson.ts";
 import type { RunHandle } from "./run-handle.ts";
 import { judgeRun } from "./start-run.ts";

@@ -1,5 +1,5 @@
+import { measureService } from "@leaderlab/cluster-core/state";
 import type { ExpectationResult } from "@leaderlab/experiments/scenarios";
-import { measureService } from "@leaderlab/lnd-cluster/state";
 import type { LessonExpectation, LessonScenario, Task } from "../lessons/lesson.ts";
 import { formatDuration } from "../view/format-time.ts";
 import type { RunHandle } from "./run-handle.ts";

@@ -1,11 +1,11 @@
+import type { EtcdSample, TraceRecord } from "@leaderlab/cluster-core/memory";
+import { parseTimeline, StateHistory, type TimelineEvent } from "@leaderlab/cluster-core/state";
 import {
   type Expectation,
   type ExpectationResult,
   judgeExpectations,
   walletStates,
 } from "@leaderlab/experiments/scenarios";
-import type { EtcdSample, TraceRecord } from "@leaderlab/lnd-cluster/memory";
-import { parseTimeline, StateHistory, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
 
 /** A simulated or recorded run, against which a lesson's expectations can be checked. */
 export interface RunHandle {

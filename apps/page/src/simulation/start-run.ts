@@ -1,12 +1,12 @@
-import type { ProbeVerdict } from "@leaderlab/check/lint";
+import type { ProbeVerdict } from "@leaderlab/check-core/lint";
 import { formatSeconds, parseDuration } from "@leaderlab/clock";
+import { StateHistory } from "@leaderlab/cluster-core/state";
 import {
   ScenarioRun,
   type ScenarioRunOptions,
   type TimedStep,
 } from "@leaderlab/experiments/memory";
 import type { Expectation, ExpectationResult } from "@leaderlab/experiments/scenarios";
-import { StateHistory } from "@leaderlab/lnd-cluster/state";
 import { lndStates } from "@leaderlab/lnd-timing";
 import type { LessonExpectation, LessonScenario } from "../lessons/lesson.ts";
 import { defaultProbe } from "../view/probe-request.ts";
@@ -67,7 +67,7 @@ let evaluated: { readonly probe: string; readonly judgements: readonly ProbeVerd
 
 /** Evaluates a probe in each wallet state. The shell is large, so it loads on first use. */
 async function evaluateProbe(probe: string): Promise<readonly ProbeVerdict[]> {
-  const { judgeIn } = await import("@leaderlab/check/judge-in");
+  const { judgeIn } = await import("@leaderlab/check-core/judge-in");
   if (evaluated?.probe !== probe)
     evaluated = { probe, judgements: await judgeIn(lndStates, probe) };
   return evaluated.judgements;

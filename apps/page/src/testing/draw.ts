@@ -1,4 +1,4 @@
-import { measureService, StateHistory } from "@leaderlab/lnd-cluster/state";
+import { measureService, StateHistory } from "@leaderlab/cluster-core/state";
 import type { DrawingInput } from "../mechanism/drawing/drawing-input.ts";
 import { selectParts } from "../mechanism/drawing/select-parts.ts";
 import { viewDrawing } from "../mechanism/drawing/view-drawing.ts";

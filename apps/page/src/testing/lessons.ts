@@ -1,4 +1,4 @@
-import { timelineEventLine, timelineHeaderLine } from "@leaderlab/lnd-cluster/state";
+import { timelineEventLine, timelineHeaderLine } from "@leaderlab/cluster-core/state";
 import { type Lesson, readLesson } from "../lessons/lesson.ts";
 import { buildTimeline, type Script } from "./timelines.ts";
 

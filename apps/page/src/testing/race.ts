@@ -1,4 +1,4 @@
-import type { RaceRecording } from "@leaderlab/lnd-cluster/state";
+import type { RaceRecording } from "@leaderlab/cluster-core/state";
 import type { Script } from "./timelines.ts";
 
 const works = (node: string) => ({ kind: "state", node, state: "SERVER_ACTIVE" }) as const;

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { Random } from "@leaderlab/clock";
-import type { Cluster } from "@leaderlab/lnd-cluster";
+import type { Cluster } from "@leaderlab/cluster-core";
 import { listAvailableActions, listEtcdActions } from "../available-actions.ts";
 import { buildFault, faultTypes, getFaultId, isFaultType, listFaultTargets } from "../faults.ts";
 import type { Action } from "../run-link.ts";

@@ -5,7 +5,7 @@ import {
   nextState,
   type Outage,
   type TimelineEvent,
-} from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core/state";
 
 type WithoutPosition<Event> = Event extends unknown
   ? Omit<Event, "seq" | "atMs" | "unixMs">

@@ -1,3 +1,4 @@
+import { measureService, type Outage, type TimelineEvent } from "@leaderlab/cluster-core/state";
 import {
   type ComparisonReport,
   findPhases,
@@ -5,7 +6,6 @@ import {
   isDifferent,
   type ReportedRun,
 } from "@leaderlab/experiments/comparison";
-import { measureService, type Outage, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import { formatDuration } from "./format-time.ts";
 import { type Incident, type LaneSpan, Lanes, type TimelineLane } from "./lanes.ts";
 

@@ -3,7 +3,7 @@ import {
   countReachable,
   quorumSize,
   viewMembers,
-} from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core/state";
 
 /** The health of a multi-member etcd. */
 export interface EtcdStatus {

@@ -1,4 +1,4 @@
-import { measureService, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import { measureService, type TimelineEvent } from "@leaderlab/cluster-core/state";
 import { seconds } from "@leaderlab/lnd-timing";
 import { formatDuration } from "./format-time.ts";
 

@@ -6,7 +6,7 @@ import {
   type NodeAppearance,
   StateHistory,
   viewMembers,
-} from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core/state";
 import {
   buildOutage,
   buildTimeline,

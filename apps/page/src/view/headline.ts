@@ -6,7 +6,7 @@ import {
   roleNames,
   type StateHistory,
   viewMembers,
-} from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core/state";
 import { formatDuration } from "./format-time.ts";
 import { displayName } from "./money-view.ts";
 import {

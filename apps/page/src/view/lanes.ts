@@ -11,7 +11,7 @@ import {
   roleNames,
   type TimelineEvent,
   type WindowState,
-} from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core/state";
 import { etcdStatus } from "./etcd-status.ts";
 import { applyPaymentEvent, type PaymentView } from "./money-view.ts";
 import { requestSpan } from "./request-span.ts";

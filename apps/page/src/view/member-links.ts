@@ -3,7 +3,7 @@ import {
   type FaultSpec,
   findPartition,
   type MemberView,
-} from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core/state";
 
 /** A link between two etcd members, as displayed. */
 export interface MemberLink {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { before, describe, test } from "node:test";
-import { StateHistory, type TimelineEvent, viewMembers } from "@leaderlab/lnd-cluster/state";
+import { StateHistory, type TimelineEvent, viewMembers } from "@leaderlab/cluster-core/state";
 import { type Action, playgroundScenario, toStep } from "../run-link.ts";
 import { startRun } from "../simulation/start-run.ts";
 import { etcdStatus } from "./etcd-status.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type ChannelBalances, StateHistory } from "@leaderlab/lnd-cluster/state";
+import { type ChannelBalances, StateHistory } from "@leaderlab/cluster-core/state";
 import { readLink, writeLink } from "../run-link.ts";
 import { startRun } from "../simulation/start-run.ts";
 import { Lanes } from "./lanes.ts";

@@ -2,7 +2,7 @@ import {
   type ChannelBalances,
   formatSatoshis,
   type TimelineEvent,
-} from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core/state";
 
 /** The name under which peers know the cluster. */
 export const clusterName = "lnd";

@@ -8,7 +8,7 @@ import {
   placeOf,
   reachesEtcd,
   selectsEtcdLink,
-} from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core/state";
 import type { Safeguards } from "./safeguards.ts";
 
 /** The cluster's state at one point in time, with the ongoing outage, if any. */

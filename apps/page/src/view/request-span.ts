@@ -1,4 +1,4 @@
-import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import type { TimelineEvent } from "@leaderlab/cluster-core/state";
 
 /** What an etcd client's lane shows from an event onwards. */
 export interface RequestSpan {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { writeTimeline } from "@leaderlab/lnd-cluster";
-import { StateHistory } from "@leaderlab/lnd-cluster/state";
+import { writeTimeline } from "@leaderlab/cluster-core";
+import { StateHistory } from "@leaderlab/cluster-core/state";
 import { buildTimeline, expires, leads, waits } from "../testing/timelines.ts";
 import { TimelineBatches } from "../worker/timeline-batches.ts";
 import { describeInterventions } from "./safeguards.ts";

@@ -1,4 +1,4 @@
-import type { ClusterState, TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import type { ClusterState, TimelineEvent } from "@leaderlab/cluster-core/state";
 
 /** Which defences against a split brain a cluster has. */
 export interface Safeguards {

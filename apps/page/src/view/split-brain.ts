@@ -7,7 +7,7 @@ import {
   reachesEtcd,
   type StateHistory,
   selectsEtcdLink,
-} from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core/state";
 import { actsAsLeader, losesKeepAlives, servesWithoutElection, viewNodes } from "./node-view.ts";
 
 /** Something that can keep a node from renewing its lease, and the lesson about it. */

@@ -8,7 +8,7 @@ import {
   type Outage,
   type TimelineEvent,
   viewMembers,
-} from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core/state";
 import { formatDuration } from "./format-time.ts";
 import { displayName } from "./money-view.ts";
 import { actsAsLeader, type NodeView, servesWithoutElection, viewNodes } from "./node-view.ts";

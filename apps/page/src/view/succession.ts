@@ -5,7 +5,7 @@ import {
   type NodeAppearance,
   reachesEtcd,
   roleNames,
-} from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core/state";
 import { etcdStatus } from "./etcd-status.ts";
 import { actsAsLeader, type DisplayedState, viewNodes } from "./node-view.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { initialState, measureService, StateHistory } from "@leaderlab/lnd-cluster/state";
+import { initialState, measureService, StateHistory } from "@leaderlab/cluster-core/state";
 import { playgroundScenario, toStep } from "../run-link.ts";
 import { startRun } from "../simulation/start-run.ts";
 import { formatDuration, formatTick, formatTime } from "./format-time.ts";

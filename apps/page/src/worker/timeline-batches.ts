@@ -1,5 +1,5 @@
+import { parseTimeline, type TimelineEvent } from "@leaderlab/cluster-core/state";
 import { type ComparisonReport, isReport, parseReport } from "@leaderlab/experiments/comparison";
-import { parseTimeline, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import { type RaceReport, readRaceReport } from "../scene/race-report.ts";
 import { getSafeguards, type Safeguards } from "../view/safeguards.ts";
 

@@ -1,7 +1,7 @@
-import type { ProbeOutput } from "@leaderlab/check/judge-in";
+import type { ProbeOutput } from "@leaderlab/check-core/judge-in";
+import type { EtcdSample, TraceRecord } from "@leaderlab/cluster-core/memory";
+import type { TimelineEvent } from "@leaderlab/cluster-core/state";
 import type { ExpectationResult } from "@leaderlab/experiments/scenarios";
-import type { EtcdSample, TraceRecord } from "@leaderlab/lnd-cluster/memory";
-import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import type { CustomSettings } from "../lessons/custom-settings.ts";
 import type { Lesson } from "../lessons/lesson.ts";
 import type { RunSpec } from "../simulation/start-run.ts";

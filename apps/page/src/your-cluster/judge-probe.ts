@@ -5,7 +5,7 @@ import {
   type Finding,
   outcomeOf,
   type StateVerdict,
-} from "@leaderlab/check/lint";
+} from "@leaderlab/check-core/lint";
 import type { ProbeSettings } from "@leaderlab/lnd-timing";
 import { program } from "@leaderlab/options";
 import { parse, stringify } from "yaml";
@@ -52,7 +52,7 @@ export async function judgeProbe(text: string): Promise<ProbeVerdict | undefined
 }
 
 async function check(text: string): Promise<ProbeVerdict> {
-  const { checkProbe } = await import("@leaderlab/check/check-probe");
+  const { checkProbe } = await import("@leaderlab/check-core/check-probe");
   const report: CheckReport = await checkProbe(
     yamlPattern.test(text) ? { values: toValues(text) } : { command: text.trim() },
   );

@@ -1,6 +1,6 @@
+import { type FaultSpec, measureService, type TimelineEvent } from "@leaderlab/cluster-core/state";
 import { ScenarioRun } from "@leaderlab/experiments/memory";
 import { searchSettings } from "@leaderlab/experiments/worst-case";
-import { type FaultSpec, measureService, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import { type LndState, minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
 import { type Harm, listWindows, measureHarm } from "../view/harm.ts";
 import type { RunLink } from "./cluster-link.ts";

@@ -1,6 +1,6 @@
 /** The requests that change the lab's network. Most resolve with a confirmation. */
 
-import { formatSatoshis } from "@leaderlab/lnd-cluster/state";
+import { formatSatoshis } from "@leaderlab/cluster-core/state";
 import type { Payment } from "@leaderlab/lnd-sim";
 import type { Connections } from "../../src/develop/connection.ts";
 import { withDisplayNames } from "../../src/develop/display-names.ts";

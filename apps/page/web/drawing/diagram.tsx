@@ -1,4 +1,4 @@
-import { countFirst } from "@leaderlab/lnd-cluster/state";
+import { countFirst } from "@leaderlab/cluster-core/state";
 import type { ShownParts } from "../../src/lessons/shown-parts.ts";
 import type { DrawingInput } from "../../src/mechanism/drawing/drawing-input.ts";
 import { selectParts } from "../../src/mechanism/drawing/select-parts.ts";

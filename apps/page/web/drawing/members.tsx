@@ -1,4 +1,4 @@
-import type { MemberView } from "@leaderlab/lnd-cluster/state";
+import type { MemberView } from "@leaderlab/cluster-core/state";
 import type { Scene } from "../../src/scene/scene.ts";
 import type { Box } from "../../src/scene/scene-layout.ts";
 import type { MemberLink } from "../../src/view/member-links.ts";

@@ -1,4 +1,4 @@
-import { type ClusterState, viewMembers } from "@leaderlab/lnd-cluster/state";
+import { type ClusterState, viewMembers } from "@leaderlab/cluster-core/state";
 import { useState } from "preact/hooks";
 import type { ProcessView, Scene } from "../../src/scene/scene.ts";
 import { type Box, layOutScene, type SceneLayout } from "../../src/scene/scene-layout.ts";

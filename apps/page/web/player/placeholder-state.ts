@@ -1,4 +1,4 @@
-import { type ClusterState, initialState } from "@leaderlab/lnd-cluster/state";
+import { type ClusterState, initialState } from "@leaderlab/cluster-core/state";
 import type { LessonScenario } from "../../src/lessons/lesson.ts";
 
 /** What is known about a cluster before its run has been simulated. */

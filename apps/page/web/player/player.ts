@@ -1,4 +1,4 @@
-import type { TraceRecord } from "@leaderlab/lnd-cluster/memory";
+import type { TraceRecord } from "@leaderlab/cluster-core/memory";
 import {
   type ClusterState,
   causesOf,
@@ -8,7 +8,7 @@ import {
   ServiceMeter,
   StateHistory,
   type TimelineEvent,
-} from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core/state";
 import { createMechanism } from "../../src/mechanism/create-mechanism.ts";
 import type { Mechanism } from "../../src/mechanism/mechanism-view.ts";
 import type { Cast } from "../../src/scene/scene.ts";

@@ -1,4 +1,4 @@
-import type { Outage } from "@leaderlab/lnd-cluster/state";
+import type { Outage } from "@leaderlab/cluster-core/state";
 import { type FailoverStory, listFailureCaptions } from "../../src/playground/failover-story.ts";
 import {
   chooseStripTime,

@@ -1,4 +1,4 @@
-import { eventWords, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import { eventWords, type TimelineEvent } from "@leaderlab/cluster-core/state";
 import { useState } from "preact/hooks";
 import { formatDuration, formatTime } from "../../src/view/format-time.ts";
 import { describeFault } from "../../src/view/story.ts";

@@ -1,4 +1,4 @@
-import type { ClusterState } from "@leaderlab/lnd-cluster/state";
+import type { ClusterState } from "@leaderlab/cluster-core/state";
 import { useState } from "preact/hooks";
 import {
   type FaultType,

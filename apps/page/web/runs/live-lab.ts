@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import type { FaultSpec } from "@leaderlab/lnd-cluster/state";
+import type { FaultSpec } from "@leaderlab/cluster-core/state";
 import { program, quoteForShell } from "@leaderlab/options";
 import type { Safeguards } from "../../src/view/safeguards.ts";
 import { apiAddress } from "../screens/host.ts";

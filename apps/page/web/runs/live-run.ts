@@ -1,4 +1,4 @@
-import type { ClusterState, TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import type { ClusterState, TimelineEvent } from "@leaderlab/cluster-core/state";
 import { grantedTtlMs } from "@leaderlab/lnd-timing";
 import { program } from "@leaderlab/options";
 import { buildFault, getFaultId, isFaultType } from "../../src/faults.ts";

@@ -1,4 +1,4 @@
-import { type ChannelBalances, formatSatoshis } from "@leaderlab/lnd-cluster/state";
+import { type ChannelBalances, formatSatoshis } from "@leaderlab/cluster-core/state";
 import { findShortfall } from "../../src/top-up.ts";
 import {
   channelRows,

@@ -1,4 +1,4 @@
-import { placeOf, viewMembers } from "@leaderlab/lnd-cluster/state";
+import { placeOf, viewMembers } from "@leaderlab/cluster-core/state";
 import type { ComponentChildren } from "preact";
 import { formatTime } from "../../src/view/format-time.ts";
 import { apiAddress } from "../screens/host.ts";

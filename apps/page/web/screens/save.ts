@@ -1,9 +1,9 @@
-import { type ComparisonReport, writeReport } from "@leaderlab/experiments/comparison";
 import {
   type TimelineEvent,
   timelineEventLine,
   timelineHeaderLine,
-} from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core/state";
+import { type ComparisonReport, writeReport } from "@leaderlab/experiments/comparison";
 import type { QuestionWithRun } from "../../src/lessons/prompt.ts";
 import type { RaceReport } from "../../src/scene/race-report.ts";
 import type { Safeguards } from "../../src/view/safeguards.ts";

@@ -1,4 +1,4 @@
-import type { Outage } from "@leaderlab/lnd-cluster/state";
+import type { Outage } from "@leaderlab/cluster-core/state";
 import type { LessonLane } from "../../src/mechanism/drawing/lesson-lanes.ts";
 import {
   type LaneSpan,

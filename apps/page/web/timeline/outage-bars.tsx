@@ -1,4 +1,4 @@
-import type { Outage } from "@leaderlab/lnd-cluster/state";
+import type { Outage } from "@leaderlab/cluster-core/state";
 import { formatDuration, formatPeriod, formatTime } from "../../src/view/format-time.ts";
 import type { LaneSpan } from "../../src/view/lanes.ts";
 import { findFitting } from "../drawing/fit-text.ts";

@@ -1,4 +1,4 @@
-import type { Outage } from "@leaderlab/lnd-cluster/state";
+import type { Outage } from "@leaderlab/cluster-core/state";
 import { Fragment } from "preact";
 import { formatPeriod } from "../../src/view/format-time.ts";
 import { type TimelineLane, visibleItems } from "../../src/view/lanes.ts";

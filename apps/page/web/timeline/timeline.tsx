@@ -1,4 +1,4 @@
-import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import type { TimelineEvent } from "@leaderlab/cluster-core/state";
 import { type ComponentChildren, Fragment } from "preact";
 import { useMemo } from "preact/hooks";
 import type { ComparedRun } from "../../src/view/compared-lanes.ts";

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../../../packages/experiments/scenarios/scenario.schema.json
+# yaml-language-server: $schema=../../../../packages/cluster/experiments/scenarios/scenario.schema.json
 version: 2
 scenario: compacted-while-waiting
 title: etcd is compacted, then a standby's connection is reset once; later the leader gets SIGTERM

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../../../packages/experiments/scenarios/scenario.schema.json
+# yaml-language-server: $schema=../../../../packages/cluster/experiments/scenarios/scenario.schema.json
 version: 2
 scenario: nospace
 title: etcd raises NOSPACE; the leader gets SIGTERM; the alarm is cleared at 40 s; nodes are restarted

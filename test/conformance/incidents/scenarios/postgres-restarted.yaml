@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../../../packages/experiments/scenarios/scenario.schema.json
+# yaml-language-server: $schema=../../../../packages/cluster/experiments/scenarios/scenario.schema.json
 version: 2
 scenario: postgres-restarted
 title: Postgres holds the data and is stopped for 8 s; later the leader gets SIGTERM

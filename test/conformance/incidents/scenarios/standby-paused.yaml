@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../../../packages/experiments/scenarios/scenario.schema.json
+# yaml-language-server: $schema=../../../../packages/cluster/experiments/scenarios/scenario.schema.json
 version: 2
 scenario: standby-paused
 title: The first standby is paused for 16 s (TTL 12); later the leader gets SIGTERM

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../../../packages/experiments/scenarios/scenario.schema.json
+# yaml-language-server: $schema=../../../../packages/cluster/experiments/scenarios/scenario.schema.json
 version: 2
 scenario: start-etcd-down
 title: Two nodes start while etcd is down for 20 s; lnd-1 has an etcd user, lnd-2 has none

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../../../packages/experiments/scenarios/scenario.schema.json
+# yaml-language-server: $schema=../../../../packages/cluster/experiments/scenarios/scenario.schema.json
 version: 2
 scenario: x-stop-slow-database
 title: Postgres is blocked for 30 s, etcd is healthy; the leader gets SIGTERM

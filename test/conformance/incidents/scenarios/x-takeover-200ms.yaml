@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../../../packages/experiments/scenarios/scenario.schema.json
+# yaml-language-server: $schema=../../../../packages/cluster/experiments/scenarios/scenario.schema.json
 version: 2
 scenario: x-takeover-200ms
 title: SIGTERM to the leader; the standby is 100 ms from etcd in each direction

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { withDeadline } from "@leaderlab/election";
+import { withDeadline } from "@leaderlab/election-core";
 import { call } from "../../cases/case.ts";
 import { put, read } from "../calls.ts";
 import { answered, within } from "../expected.ts";

@@ -1,4 +1,4 @@
-import { JsonNumber, parseJson } from "../../../../packages/bitcoind/src/protocol/json.ts";
+import { JsonNumber, parseJson } from "../../../../packages/bitcoin/bitcoind/src/protocol/json.ts";
 import { isObject, words } from "../mask.ts";
 import { at } from "../values.ts";
 

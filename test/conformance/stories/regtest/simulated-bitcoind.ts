@@ -2,8 +2,8 @@ import { join } from "node:path";
 import { createSeededRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import type { Ledger } from "@leaderlab/ledger";
-import { runBitcoinCli } from "../../../../packages/bitcoind/src/bitcoin-cli.ts";
-import { startBitcoind } from "../../../../packages/bitcoind/src/server.ts";
+import { runBitcoinCli } from "../../../../packages/bitcoin/bitcoind/src/bitcoin-cli.ts";
+import { startBitcoind } from "../../../../packages/bitcoin/bitcoind/src/server.ts";
 import { temporaryFolder } from "../../../harness/temporary-folder.ts";
 import type { StoryBitcoind } from "../story-network.ts";
 

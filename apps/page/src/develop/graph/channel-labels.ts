@@ -1,4 +1,4 @@
-import { formatSatoshis } from "@leaderlab/lnd-cluster/state";
+import { formatSatoshis } from "@leaderlab/cluster-core/state";
 import { orderSides } from "../network-selection.ts";
 import type { ChannelLine } from "./channel-lines.ts";
 import { inflate, move, overlaps, type Point, passesThrough, type Rect } from "./geometry.ts";

@@ -1,4 +1,4 @@
-import { formatSatoshis, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import { formatSatoshis, type TimelineEvent } from "@leaderlab/cluster-core/state";
 import { type ChannelSide, viewChannel } from "../../view/money-view.ts";
 import type { DrawingInput, Part, ServiceBox } from "./drawing-input.ts";
 

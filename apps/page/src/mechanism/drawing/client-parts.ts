@@ -1,4 +1,4 @@
-import { findLastRequest } from "@leaderlab/lnd-cluster/state";
+import { findLastRequest } from "@leaderlab/cluster-core/state";
 import { type DrawingInput, isNodeDown, type Part, type ServiceBox } from "./drawing-input.ts";
 import { findRequest, type Packet } from "./live-parts.ts";
 import { viewApp, viewPayment } from "./payment-parts.ts";

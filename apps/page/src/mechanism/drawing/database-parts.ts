@@ -1,4 +1,4 @@
-import type { NodeState } from "@leaderlab/lnd-cluster/state";
+import type { NodeState } from "@leaderlab/cluster-core/state";
 import type { DisplayedState } from "../../view/node-view.ts";
 import { type DrawingInput, hasEtcd, type Part, type ServiceBox } from "./drawing-input.ts";
 

@@ -1,4 +1,4 @@
-import { reachesEtcd, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import { reachesEtcd, type TimelineEvent } from "@leaderlab/cluster-core/state";
 import { formatTick } from "../../view/format-time.ts";
 import { type DisplayedState, servesWithoutElection, viewNodes } from "../../view/node-view.ts";
 import type { LeaseMonitor } from "../lease-monitor.ts";

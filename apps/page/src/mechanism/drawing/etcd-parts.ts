@@ -1,4 +1,4 @@
-import { type KeyState, viewMembers } from "@leaderlab/lnd-cluster/state";
+import { type KeyState, viewMembers } from "@leaderlab/cluster-core/state";
 import { etcdStatus } from "../../view/etcd-status.ts";
 import { isSilent, type NodeView } from "../../view/node-view.ts";
 import type { LeaseView } from "../mechanism-view.ts";

@@ -5,7 +5,7 @@ import {
   nextState,
   reachesEtcd,
   type TimelineEvent,
-} from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core/state";
 import { laneCaption, splitSpans, type TimelineLane } from "../../view/lanes.ts";
 import type { Mechanism, ParticipantSeries, Period, Ramp } from "../mechanism-view.ts";
 

@@ -1,4 +1,4 @@
-import { findLastRequest } from "@leaderlab/lnd-cluster/state";
+import { findLastRequest } from "@leaderlab/cluster-core/state";
 import { isSilent } from "../../view/node-view.ts";
 import type { KeepAliveView } from "../mechanism-view.ts";
 import type { DrawingInput } from "./drawing-input.ts";

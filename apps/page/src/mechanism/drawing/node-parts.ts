@@ -5,7 +5,7 @@ import {
   type NodeAppearance,
   type NodeState,
   roleNames,
-} from "@leaderlab/lnd-cluster/state";
+} from "@leaderlab/cluster-core/state";
 import { formatDuration } from "../../view/format-time.ts";
 import { actsAsLeader, type NodeView } from "../../view/node-view.ts";
 import type { LeaderCheckResult, ParticipantView } from "../mechanism-view.ts";

@@ -1,4 +1,4 @@
-import { formatSatoshis } from "@leaderlab/lnd-cluster/state";
+import { formatSatoshis } from "@leaderlab/cluster-core/state";
 import { applyPaymentEvent, isAlreadyPaid, type PaymentView } from "../../view/money-view.ts";
 import { type DrawingInput, isNodeDown, type Part, type ServiceBox } from "./drawing-input.ts";
 

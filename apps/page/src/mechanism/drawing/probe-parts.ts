@@ -1,4 +1,4 @@
-import type { NodeState } from "@leaderlab/lnd-cluster/state";
+import type { NodeState } from "@leaderlab/cluster-core/state";
 import { defaultProbe, type ProbeRequest } from "../../view/probe-request.ts";
 import type { DrawingInput, Part } from "./drawing-input.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { measureService } from "@leaderlab/lnd-cluster/state";
+import { measureService } from "@leaderlab/cluster-core/state";
 import { draw } from "../../testing/draw.ts";
 import {
   buildTimeline,

@@ -1,4 +1,4 @@
-import { isShuttingDown, type KeyState, viewMembers } from "@leaderlab/lnd-cluster/state";
+import { isShuttingDown, type KeyState, viewMembers } from "@leaderlab/cluster-core/state";
 import { type MemberLink, viewMemberLinks } from "../../view/member-links.ts";
 import {
   describeOthers,

@@ -1,4 +1,4 @@
-import type { NodeAppearance } from "@leaderlab/lnd-cluster/state";
+import type { NodeAppearance } from "@leaderlab/cluster-core/state";
 import type { Part } from "../../mechanism/drawing/drawing-input.ts";
 import { type KeyPart, viewLease } from "../../mechanism/drawing/etcd-parts.ts";
 import type { LeaseView } from "../../mechanism/mechanism-view.ts";

@@ -1,4 +1,4 @@
-import type { ReplicaSample } from "@leaderlab/lnd-cluster/memory";
+import type { ReplicaSample } from "@leaderlab/cluster-core/memory";
 import type { DrawingInput } from "../../mechanism/drawing/drawing-input.ts";
 
 /** Who and what takes part in a run. It is known from the start, so that the layout stays put. */

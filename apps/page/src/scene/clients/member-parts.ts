@@ -1,4 +1,4 @@
-import { type MemberView, quorumSize } from "@leaderlab/lnd-cluster/state";
+import { type MemberView, quorumSize } from "@leaderlab/cluster-core/state";
 import type { Part } from "../../mechanism/drawing/drawing-input.ts";
 import type { LogEntryView } from "../../mechanism/mechanism-view.ts";
 import type { ClientsInput } from "./clients-input.ts";

@@ -1,4 +1,4 @@
-import { viewMembers } from "@leaderlab/lnd-cluster/state";
+import { viewMembers } from "@leaderlab/cluster-core/state";
 import type { Part } from "../../mechanism/drawing/drawing-input.ts";
 import type { VoteView } from "../../mechanism/mechanism-view.ts";
 import { viewMemberLinks } from "../../view/member-links.ts";

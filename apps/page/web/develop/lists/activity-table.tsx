@@ -1,4 +1,4 @@
-import { formatSatoshis } from "@leaderlab/lnd-cluster/state";
+import { formatSatoshis } from "@leaderlab/cluster-core/state";
 import { useRef } from "preact/hooks";
 import type { ActivityRow } from "../../../src/develop/activity-rows.ts";
 import { formatAge } from "../../../src/develop/format.ts";

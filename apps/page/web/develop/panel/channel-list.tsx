@@ -1,4 +1,4 @@
-import { formatSatoshis } from "@leaderlab/lnd-cluster/state";
+import { formatSatoshis } from "@leaderlab/cluster-core/state";
 import { pluralize } from "@leaderlab/options";
 import { type NetworkSelection, orderSides } from "../../../src/develop/network-selection.ts";
 import type { NodeView } from "../../../src/develop/network-view.ts";

@@ -1,4 +1,4 @@
-import { formatSatoshis } from "@leaderlab/lnd-cluster/state";
+import { formatSatoshis } from "@leaderlab/cluster-core/state";
 import { pluralize } from "@leaderlab/options";
 import { useRef } from "preact/hooks";
 import { describeInstance, describeVersion } from "../../../src/develop/connection.ts";

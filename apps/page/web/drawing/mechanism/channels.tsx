@@ -1,4 +1,4 @@
-import { type ClusterState, formatSatoshis } from "@leaderlab/lnd-cluster/state";
+import { type ClusterState, formatSatoshis } from "@leaderlab/cluster-core/state";
 import {
   type ChannelSide,
   clusterName,

@@ -1,0 +1,156 @@
+import { constants } from "node:os";
+import { type Clock, ignoreTimeout, poll, withTimeout } from "@leaderlab/clock";
+import { ProcessGroup, type ProcessGroupOptions } from "@leaderlab/cluster-core/processes";
+import { CpuMeter } from "./cpu-meter.ts";
+import { RealRunError } from "./real-run-error.ts";
+import { startTimeoutMs } from "./wait.ts";
+
+/** Environment variables. */
+export type Environment = ProcessGroupOptions["env"];
+
+export interface LauncherOptions {
+  readonly clock: Clock;
+  readonly env: Environment;
+  /** The folder that the programs get as their home directory. */
+  readonly home: string;
+  readonly onLog?: ((program: string, line: string) => void) | undefined;
+}
+
+export interface LaunchOptions
+  extends Partial<Pick<ProcessGroupOptions, "env" | "cwd" | "user" | "onLine">> {
+  /** The name of the log that receives the output, such as `lnd-1`. Default: it is not logged. */
+  readonly log?: string;
+  readonly command: readonly string[];
+  /** The signal that ends the program when the run is over. Default: SIGKILL. */
+  readonly closeSignal?: NodeJS.Signals;
+}
+
+/** A running program. */
+export interface Program {
+  /** Resolves with the exit code, or 128 plus the signal's number, after the last line of output. */
+  readonly exited: Promise<number>;
+  readonly hasExited: boolean;
+  /** The most recent lines of output. */
+  readonly lines: readonly string[];
+  signal(name: NodeJS.Signals): void;
+}
+
+const maxLogLines = 200;
+const maxLineLength = 2000;
+/** How long a program may take to obey its `closeSignal`. */
+const closeTimeoutMs = 1000;
+/** These variables would configure etcd, Postgres or a simulated lnd behind the scenario's back. */
+const droppedVariables = /^(ETCD_|PG|XDG_|LEADERLAB_LND_USAGE$|LEADERLAB_LND_VERSION$)/;
+
+/** Starts the programs of one run, keeps the ends of their logs, and ends them all. */
+export class Launcher {
+  /** The last lines of each log, across restarts. */
+  readonly logs: Record<string, string[]> = {};
+  readonly cpu: CpuMeter;
+  readonly #options: LauncherOptions;
+  readonly #running = new Map<Program, NodeJS.Signals>();
+  #isClosed = false;
+
+  constructor(options: LauncherOptions) {
+    this.#options = options;
+    this.cpu = new CpuMeter(options.clock);
+  }
+
+  /** Starts a program. Rejects with a RealRunError if it cannot be executed or the run is over. */
+  async launch(options: LaunchOptions): Promise<Program> {
+    const { log, onLine, closeSignal = "SIGKILL", ...spawnOptions } = options;
+    if (this.#isClosed) throw new RealRunError("the run is over");
+    const inherited = Object.entries(this.#options.env).filter(
+      ([name]) => !droppedVariables.test(name),
+    );
+    const lines: string[] = [];
+    let onExited = (_code: number) => {};
+    const group = await ProcessGroup.start({
+      ...spawnOptions,
+      env: { ...Object.fromEntries(inherited), HOME: this.#options.home, ...options.env },
+      onLine: (line, from) => {
+        appendLine(lines, line);
+        if (log !== undefined) this.#log(log, line);
+        onLine?.(line, from);
+      },
+      onEnd: ({ code, signal }) => onExited(code ?? 128 + constants.signals[signal ?? "SIGKILL"]),
+    }).catch((error: Error) => {
+      throw new RealRunError(error.message);
+    });
+    const untrack = log === undefined ? undefined : this.cpu.track(group.pid);
+    const program = {
+      lines,
+      hasExited: false,
+      signal: (name: NodeJS.Signals) => group.signal(name),
+      exited: new Promise<number>((resolve) => {
+        onExited = (code) => {
+          untrack?.();
+          program.hasExited = true;
+          this.#running.delete(program);
+          resolve(code);
+        };
+      }),
+    };
+    this.#running.set(program, closeSignal);
+    if (this.#isClosed) group.signal("SIGKILL");
+    return program;
+  }
+
+  /** Runs a command to its end and returns its output. Rejects with a RealRunError if it fails. */
+  async run(options: LaunchOptions): Promise<readonly string[]> {
+    const program = await this.launch(options);
+    const code = await withTimeout(this.#options.clock, startTimeoutMs, program.exited).catch(
+      ignoreTimeout,
+    );
+    if (code === 0) return program.lines;
+    program.signal("SIGKILL");
+    const problem = code === undefined ? "did not finish" : `exited with code ${code}`;
+    throw toFailure(`\`${options.command.join(" ")}\` ${problem}`, program);
+  }
+
+  /** Waits until a program is ready. Rejects with a RealRunError if it exits or takes too long. */
+  async awaitReady(
+    name: string,
+    program: Program,
+    isReady: () => boolean | Promise<boolean>,
+  ): Promise<void> {
+    const isDone = () => program.hasExited || isReady();
+    const isInTime = await poll(this.#options.clock, isDone, { timeoutMs: startTimeoutMs });
+    if (!isInTime || program.hasExited) throw toFailure(`${name} did not start`, program);
+  }
+
+  /** Ends every program, including paused ones, and refuses to start more. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.all(
+      [...this.#running].map(async ([program, signal]) => {
+        program.signal(signal);
+        if (signal !== "SIGKILL") program.signal("SIGCONT");
+        await withTimeout(this.#options.clock, closeTimeoutMs, program.exited).catch(ignoreTimeout);
+        program.signal("SIGKILL");
+        await program.exited;
+      }),
+    );
+  }
+
+  #log(name: string, line: string): void {
+    this.logs[name] ??= [];
+    appendLine(this.logs[name], line);
+    this.#options.onLog?.(name, line);
+  }
+}
+
+/** Returns an error that quotes the end of a program's output. */
+export function toFailure(problem: string, { lines }: Pick<Program, "lines">): RealRunError {
+  // A usage text or a stack trace follows the line that names the cause.
+  const cause = lines.findIndex((line) =>
+    /^(flag provided but not|invalid value|panic:)/.test(line),
+  );
+  const quoted = cause < 0 ? lines.filter(Boolean).slice(-3) : lines.slice(cause, cause + 1);
+  const output = quoted.map((line) => `\n  ${line.slice(0, 400)}`).join("");
+  return new RealRunError(`${problem}. ${output ? `It printed:${output}` : "It printed nothing."}`);
+}
+
+function appendLine(lines: string[], line: string): void {
+  if (lines.push(line.slice(0, maxLineLength)) > maxLogLines) lines.shift();
+}

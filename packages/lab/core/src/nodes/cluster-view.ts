@@ -1,0 +1,43 @@
+/** The parts of a cluster that the lab's waits read. Tests implement them without starting one. */
+
+import type { Clock } from "@leaderlab/clock";
+import type { ActiveFault, ClusterNode, TimelineEvent } from "@leaderlab/cluster-core";
+
+export type NodeView = Pick<
+  ClusterNode,
+  | "name"
+  | "state"
+  | "status"
+  | "isUp"
+  | "isPaused"
+  | "isElected"
+  | "keyRevision"
+  | "flags"
+  | "member"
+> & {
+  readonly overrides: Pick<ClusterNode["overrides"], "holdIn" | "stateDelayMs" | "migrationMs">;
+};
+
+/** etcd, or one of its members. */
+export interface ServerView {
+  readonly name: string;
+  readonly isRunning?: boolean;
+  readonly isPaused?: boolean;
+  readonly isRemoved?: boolean;
+}
+
+export interface ClusterView {
+  readonly nodes: readonly NodeView[];
+  readonly peers: { readonly nodes: readonly NodeView[]; readonly signal: AbortSignal };
+  readonly etcd: { readonly isRunning: boolean; readonly members: readonly ServerView[] };
+  readonly proxy: { readonly leader: string | null } | undefined;
+  readonly faults: readonly Pick<ActiveFault, "id" | "spec" | "remainingMs">[];
+  readonly timeline: { readonly events: readonly Pick<TimelineEvent, "kind">[] };
+  readonly sessionTtlSeconds: number;
+  readonly clock: Pick<Clock, "now">;
+  readonly time: { readonly speed: number };
+  process(name: string): ServerView;
+  /** @internal Like the cluster's own method, it is left out of the published types. */
+  advanceIfPaused(ms: number): Promise<void>;
+  stop(): Promise<void>;
+}

@@ -1,0 +1,73 @@
+import { ignoreTimeout, withTimeout } from "@leaderlab/clock";
+import { type ClusterNode, FaultError } from "@leaderlab/cluster-core";
+import { controlProcess } from "../../nodes/control-node.ts";
+import type { LabLifecycle } from "../../nodes/lab-lifecycle.ts";
+import { flushResponses } from "../injection.ts";
+import { parsePoint } from "../point-names.ts";
+import { describeMoment } from "./describe-moment.ts";
+import { cutCalls, type FaultContext, waitFor } from "./fault-context.ts";
+import type { FaultKind } from "./fault-kind.ts";
+
+/** How long a payment to the leader may delay its failure. The payment may be waiting for the app. */
+const paymentTimeoutMs = 1000;
+
+export const kill = createFailover("kill", "killed");
+export const stop = createFailover("stop", "stopped");
+
+function createFailover<Name extends "kill" | "stop">(name: Name, verb: string): FaultKind<Name> {
+  return {
+    name,
+    isFailover: true,
+    outlastsTracking: name === "kill",
+    run: (context) => failOver(context, name),
+    describe({ fault, leader, wasPaidFirst }) {
+      const isInFlight = parsePoint(fault.point).kind === "in-flight";
+      const takeover = isInFlight ? ", which the next leader took over" : "";
+      const payment = wasPaidFirst ? " The next leader was paid before your app reached it." : "";
+      return `${leader.name} was ${verb} ${describeMoment(fault.point)}${takeover}.${payment}`;
+    },
+  };
+}
+
+/**
+ * Kills or stops the leader, brings it back as a standby, and resolves when a successor serves. The
+ * counterparty's payments are allowed to finish first, so that they never fail by chance.
+ */
+async function failOver(context: FaultContext, action: "kill" | "stop"): Promise<void> {
+  const { lifecycle, realClock, payments } = context;
+  cutCalls(context, action === "kill" ? "abrupt" : "graceful");
+  await withTimeout(realClock, paymentTimeoutMs, Promise.allSettled(payments), {
+    signal: lifecycle.cluster.peers.signal,
+  }).catch(ignoreTimeout);
+  await flushResponses();
+  await causeOutage(context, action);
+  await lifecycle.waits.forLeader();
+}
+
+async function causeOutage(context: FaultContext, action: "kill" | "stop"): Promise<void> {
+  const { lifecycle, injection } = context;
+  const { leader, fault } = injection;
+  // Whichever node is elected next waits here, so the outage lasts as long after a stop as after a kill.
+  const held = lifecycle.cluster.nodes.filter(({ overrides }) => overrides.holdIn === null);
+  for (const node of held) node.override({ holdIn: "WAITING_TO_START" });
+  try {
+    const leavesLease = leader.isElected && action === "kill" && !leader.handover;
+    await controlProcess(lifecycle, leader, action);
+    injection.cutsNewCalls = undefined;
+    const restart = async () => {
+      if (leavesLease) await revokeLease(lifecycle, leader);
+      await controlProcess(lifecycle, leader, "start");
+    };
+    await Promise.all([restart(), waitFor(context, fault.durationMs)]);
+  } finally {
+    for (const node of held) node.override({ holdIn: null });
+  }
+}
+
+/** Skips the wait for a dead leader's lease. In an external etcd, the lease expires as usual. */
+async function revokeLease({ cluster, waits }: LabLifecycle, { name }: ClusterNode): Promise<void> {
+  const revoked = cluster.administer({ action: "revokeLease", node: name }).catch((error) => {
+    if (!(error instanceof FaultError)) throw error;
+  });
+  await waits.finish(`revoke the lease of ${name}`, revoked);
+}

@@ -1,0 +1,122 @@
+import { type Clock, nextTurn, withTimeout } from "@leaderlab/clock";
+import type { ClusterNode } from "@leaderlab/cluster-core";
+import type { CallHook, StateHub } from "@leaderlab/lnd-node";
+import type { Call } from "@leaderlab/rpc";
+import type { AppCall, Cut } from "./app-call.ts";
+import type { TracedCall } from "./traced-call.ts";
+
+/** A response needs one turn of the event loop for each relay on its way out of this process. */
+const flushTurns = 16;
+const maxTracedCalls = 1000;
+/** How long the app's requests wait for the customer's payment, which may itself need the app. */
+const maxDelayMs = 5000;
+
+/** When and for how long a fault is injected. */
+export interface FaultSettings {
+  readonly point: string;
+  /** The least real time for which it lasts. */
+  readonly durationMs: number;
+  /** Controls the app's process. A fault that hits the app needs it. */
+  readonly app?: { kill(): Promise<void>; start(): Promise<void> };
+}
+
+/** One fault at one point. It controls the app's calls meanwhile, and records what the app saw. */
+export class Injection<Fault extends FaultSettings = FaultSettings> {
+  readonly fault: Fault;
+  readonly leader: ClusterNode;
+  /** It is `over` once lnd serves the app again, although the fault may have more to do. */
+  phase: "pending" | "active" | "over" = "pending";
+  /** The calls that were open when the fault began. */
+  interrupted: readonly TracedCall[] = [];
+  /** The calls that the app has made since. */
+  readonly later: TracedCall[] = [];
+  /** Whether the counterparty has paid while the app's requests were still waiting. */
+  wasPaidFirst = false;
+  /** The payment that is kept in flight, until a node has reported it to the app. */
+  unreportedHash: string | undefined;
+  /** False if the lab saw no sign that the fault took effect. */
+  isConfirmed = true;
+  /** Whether the app has exited by itself, so that the fault need not wait for its reaction. */
+  hasAppExited = false;
+  /** A note for the report, if the fault affected the app only in part. */
+  caveat: string | undefined;
+  /** The states that the leader shows to the app in place of its own. */
+  shownStates: StateHub | undefined;
+  /** How the leader's new calls are cut off. */
+  cutsNewCalls: Cut | undefined;
+  /** Sees each later request. It can delay one with a promise, and refuse one by throwing. */
+  onRequest: ((call: Pick<AppCall, "path" | "trace">) => Promise<unknown> | undefined) | undefined;
+  /** Settles when the phase is `over`. */
+  readonly serving: Promise<void>;
+  #markServing = () => {};
+  /** What the app's requests wait for, so that the customer's payment arrives first. */
+  #delay: Promise<void> | undefined;
+  readonly #endedEarly = new AbortController();
+
+  constructor(fault: Fault, leader: ClusterNode) {
+    this.fault = fault;
+    this.leader = leader;
+    this.serving = new Promise((resolve) => {
+      this.#markServing = resolve;
+    });
+  }
+
+  /** Aborts when the fault has to end, however long it was meant to last. */
+  get signal(): AbortSignal {
+    return this.#endedEarly.signal;
+  }
+
+  endEarly(): void {
+    this.#endedEarly.abort();
+  }
+
+  noteCall(call: AppCall, node: ClusterNode): void {
+    if (this.phase !== "pending" && this.later.length < maxTracedCalls) this.later.push(call.trace);
+    if (node === this.leader) call.cut = this.cutsNewCalls;
+  }
+
+  /** Gates a request: returns a promise to delay it, or throws to reject it. */
+  admit(call: AppCall): Promise<unknown> | undefined {
+    return this.phase === "pending" ? undefined : (this.onRequest?.(call) ?? this.#delay);
+  }
+
+  /** Applies the fault to a call that needs no macaroon, such as GetState. Such a call has no points. */
+  hookStateCall({ method }: Call, node: ClusterNode): CallHook | undefined {
+    if (node !== this.leader || this.phase !== "active") return undefined;
+    return {
+      stateHub: this.shownStates,
+      request: () => {
+        const call = { path: method.path, trace: { method: method.name } };
+        const gate = this.cutsNewCalls ? this.serving : this.onRequest?.(call);
+        return gate?.then(() => "pass") ?? "pass";
+      },
+      response: () => "pass",
+      status: () => "pass",
+    };
+  }
+
+  /** Declares that lnd serves the app again. Resolves when the customers who waited for that have paid. */
+  async resumeService(): Promise<void> {
+    this.phase = "over";
+    this.cutsNewCalls = undefined;
+    this.#markServing();
+    await this.#delay;
+  }
+
+  /** Delays the app's requests until this payment has ended, so that even a fast app misses it. */
+  delayAppUntil(payment: Promise<unknown>, realClock: Clock): void {
+    const paid = this.serving.then(async () => {
+      await withTimeout(realClock, maxDelayMs, payment);
+      this.wasPaidFirst = true;
+    });
+    const delay = Promise.allSettled([this.#delay, paid]).then(() => {
+      if (this.#delay === delay) this.#delay = undefined;
+    });
+    this.#delay = delay;
+  }
+}
+
+/** Waits until the responses that were already sent have left this process. */
+export async function flushResponses(): Promise<void> {
+  for (let turn = 0; turn < flushTurns; turn++) await nextTurn();
+}

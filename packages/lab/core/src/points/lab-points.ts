@@ -1,0 +1,206 @@
+import type { Clock } from "@leaderlab/clock";
+import { type ClusterNode, findLeader } from "@leaderlab/cluster-core";
+import type { StuckPayment } from "@leaderlab/ledger";
+import { type CallHook, getRequiredPermissions, lndErrors } from "@leaderlab/lnd-node";
+import { type Counterparty, clusterName } from "@leaderlab/lnd-sim";
+import type { Call } from "@leaderlab/rpc";
+import type { LabNodes } from "../nodes/lab-nodes.ts";
+import { takesCalls } from "../nodes/takes-calls.ts";
+import { AppCall } from "./app-call.ts";
+import type { ArmedFault } from "./faults/fault-kind.ts";
+import { flushResponses, Injection } from "./injection.ts";
+import { sendsOnChain } from "./point-names.ts";
+import { PointRecording } from "./point-recording.ts";
+import type { PointsStatus } from "./points-status.ts";
+import { isSubscription, type TracedCall } from "./traced-call.ts";
+
+/** How long a payment stays in flight after a fault, unless the app asks about it sooner. */
+const maxInFlightMs = 3000;
+
+/** Follows an app from point to point, and injects a fault at the one that is armed. */
+export class LabPoints {
+  /** The fault of the current recording, once its point has been reached. */
+  injection: Injection<ArmedFault> | undefined;
+  /** Settles when that fault is over, and its payment has been let through. */
+  recovery: Promise<void> = Promise.resolve();
+  /** How many of the app's calls have sent coins on chain. */
+  onChainSendCount = 0;
+  /** While it is set, `pay` waits for a leader by default. */
+  isSweeping = false;
+  readonly #nodes: LabNodes;
+  readonly #realClock: Clock;
+  readonly #openCalls = new Map<AppCall, ClusterNode>();
+  readonly #payments = new Set<Promise<unknown>>();
+  #recording = new PointRecording();
+  #armed: ArmedFault | undefined;
+
+  /** `realClock` is never paused. */
+  constructor(nodes: LabNodes, realClock: Clock) {
+    this.#nodes = nodes;
+    this.#realClock = realClock;
+    for (const node of nodes.cluster.nodes) node.createCallHook = (call) => this.#hook(node, call);
+    nodes.deps.lightning.failures.stuck.shouldStick = (payment) => this.#passInFlight(payment);
+  }
+
+  get status(): PointsStatus {
+    return {
+      passed: [...this.#recording.points],
+      armed: this.#armed?.point ?? null,
+      failedAt: this.injection?.fault.point ?? null,
+    };
+  }
+
+  /** The methods of the subscriptions that the app has open. */
+  get subscriptions(): readonly string[] {
+    return [...this.#openCalls.keys()].flatMap(({ trace, cut }) =>
+      isSubscription(trace) && !cut ? trace.method : [],
+    );
+  }
+
+  /** Whether a fault has begun, and lnd does not serve the app again yet. */
+  get isInjecting(): boolean {
+    return this.injection !== undefined && this.injection.phase !== "over";
+  }
+
+  /** Finishes the last fault, starts a new recording, and arms a fault if one is given. */
+  async reset(fault?: ArmedFault): Promise<void> {
+    this.disarm();
+    this.injection?.endEarly();
+    await this.recovery.catch(() => {});
+    this.#recording = new PointRecording(this.#activity);
+    for (const { trace } of this.#openCalls.keys()) trace.lastState = undefined;
+    this.injection = undefined;
+    this.recovery = Promise.resolve();
+    this.#armed = fault;
+  }
+
+  disarm(): void {
+    this.#armed = undefined;
+  }
+
+  /** Makes the counterparty's `pay` pass the point `unpaid`, and outwait a fault at any point. */
+  wrapPay(pay: Counterparty["pay"]): Counterparty["pay"] {
+    return (invoice, options) => {
+      const send = (wait: boolean) => {
+        const payment = pay(invoice, wait ? { wait, ...options } : options);
+        const forget = () => this.#payments.delete(payment);
+        this.#payments.add(payment);
+        payment.then(forget, forget);
+        return payment;
+      };
+      const started = this.#isOwnInvoice(invoice) && this.#pass("unpaid", invoice);
+      if (started) this.#track(this.#runAfterFlush(started));
+      const { injection } = this;
+      const sparesCalls = injection?.fault.kind.sparesCalls;
+      if (!injection || !this.isInjecting || (sparesCalls && !started))
+        return send(this.isSweeping);
+      const payment = injection.serving.then(() => send(true));
+      if (!sparesCalls) injection.delayAppUntil(payment, this.#realClock);
+      return payment;
+    };
+  }
+
+  get #identity(): string {
+    return this.#nodes.getPubkey(clusterName) ?? "";
+  }
+
+  get #activity() {
+    return this.#nodes.deps.lightning.activity?.get(this.#identity);
+  }
+
+  /** `text` may be a URI, or in upper case. */
+  #isOwnInvoice(text: unknown): boolean {
+    const invoices = this.#activity?.invoices.list() ?? [];
+    const lowerCase = String(text).toLowerCase();
+    return invoices.some(({ request }) => request !== "" && lowerCase.includes(request));
+  }
+
+  /** Returns whether a payment has to stay in flight, because the fault now begins. */
+  #passInFlight(payment: StuckPayment): boolean {
+    const injection = payment.from === this.#identity && this.#pass("in-flight", payment.hash);
+    if (!injection) return false;
+    const { deps, lifecycle } = this.#nodes;
+    if (!injection.fault.kind.sparesCalls) injection.unreportedHash = payment.hash;
+    // With `no_inflight_updates`, a call reports nothing until the payment is final.
+    const isTracking = ({ method, end }: TracedCall) => method === "TrackPaymentV2" && !end;
+    const hasAsked = () =>
+      injection.unreportedHash === undefined ||
+      (!injection.fault.kind.outlastsTracking && injection.later.some(isTracking)) ||
+      injection.later.some(({ end }) => end?.message.endsWith(lndErrors.paymentInFlight.text()));
+    const recovery = this.#runAfterFlush(injection)
+      .then(() => lifecycle.waits.poll(hasAsked, { timeoutMs: maxInFlightMs, holdsClock: true }))
+      .then(flushResponses)
+      .finally(() => deps.lightning.failures.stuck.release(payment, "delivered"));
+    this.#track(recovery);
+    return true;
+  }
+
+  /** Records a point. If it is the armed one, returns a fault for the caller to run. */
+  #pass(name: string, subject?: string, node?: ClusterNode): Injection<ArmedFault> | undefined {
+    const leader = findLeader(this.#nodes.cluster);
+    if (!leader || (node ?? leader) !== leader || !takesCalls(leader) || this.isInjecting) return;
+    const [point, armed] = [this.#recording.add(name, subject), this.#armed];
+    if (armed === undefined || point !== armed.point) return;
+    this.injection = new Injection(armed, leader);
+    this.disarm();
+    return this.injection;
+  }
+
+  /** Injects a fault, and resolves when it is over. It cuts off the app's calls before it returns. */
+  async #run(injection: Injection<ArmedFault>, trigger?: AppCall): Promise<void> {
+    const calls = [...this.#openCalls].flatMap(([call, node]) =>
+      node === injection.leader ? call : [],
+    );
+    const [{ lifecycle }, realClock, payments] = [this.#nodes, this.#realClock, this.#payments];
+    injection.phase = "active";
+    injection.interrupted = calls.map(({ trace }) => trace);
+    try {
+      await injection.fault.kind.run({ injection, lifecycle, realClock, calls, trigger, payments });
+    } finally {
+      void injection.resumeService();
+    }
+  }
+
+  /** Like `#run`, for a point that loses no message: what the node is about to send still arrives. */
+  #runAfterFlush(injection: Injection<ArmedFault>): Promise<void> {
+    return flushResponses().then(() => this.#run(injection));
+  }
+
+  #track(recovery: Promise<void>): void {
+    const { cluster, lifecycle } = this.#nodes;
+    this.recovery = recovery;
+    recovery.catch(({ message }: Error) => {
+      // A sweep rejects with the error itself.
+      if (cluster.peers.signal.aborted || this.injection?.signal.aborted || this.isSweeping) return;
+      lifecycle.warn(`the fault at the point did not finish: ${message}`);
+    });
+  }
+
+  #hook(node: ClusterNode, call: Call): CallHook | undefined {
+    // Probes and proxies call the methods that need no macaroon.
+    if (getRequiredPermissions(call.method.path) === undefined)
+      return this.injection?.hookStateCall(call, node);
+    const appCall: AppCall = new AppCall(call, {
+      pass: (name, subject) => {
+        const injection = this.#pass(name, subject, node);
+        if (injection) this.#track(this.#run(injection, appCall));
+      },
+      isArmed: (name) => name === this.#armed?.point,
+      isStale: (update) => this.#recording.isFull || this.#recording.isStale(update),
+      admit: () => this.injection?.admit(appCall),
+      onResponse: () => {
+        if (sendsOnChain(call.method.name)) this.onChainSendCount += 1;
+      },
+      onSent: (updates) => {
+        const { injection } = this;
+        if (injection === undefined || injection.phase === "pending") return;
+        if (updates.some(({ hash }) => hash === injection.unreportedHash))
+          injection.unreportedHash = undefined;
+      },
+      onEnd: () => this.#openCalls.delete(appCall),
+    });
+    this.#openCalls.set(appCall, node);
+    this.injection?.noteCall(appCall, node);
+    return appCall;
+  }
+}

@@ -1,0 +1,106 @@
+import { ignoreTimeout, withTimeout } from "@leaderlab/clock";
+import {
+  awaitEvent,
+  awaitsPassword,
+  type Cluster,
+  isServing,
+  type TimelineEvent,
+} from "@leaderlab/cluster-core";
+import { LabFolderError } from "../folder/lab-paths.ts";
+import type { LabLifecycle } from "../nodes/lab-lifecycle.ts";
+import type { LabSettings } from "../options/lab-settings.ts";
+
+const startTimeoutMs = 30_000;
+/** Keeps the wait for a leader below the time that `--detach` allows for a start. */
+const maxExtraWaitMs = 240_000;
+
+/** The dependencies of `waitForFirstLeader`. */
+export interface FirstLeaderDeps {
+  readonly warn: (message: string) => void;
+  /** Whether nobody reads the warnings, so that a start without a leader has to fail. */
+  readonly isUnattended: boolean;
+  /** Ends the wait for a leader when it resolves. */
+  readonly interrupted?: Promise<unknown> | undefined;
+}
+
+/** Whether a flag keeps a node from starting on purpose. */
+const isHeld = ({ nodes }: Cluster) => nodes.some(({ overrides }) => overrides.holdIn);
+
+/** Returns how long flags delay a node's start on purpose. */
+const sumStartupDelays = ({ overrides }: Cluster["nodes"][number]) =>
+  Object.values(overrides.stateDelayMs).reduce((sum, ms) => sum + ms, overrides.migrationMs);
+
+/** Whether the user has asked for something that works only once a node serves. */
+function needsLeader({ defaults, given, network, isEmpty, isLocked }: LabSettings): boolean {
+  const usesChain = (given.bitcoindPort ?? given.feeRate ?? network.mineEveryMs) !== undefined;
+  return defaults.needsLeader || network.peers.length > 0 || isEmpty || isLocked || usesChain;
+}
+
+/**
+ * Waits for a node to reach SERVER_ACTIVE if the lab needs one, and returns whether one has. In a
+ * locked lab, the wait also ends when the leader asks for its password.
+ *
+ * It rejects with a LabFolderError if every node exits, or any node of a stored or locked
+ * lab. On timeout it warns, or rejects if it is unattended, unless a flag holds a node or another
+ * cluster may lead.
+ */
+export async function waitForFirstLeader(
+  cluster: Cluster,
+  options: LabSettings,
+  { warn, isUnattended, interrupted }: FirstLeaderDeps,
+): Promise<boolean> {
+  const { clock, timeline, nodes, sessionTtlSeconds } = cluster;
+  if (nodes.length === 0) return true;
+  const isNeeded = needsLeader(options) || (isUnattended && !isHeld(cluster));
+  if (!isNeeded) return false;
+
+  const exited = new Set<string>();
+  const isFinal = (event: TimelineEvent) => {
+    if (event.kind === "state")
+      return event.state === "SERVER_ACTIVE" || (options.isLocked && event.state === "LOCKED");
+    if (event.kind !== "exited") return false;
+    return (
+      options.dir !== undefined || options.isLocked || exited.add(event.node).size === nodes.length
+    );
+  };
+  // On an external etcd, the keys of an earlier run may have to expire first.
+  const isExternal = options.etcd.length > 0;
+  const delayMs = Math.max(...nodes.map(sumStartupDelays));
+  const extraMs = Math.min((isExternal ? sessionTtlSeconds * 1000 : 0) + delayMs, maxExtraWaitMs);
+  const limitMs = extraMs + startTimeoutMs;
+  const waiting = withTimeout(clock, limitMs, (signal) =>
+    awaitEvent(timeline, isFinal, { signal }),
+  ).catch(ignoreTimeout);
+  // A lab that is interrupted while it sets up its network finishes that first.
+  const interruptions = interrupted && !needsLeader(options) ? [interrupted.then(() => null)] : [];
+  const event = await Promise.race([waiting, ...interruptions]);
+  if (event?.kind === "state") return event.state === "SERVER_ACTIVE";
+  if (event === null) return false;
+  if (event?.kind === "exited") throw createExitError(event.node, event.message);
+  const states = nodes.map(({ name, state, status }) => `${name} is ${state ?? status}`).join(", ");
+  const problem = `no node became SERVER_ACTIVE within ${limitMs / 1000} s`;
+  if (isUnattended && !isExternal && !isHeld(cluster)) {
+    throw new LabFolderError(
+      `${problem}: ${states}. Run the lab in the foreground, with \`up\` and without --detach, to see why.`,
+    );
+  }
+  warn(problem);
+  return false;
+}
+
+function createExitError(node: string, message: string | undefined): LabFolderError {
+  const problem = `${node} exited: ${message}`;
+  if (!message?.includes("invalid passphrase")) return new LabFolderError(problem);
+  return new LabFolderError(
+    (spell) =>
+      `${problem}. If the wallet's password was changed, start the lab with ${spell("locked", true)}, and unlock it yourself.`,
+  );
+}
+
+/** Waits until the proxy routes to a serving or locked leader, because `.env` points at the proxy. */
+export async function waitForProxy({ cluster, waits }: LabLifecycle): Promise<void> {
+  const isSettled = () =>
+    cluster.proxy?.leader !== null ||
+    !cluster.nodes.some((node) => isServing(node) || awaitsPassword(node));
+  await waits.poll(isSettled, { timeoutMs: startTimeoutMs });
+}

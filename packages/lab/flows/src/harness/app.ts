@@ -1,0 +1,141 @@
+import { setMaxListeners } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { formatSeconds, ignoreTimeout, withTimeout } from "@leaderlab/clock";
+import type { Lab } from "@leaderlab/lab-core";
+import pLimit from "p-limit";
+import {
+  AdapterError,
+  type CheckedUser,
+  createCheckedUser,
+  type FlowAdapter,
+} from "../model/adapter.ts";
+import { clock } from "./real-time.ts";
+
+/** How long a request may take that only asks whether the app runs. An adapter may wait for its return. */
+const probeTimeoutMs = 5000;
+/** How long the removal of an app waits for a start that is under way, before it kills what has started. */
+const startGraceMs = 10_000;
+/** The codes with which Node and its `fetch` report that the other side has closed a connection, or has no port. */
+const connectionErrors = ["ECONNREFUSED", "ECONNRESET", "UND_ERR_SOCKET"];
+
+/** One installation of the user's app, with its data folder. */
+export class App {
+  readonly #adapter: FlowAdapter;
+  readonly #lab: Lab;
+  readonly #timeoutMs: number;
+  readonly #dir = mkdtempSync(join(tmpdir(), "flows-"));
+  readonly #queue = pLimit(1);
+  readonly #removed = new AbortController();
+  /** The current process. It is undefined while the app is meant to be down. */
+  #process: { hasLostConnection: boolean } | undefined;
+  #starting: Promise<unknown> = Promise.resolve();
+
+  /** `timeoutMs` limits each call of the adapter. */
+  constructor(adapter: FlowAdapter, lab: Lab, timeoutMs: number) {
+    this.#adapter = adapter;
+    this.#lab = lab;
+    this.#timeoutMs = timeoutMs;
+    setMaxListeners(0, this.signal);
+  }
+
+  /** Aborts when the app is removed. */
+  get signal(): AbortSignal {
+    return this.#removed.signal;
+  }
+
+  /** Starts the app. If it was started before, it is killed first. */
+  start(): Promise<void> {
+    return this.#queue(async () => {
+      if (this.#process) await this.#kill();
+      await this.#call("start", () => {
+        this.#starting = Promise.resolve(this.#adapter.start(this.#lab, this.#dir));
+        return this.#starting;
+      });
+      this.#process = { hasLostConnection: false };
+    });
+  }
+
+  kill(): Promise<void> {
+    return this.#queue(() => this.#kill());
+  }
+
+  /** Kills the app, and deletes its data. */
+  async remove(): Promise<void> {
+    this.#removed.abort(new Error("The flows were stopped."));
+    this.#process = undefined;
+    try {
+      const started = Promise.allSettled([this.#starting]);
+      await withTimeout(clock, startGraceMs, started).catch(ignoreTimeout);
+      await this.#call("kill", () => this.#adapter.kill(), new AbortController().signal);
+    } finally {
+      rmSync(this.#dir, { recursive: true, force: true });
+    }
+  }
+
+  async createUser(): Promise<CheckedUser> {
+    const user = await this.#call("createUser", () => createCheckedUser(this.#adapter));
+    return {
+      deposit: (...args) => this.#call("deposit", () => user.deposit(...args)),
+      withdraw: (...args) => this.#call("withdraw", () => user.withdraw(...args)),
+      balance: () => this.#call("balance", () => user.balance()),
+      underReview: () => this.#call("underReview", () => user.underReview()),
+    };
+  }
+
+  /**
+   * Whether the app has exited by itself, so that its port refuses a request of this user. That request
+   * may reach lnd, so without `mayAsk` it is made only if another one has lost its connection.
+   */
+  async hasExited(user: CheckedUser, mayAsk: boolean): Promise<boolean> {
+    const asked = this.#process;
+    if (asked === undefined || !(mayAsk || asked.hasLostConnection)) return false;
+    asked.hasLostConnection = false;
+    const isRefused = await this.#probe(user.balance()).then(
+      () => false,
+      (error) => listCodes(error).includes("ECONNREFUSED"),
+    );
+    return isRefused && this.#process === asked;
+  }
+
+  /** Whether the app still serves a new user. */
+  async answers(): Promise<boolean> {
+    const request = this.createUser().then((user) => user.deposit(1000));
+    const [{ status }] = await Promise.allSettled([this.#probe(request)]);
+    return status === "fulfilled";
+  }
+
+  async #kill(): Promise<void> {
+    this.#process = undefined;
+    await this.#call("kill", () => this.#adapter.kill());
+  }
+
+  /** Calls the adapter, unless the app has been removed: the adapter may then belong to the next one. */
+  async #call<T>(name: string, call: () => T, signal = this.signal): Promise<Awaited<T>> {
+    signal.throwIfAborted();
+    const called = this.#process;
+    const createError = () =>
+      new AdapterError(
+        `The adapter's ${name} did not return within ${formatSeconds(this.#timeoutMs)}. Find out what it waits for, and give that a timeout.`,
+      );
+    try {
+      const result = Promise.resolve(call());
+      return await withTimeout(clock, this.#timeoutMs, result, { signal, createError });
+    } catch (error) {
+      if (called && listCodes(error).some((code) => connectionErrors.includes(code)))
+        called.hasLostConnection = true;
+      throw error;
+    }
+  }
+
+  #probe(request: Promise<unknown>): Promise<unknown> {
+    return withTimeout(clock, probeTimeoutMs, request, { signal: this.signal });
+  }
+}
+
+/** `fetch` reports the socket's error as its cause. */
+function listCodes(error: unknown): string[] {
+  const { code, cause } = Object(error);
+  return [code, Object(cause).code];
+}

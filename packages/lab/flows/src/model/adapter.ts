@@ -1,0 +1,102 @@
+import type { Lab, LabOptions, SweepOptions } from "@leaderlab/lab-core";
+import { quoteValue } from "@leaderlab/options";
+
+/** Connects the flows to your app. A module that exports these functions is an adapter. */
+export interface FlowAdapter {
+  /**
+   * Starts your app, and waits until it serves. `lab.env` has lnd's address and credentials. The app
+   * keeps its data in `dir`, which is empty at first, and the same after a restart.
+   */
+  start(lab: Lab, dir: string): unknown;
+  /** Kills your app if it runs, and waits for its exit. */
+  kill(): unknown;
+  /** Creates a user with an empty account. */
+  createUser(): FlowUser | Promise<FlowUser>;
+  readonly settings?: FlowSettings | undefined;
+}
+
+/** The requests that one of your app's users can make. All amounts are in satoshis. */
+export interface FlowUser {
+  /** Returns an invoice whose payment is credited to the user. With 0 sat, it has no amount. */
+  deposit(sats: number, terms?: { readonly expirySeconds?: number }): string | Promise<string>;
+  /** Pays an invoice, and throws unless it was paid. `sats` is for an invoice without an amount. */
+  withdraw(invoice: string, terms?: { readonly sats?: number }): unknown;
+  /** Returns what the user can spend. It must fail with ECONNREFUSED once your app has exited. */
+  balance(): number | Promise<number>;
+  /** Returns what stays reserved until a person has checked a payment. */
+  underReview?(): number | undefined | Promise<number | undefined>;
+}
+
+/** What the flows need to know about your app. */
+export interface FlowSettings {
+  /** Failures to accept for now. Each failure prints the entry to add. Its flow still runs. */
+  readonly knownFailures?: readonly string[];
+  /** The names of the flows to leave out. */
+  readonly skip?: readonly string[];
+  /** The most that your app keeps as fees for two deposits and a payment, of 21,000 sat in all. Default: 0. */
+  readonly feeSats?: number;
+  /** Options of `startLab`, such as `lndVersion` and `lndFlags`. */
+  readonly lab?: LabOptions;
+  /** Options of `lab.sweep`, such as `patience` and `only`. `stall` defaults to 11 s. */
+  readonly sweep?: Omit<SweepOptions, "run" | "check" | "setup" | "crash" | "restart">;
+}
+
+/** A mistake in the adapter or its settings. No flow can run until it has been corrected. */
+export class AdapterError extends TypeError {}
+
+/** Throws unless `adapter` has the three functions. */
+export function checkAdapter(adapter: unknown): asserts adapter is FlowAdapter {
+  const missing = findMissing(adapter, ["start", "kill", "createUser"]);
+  if (missing === undefined) return;
+  throw new AdapterError(
+    `The adapter has no function ${missing}. Export start, kill and createUser from it, and pass the whole module, as in run(adapter, t).`,
+  );
+}
+
+/** Returns a new user of the adapter, whose functions throw if they return something of the wrong type. */
+export async function createCheckedUser(adapter: FlowAdapter): Promise<CheckedUser> {
+  const user = await adapter.createUser();
+  const optional = Object(user).underReview ? ["underReview"] : [];
+  const missing = findMissing(user, ["deposit", "withdraw", "balance", ...optional]);
+  if (missing !== undefined) {
+    throw new AdapterError(
+      `The adapter's createUser returned a user without the function ${missing}. Return an object with deposit, withdraw and balance.`,
+    );
+  }
+  return {
+    async deposit(sats, terms) {
+      const invoice: unknown = await user.deposit(sats, terms);
+      if (typeof invoice === "string" && invoice !== "") return invoice;
+      // An app's refusal can arrive as a reply without an invoice, so this is no AdapterError.
+      throw new TypeError(describeResult("deposit", invoice, "the invoice as a string"));
+    },
+    withdraw: async (invoice, terms) => void (await user.withdraw(invoice, terms)),
+    balance: async () => requireSats("balance", await user.balance()),
+    underReview: async () => requireSats("underReview", (await user.underReview?.()) || 0),
+  };
+}
+
+/** A user whose functions are all asynchronous. */
+export interface CheckedUser {
+  deposit(...args: Parameters<FlowUser["deposit"]>): Promise<string>;
+  withdraw(...args: Parameters<FlowUser["withdraw"]>): Promise<void>;
+  balance(): Promise<number>;
+  underReview(): Promise<number>;
+}
+
+function findMissing(value: unknown, names: readonly string[]): string | undefined {
+  return names.find((name) => typeof Object(value)[name] !== "function");
+}
+
+function requireSats(name: string, value: unknown): number {
+  if (Number.isFinite(value)) return value as number;
+  const message = describeResult(name, value, "a number of satoshis");
+  // A missing number may come from an error of the app, which can pass.
+  const isMissing = value === undefined || value === null || typeof value === "number";
+  throw isMissing ? new TypeError(message) : new AdapterError(message);
+}
+
+function describeResult(name: string, value: unknown, expected: string): string {
+  const shown = typeof value === "number" || value === undefined ? value : quoteValue(value);
+  return `The adapter's ${name} returned ${shown}. Return ${expected}, or throw.`;
+}

@@ -1,8 +1,0 @@
-import { type ClusterNode, isServing } from "@leaderlab/lnd-cluster";
-
-/** Whether a node serves and is not shutting down. lnd reports SERVER_ACTIVE until it exits. */
-export function takesCalls(
-  node: Pick<ClusterNode, "state" | "isPaused" | "status"> | undefined,
-): boolean {
-  return isServing(node) && node?.status !== "stopping";
-}
