@@ -4,13 +4,8 @@
  */
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import {
-  policy,
-  type RuleFamily,
-  type RuleId,
-  ruleIds,
-  ruleTable,
-} from "@leaderlab/check-core/rules";
+import { ruleTable } from "@leaderlab/check-lint";
+import { policy, type RuleFamily, type RuleId, ruleIds } from "@leaderlab/check-model";
 import { slugify } from "./manual/markdown.ts";
 import { generatedBy, toMarkdown } from "./reference/markdown.ts";
 

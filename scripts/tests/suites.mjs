@@ -64,10 +64,10 @@ const memberSweep = named("test/simulation/members", "members.slow");
 function listGate() {
   const costlyOrInRealTime = [
     ...named(
-      "packages/check/core/src/check",
+      "packages/check/core/src/pipeline",
       "people-files.slow entry-links.slow lint-file.property.slow includes.slow scripts-in-context.slow",
     ),
-    ...named("packages/check/core/src", "rules/advice.slow"),
+    ...named("packages/check/lint/src", "rules/advice.slow"),
     ...named(
       "apps/cli/src",
       "race/race.slow scenario/scenario.slow timing/timing-and-check.slow timing/timing-report.slow",

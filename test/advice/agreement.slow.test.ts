@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { ruleTable } from "@leaderlab/check-core/rules";
+import { ruleTable } from "@leaderlab/check-lint";
 import { listProfileOptions, profiles, recommendedProbe } from "@leaderlab/lnd-timing";
 import { deployment } from "../../apps/page/src/course/deployment.ts";
 import { answerProbe, describeConflict } from "../../apps/page/src/your-cluster/answers.ts";

@@ -1,7 +1,8 @@
 /** Edits the recommended deployments against the cluster guides, and expects `check` to name the cause. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkPaths, formatReports } from "@leaderlab/check-core";
+import { checkPaths } from "@leaderlab/check-core";
+import { formatReports } from "@leaderlab/check-report";
 import {
   checkStrictly,
   type Files,

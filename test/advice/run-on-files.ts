@@ -1,7 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { checkPaths, outcomeOf } from "@leaderlab/check-core";
+import { checkPaths } from "@leaderlab/check-core";
+import { outcomeOf } from "@leaderlab/check-model";
 import { leaderlabBin } from "../harness/leaderlab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { listProjectPaths, root } from "../tidy/source-files.ts";

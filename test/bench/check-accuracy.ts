@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { CheckReport } from "@leaderlab/check-core";
+import type { CheckReport } from "@leaderlab/check-model";
 import { leaderlabBin } from "../harness/leaderlab.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
@@ -79,7 +79,7 @@ function renderRow(name: string, results: readonly Result[], field: "exitCode" |
 
 /**
  * Checks every deployment and defect of a folder with a defects.json, prints each result, and returns the table that
- * packages/check/core/README.md quotes. Whether a finding names a defect's cause is left to the reader.
+ * packages/check/README.md quotes. Whether a finding names a defect's cause is left to the reader.
  */
 export function measureCheck(deployments = keptSet): string {
   const { skip } = needs(parts.haproxy, parts.caddy, parts.helm, parts.kustomize);

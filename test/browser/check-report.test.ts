@@ -3,11 +3,12 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { type CheckReport, formatReports } from "@leaderlab/check-core";
+import type { CheckReport } from "@leaderlab/check-model";
+import { formatReports } from "@leaderlab/check-report";
 import {
   brokenReport,
   sampleSource,
-} from "../../packages/check/core/src/testing/sample-reports.ts";
+} from "../../packages/check/report/src/testing/sample-reports.ts";
 import { openPage } from "../harness/browser.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { formatReports } from "@leaderlab/check-core";
+import { formatReports } from "@leaderlab/check-report";
 import { writeTimeline } from "@leaderlab/cluster-core";
 import { writeReport } from "@leaderlab/experiments/comparison";
 import type { Page } from "playwright-core";
@@ -10,7 +10,7 @@ import { buildTimeline } from "../../apps/page/src/testing/timelines.ts";
 import {
   brokenReport,
   sampleSource,
-} from "../../packages/check/core/src/testing/sample-reports.ts";
+} from "../../packages/check/report/src/testing/sample-reports.ts";
 import {
   buildReport,
   partitionRun,

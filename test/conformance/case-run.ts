@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
-import type { Ask, Outcome } from "./caller.ts";
-import { revisionOf } from "./caller.ts";
+import { type Ask, type Outcome, revisionOf } from "./caller.ts";
 import { type Case, put } from "./cases/case.ts";
 import {
   type AskerName,

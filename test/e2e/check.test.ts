@@ -4,7 +4,8 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, watch, writeFileSync 
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
-import { generateDefaults, generators } from "@leaderlab/check-core/generate";
+import { generators } from "@leaderlab/check-formats";
+import { generateDefaults } from "@leaderlab/check-proxies";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";

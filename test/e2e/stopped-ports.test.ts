@@ -4,7 +4,7 @@ import { type AddressInfo, connect, createServer } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
-import { startHeldLab } from "@leaderlab/check-core/lab";
+import { startHeldLab } from "@leaderlab/check-held-nodes";
 import { startCluster } from "@leaderlab/cluster-core";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { startLnd } from "@leaderlab/lnd-sim";

@@ -6,10 +6,10 @@ import {
   checkFile,
   checkPaths,
   checkUrl,
-  formatReports,
   manifestContract,
   probeContract,
 } from "@leaderlab/check-core";
+import { formatReports } from "@leaderlab/check-report";
 import { createVirtualClock } from "@leaderlab/clock";
 import { awaitEvent, startCluster, startMemoryCluster } from "@leaderlab/cluster-core";
 import { Election, Mutex, openSession } from "@leaderlab/election-core";

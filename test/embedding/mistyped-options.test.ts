@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkCommand, probeContract } from "@leaderlab/check-core";
-import { startHeldLab } from "@leaderlab/check-core/lab";
+import { startHeldLab } from "@leaderlab/check-held-nodes";
 import { createVirtualClock } from "@leaderlab/clock";
 import { startCluster } from "@leaderlab/cluster-core";
 import { startMemoryCluster } from "@leaderlab/cluster-core/memory";

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { checkPaths, formatReports } from "@leaderlab/check-core";
+import { checkPaths } from "@leaderlab/check-core";
+import { formatReports } from "@leaderlab/check-report";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 

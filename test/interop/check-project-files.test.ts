@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { type CheckPathsOptions, checkPaths, overallOutcome } from "@leaderlab/check-core";
+import { type CheckPathsOptions, checkPaths } from "@leaderlab/check-core";
+import { overallOutcome } from "@leaderlab/check-report";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 

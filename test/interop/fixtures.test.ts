@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { startHeldLab } from "@leaderlab/check-held-nodes";
 import {
   type HeldState,
   heldStates,
@@ -7,14 +8,13 @@ import {
   type ProbeRun,
   shells,
   type TruthTable,
-} from "@leaderlab/check-core";
-import { startHeldLab } from "@leaderlab/check-core/lab";
-import { truthTable } from "@leaderlab/check-core/run";
+} from "@leaderlab/check-model";
+import { truthTable } from "@leaderlab/check-probes";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { lncliInProcess } from "../../apps/cli/src/lncli/lncli-in-process.ts";
-import { judgeFile } from "../../packages/check/core/src/check/judge-file.ts";
 import { type Fixture, fixtures } from "../../packages/check/core/src/testing/fixtures.ts";
+import { judgeFile } from "../../packages/check/lint/src/analysis/judge-file.ts";
 import { needs, parts } from "../harness/required-part.ts";
 
 const { curl, jq, nc, dash, bash, busybox } = parts;

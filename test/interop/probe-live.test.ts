@@ -1,16 +1,16 @@
 import assert from "node:assert/strict";
 import { dirname } from "node:path";
 import { test } from "node:test";
-import { kubernetesTimings, type Probe, probeOverTime } from "@leaderlab/check-core";
-import { startHeldLab } from "@leaderlab/check-core/lab";
-import { truthTable } from "@leaderlab/check-core/run";
+import { startHeldLab } from "@leaderlab/check-held-nodes";
+import { kubernetesTimings, type Probe } from "@leaderlab/check-model";
+import { probeOverTime, truthTable } from "@leaderlab/check-probes";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { awaitEvent, type ClusterNode, startCluster } from "@leaderlab/cluster-core";
 import { Kubelet } from "@leaderlab/cluster-core/memory";
-import { RunRecord } from "../../packages/check/core/src/harness/kubernetes/run-record.ts";
-import { runExec } from "../../packages/check/core/src/harness/scripts/real-shell/exec-probe.ts";
-import { ExecSandbox } from "../../packages/check/core/src/harness/scripts/real-shell/exec-sandbox.ts";
+import { RunRecord } from "../../packages/check/orchestrators/src/kubernetes/run-record.ts";
+import { runExec } from "../../packages/check/probes/src/real-shell/exec-probe.ts";
+import { ExecSandbox } from "../../packages/check/probes/src/real-shell/exec-sandbox.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
-import { runProbeIn } from "@leaderlab/check-core/judge-in";
+import { runProbeIn } from "@leaderlab/check-shell/judge-in";
 import { needs, parts } from "../harness/required-part.ts";
 
 const state = 'json.load(sys.stdin)["state"]';

@@ -1,14 +1,15 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { type CheckReport, formatReports } from "@leaderlab/check-core";
+import type { CheckReport } from "@leaderlab/check-model";
+import { formatReports } from "@leaderlab/check-report";
 import fc from "fast-check";
-import { hostileReports } from "../../packages/check/core/src/testing/hostile-reports.ts";
+import { hostileReports } from "../../packages/check/report/src/testing/hostile-reports.ts";
 import {
   brokenReport,
   goodReport,
   sampleSource,
-} from "../../packages/check/core/src/testing/sample-reports.ts";
+} from "../../packages/check/report/src/testing/sample-reports.ts";
 import { runToEnd } from "../harness/child-process.ts";
 import { buildGo } from "../harness/go-program.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";

@@ -3,13 +3,14 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { generateDefaults, generators } from "@leaderlab/check-core/generate";
-import { toRunnableSource } from "../../packages/check/core/src/check/included-sources.ts";
-import { checkFile } from "../../packages/check/core/src/check/project/check-paths.ts";
+import { generators } from "@leaderlab/check-formats";
+import { generateDefaults } from "@leaderlab/check-proxies";
+import { checkFile } from "../../packages/check/core/src/pipeline/project/check-paths.ts";
 import {
   createSiblingLister,
   createSiblingReader,
-} from "../../packages/check/core/src/check/project/sibling-reader.ts";
+} from "../../packages/check/core/src/pipeline/project/sibling-reader.ts";
+import { toRunnableSource } from "../../packages/check/lint/src/analysis/included-sources.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 

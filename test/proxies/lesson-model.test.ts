@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { proposeFixes } from "@leaderlab/check-core";
-import { checkProxy } from "@leaderlab/check-core/proxy-contract";
+import { proposeFixes } from "@leaderlab/check-lint";
+import { checkProxy } from "@leaderlab/check-proxy-runner";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { changeScenario, readLesson } from "../../apps/page/src/lessons/lesson.ts";

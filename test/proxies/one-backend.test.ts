@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, test } from "node:test";
-import { readSettings } from "../../packages/check/core/src/check/check-settings.ts";
-import { checkFile } from "../../packages/check/core/src/check/project/check-paths.ts";
-import { outcomeOf } from "../../packages/check/core/src/model/check-report.ts";
-import { formatReports } from "../../packages/check/core/src/report/format-reports.ts";
+import { checkFile } from "../../packages/check/core/src/pipeline/project/check-paths.ts";
+import { readSettings } from "../../packages/check/lint/src/analysis/check-settings.ts";
+import { outcomeOf } from "../../packages/check/model/src/results/check-report.ts";
+import { formatReports } from "../../packages/check/report/src/format-reports.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 

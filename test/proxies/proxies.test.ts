@@ -3,14 +3,11 @@ import { spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, test } from "node:test";
-import { judgeFile, proposeFixes, type ScenarioVerdict } from "@leaderlab/check-core";
-import { type GeneratorName, generateDefaults, generators } from "@leaderlab/check-core/generate";
-import {
-  checkProxy,
-  type LabScenarioName,
-  type NamedProxy,
-  type ProxyEngineName,
-} from "@leaderlab/check-core/proxy-contract";
+import { type GeneratorName, generators } from "@leaderlab/check-formats";
+import { judgeFile, proposeFixes } from "@leaderlab/check-lint";
+import type { ScenarioVerdict } from "@leaderlab/check-model";
+import { generateDefaults, type ProxyEngineName } from "@leaderlab/check-proxies";
+import { checkProxy, type LabScenarioName, type NamedProxy } from "@leaderlab/check-proxy-runner";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { freePort } from "../harness/free-port.ts";

@@ -1,4 +1,4 @@
-import type { RunLncli } from "@leaderlab/check-core/run";
+import type { RunLncli } from "@leaderlab/check-probes";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { lncliInProcess } from "./lncli/lncli-in-process.ts";

@@ -8,7 +8,7 @@
  * @module
  */
 
-export { startHeldLab } from "@leaderlab/check-core/lab";
+export { startHeldLab } from "@leaderlab/check-held-nodes";
 
 // The types of their arguments and results.
 
@@ -20,4 +20,4 @@ export type {
   HeldNodeSlot,
   HeldPorts,
   HoldOptions,
-} from "@leaderlab/check-core/lab";
+} from "@leaderlab/check-held-nodes";

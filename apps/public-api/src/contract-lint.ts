@@ -7,19 +7,17 @@
  * @module
  */
 
-export { judgeFile, proposeFixes } from "@leaderlab/check-core/lint";
+export { judgeFile, proposeFixes } from "@leaderlab/check-lint";
 
 // The types of their arguments and results.
 
+export type { FixedFile, LintedFile, LintFileSettings, Unfixed } from "@leaderlab/check-lint";
 export type {
   CheckContract,
   CheckEvidence,
   Edit,
   Finding,
-  FixedFile,
   Linted,
-  LintedFile,
-  LintFileSettings,
   LintSettings,
   Notice,
   Position,
@@ -31,7 +29,6 @@ export type {
   SourceText,
   Survival,
   TruthTable,
-  Unfixed,
   Unjudged,
-} from "@leaderlab/check-core/lint";
+} from "@leaderlab/check-model";
 export type { TrafficContract } from "@leaderlab/lnd-timing";

@@ -10,54 +10,51 @@
 
 export {
   ContractError,
-  casesOf,
   checkCommand,
   checkFile,
   checkPaths,
   checkUrl,
-  formatReports,
   manifestContract,
-  outcomeOf,
   probeContract,
   proxyContract,
 } from "@leaderlab/check-core";
+export { outcomeOf } from "@leaderlab/check-model";
+export { casesOf, formatReports } from "@leaderlab/check-report";
 
 // The types of their arguments and results.
 
 export type {
+  CheckPathsOptions,
+  Contract,
+  ContractCase,
+  HelmOptions,
+  ManifestContractOptions,
+  ManifestSubject,
+  ProbeContractOptions,
+  ProbeSubject,
+  ProxyContractOptions,
+  ProxySubject,
+} from "@leaderlab/check-core";
+export type { CheckSettings, RunningProxySettings } from "@leaderlab/check-lint";
+export type {
   CheckContract,
   CheckEvidence,
   CheckOutcome,
-  CheckPathsOptions,
   CheckReport,
-  CheckSettings,
-  Contract,
-  ContractCase,
   Edit,
   Finding,
   HeldState,
-  HelmOptions,
   Lane,
   LaneSegment,
-  ManifestContractOptions,
-  ManifestSubject,
   Measure,
   Notice,
   Position,
   Probe,
   ProbeAction,
-  ProbeContractOptions,
   ProbeRole,
   ProbeRun,
-  ProbeSubject,
   ProbeTimings,
-  ProxyContractOptions,
-  ProxySubject,
-  ReportCase,
-  ReportContext,
-  ReportFormatName,
   RuleId,
-  RunningProxySettings,
   ScenarioVerdict,
   Severity,
   Shell,
@@ -66,5 +63,6 @@ export type {
   Survival,
   SurvivalAnswer,
   TruthTable,
-} from "@leaderlab/check-core";
+} from "@leaderlab/check-model";
+export type { ReportCase, ReportContext, ReportFormatName } from "@leaderlab/check-report";
 export type { TrafficContract } from "@leaderlab/lnd-timing";

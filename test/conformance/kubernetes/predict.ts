@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type CheckReport, checkFile, type ScenarioVerdict } from "@leaderlab/check-core";
+import { checkFile } from "@leaderlab/check-core";
+import type { CheckReport, ScenarioVerdict } from "@leaderlab/check-model";
 import { temporaryFolder } from "../../harness/temporary-folder.ts";
 import type { Outcome } from "./recordings.ts";
 

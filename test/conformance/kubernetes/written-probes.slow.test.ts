@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { judgeFile, proposeFixes, ruleTable } from "@leaderlab/check-core";
+import { judgeFile, proposeFixes, ruleTable } from "@leaderlab/check-lint";
 import { leaderlab } from "../../harness/leaderlab.ts";
 import { root } from "../../tidy/source-files.ts";
 import { readProbeRuns } from "./recordings.ts";

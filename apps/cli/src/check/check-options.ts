@@ -1,17 +1,15 @@
-import {
-  type HelmOptions,
-  isKubernetesVersion,
-  type RunningProxySettings,
-} from "@leaderlab/check-core/check";
+import type { HelmOptions } from "@leaderlab/check-core";
+import { fileKinds } from "@leaderlab/check-formats";
+import type { RunningProxySettings } from "@leaderlab/check-lint";
 import {
   type CheckContract,
-  fileKinds,
+  isKubernetesVersion,
   type ProbeRole,
+  type RuleId,
   type Shell,
   shells,
-} from "@leaderlab/check-core/lint";
-import { type ReportFormatName, reportFormats } from "@leaderlab/check-core/report";
-import type { RuleId } from "@leaderlab/check-core/rules";
+} from "@leaderlab/check-model";
+import { type ReportFormatName, reportFormats } from "@leaderlab/check-report";
 import { quoteInput, UsageError } from "@leaderlab/options";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { parseMs } from "../command-line/duration.ts";

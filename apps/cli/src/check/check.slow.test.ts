@@ -12,7 +12,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import tls from "node:tls";
-import { createSiblingReader, expandPath } from "@leaderlab/check-core/check";
+import { createSiblingReader, expandPath } from "@leaderlab/check-core";
 import { createFakeTerminal, type FakeTerminalOptions } from "@leaderlab/lncli/testing";
 import { createRunFolder } from "@leaderlab/lnd-node/run-folder";
 import { runAt, startAt } from "../testing/fake-terminal.ts";

@@ -1,4 +1,4 @@
-import { ruleIdOf } from "@leaderlab/check-core/rules";
+import { ruleIdOf } from "@leaderlab/check-lint";
 import { quoteInput, UsageError } from "@leaderlab/options";
 import { choice, repeatedFlag } from "../command-line/flag.ts";
 

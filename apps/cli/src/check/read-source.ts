@@ -1,4 +1,4 @@
-import { maxSourceBytes, type SourceText, sourceOf } from "@leaderlab/check-core/lint";
+import { maxSourceBytes, type SourceText, sourceOf } from "@leaderlab/check-model";
 import { readFile } from "@leaderlab/files";
 import { goReadError } from "@leaderlab/golang";
 import type { Terminal } from "../terminal/terminal.ts";

@@ -1,4 +1,4 @@
-import { maxSourceBytes, tooLarge } from "@leaderlab/check-core/lint";
+import { maxSourceBytes, tooLarge } from "@leaderlab/check-model";
 import type { TerminalInput } from "../terminal/terminal-input.ts";
 
 /**

@@ -1,21 +1,22 @@
 import { statSync } from "node:fs";
 import {
-  type CheckReport,
-  type CheckSettings,
   checkCommand,
   checkLoaded,
   checkUrl,
   commandFile,
+  isRoleUnused,
+  loadPaths,
+} from "@leaderlab/check-core";
+import type { CheckSettings } from "@leaderlab/check-lint";
+import { type CheckReport, isSkipped } from "@leaderlab/check-model";
+import {
   conclusionOf,
   exitCodes,
   formatReports,
-  isRoleUnused,
-  isSkipped,
-  loadPaths,
   logLines,
   overallOutcome,
   shortConclusionOf,
-} from "@leaderlab/check-core/check";
+} from "@leaderlab/check-report";
 import { writeOutput } from "@leaderlab/files";
 import { removeRunFolders } from "@leaderlab/lnd-node/run-folder";
 import { InputError, wrapText } from "@leaderlab/options";

@@ -1,4 +1,4 @@
-import { logLines } from "@leaderlab/check-core/check";
+import { logLines } from "@leaderlab/check-report";
 
 /** The maximum number of lines that are shown for one command. */
 const maxLines = 20;

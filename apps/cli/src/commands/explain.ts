@@ -1,4 +1,5 @@
-import { nearRules, ruleIdOf, ruleIds, ruleLines, ruleTable } from "@leaderlab/check-core/rules";
+import { nearRules, ruleIdOf, ruleLines, ruleTable } from "@leaderlab/check-lint";
+import { ruleIds } from "@leaderlab/check-model";
 import { InputError, quoteInput, wrapText } from "@leaderlab/options";
 import { type CommandLine, defineCommand } from "../command-line/command-line.ts";
 import { toggle } from "../command-line/flag.ts";

@@ -1,4 +1,4 @@
-import { generators } from "@leaderlab/check-core/generate";
+import { generators } from "@leaderlab/check-formats";
 import { wrapText } from "@leaderlab/options";
 import { defineCommand } from "../command-line/command-line.ts";
 import { generateCommandLine } from "../generate/generate-options.ts";

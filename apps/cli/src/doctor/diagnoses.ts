@@ -1,4 +1,4 @@
-import { probePrograms } from "@leaderlab/check-core/run";
+import { probePrograms } from "@leaderlab/check-probes";
 import { getInstallHint, isWindows } from "@leaderlab/files/system";
 import { defaultWebPort } from "@leaderlab/lab-core/options";
 import { program } from "@leaderlab/options";

@@ -1,4 +1,4 @@
-import { formatJunitSuites } from "@leaderlab/check-core/junit";
+import { formatJunitSuites } from "@leaderlab/check-report/junit";
 import type { DrillReport, Finding } from "@leaderlab/drill";
 import { formatCommand, pluralize } from "@leaderlab/options";
 import { formatJsonReport } from "../terminal/json-report.ts";

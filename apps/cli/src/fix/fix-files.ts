@@ -6,19 +6,17 @@ import {
   describeEmptyInput,
   findChartPart,
   readRestApi,
-} from "@leaderlab/check-core/check";
+} from "@leaderlab/check-core";
+import { explainEncoding } from "@leaderlab/check-formats";
+import { type FixedFile, type LintFileSettings, proposeFixes } from "@leaderlab/check-lint";
 import {
-  explainEncoding,
   type Finding,
-  type FixedFile,
   isBlank,
-  type LintFileSettings,
   type Notice,
-  proposeFixes,
   restoreBom,
   SourceError,
   type SourceText,
-} from "@leaderlab/check-core/lint";
+} from "@leaderlab/check-model";
 import { replaceFile } from "@leaderlab/files";
 import { visibleText, wrapText } from "@leaderlab/options";
 import { readSource } from "../check/read-source.ts";

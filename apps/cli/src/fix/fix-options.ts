@@ -1,4 +1,5 @@
-import { fileKinds, type LintFileSettings } from "@leaderlab/check-core/lint";
+import { fileKinds } from "@leaderlab/check-formats";
+import type { LintFileSettings } from "@leaderlab/check-lint";
 import { UsageError } from "@leaderlab/options";
 import { checkContractFlag, checkFiles, ignoreFlag, kindFlag, roles } from "../check/file-flags.ts";
 import type { CommandLine } from "../command-line/command-line.ts";

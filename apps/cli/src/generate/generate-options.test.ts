@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { generatorNames, generators } from "@leaderlab/check-core/generate";
+import { generatorNames, generators } from "@leaderlab/check-formats";
 import { UsageError } from "@leaderlab/options";
 import { readCommandLine } from "../command-line/command-line.ts";
 import { generateCommandLine } from "./generate-options.ts";

@@ -1,11 +1,10 @@
+import { type GeneratorName, generatorNames } from "@leaderlab/check-formats";
 import {
   allProxyFormats,
   bitcoinNetworks,
   type GenerateOptions,
-  type GeneratorName,
   generateDefaults,
-  generatorNames,
-} from "@leaderlab/check-core/generate";
+} from "@leaderlab/check-proxies";
 import { quoteInput, UsageError } from "@leaderlab/options";
 import { contractFlag } from "../check/file-flags.ts";
 import type { CommandLine } from "../command-line/command-line.ts";

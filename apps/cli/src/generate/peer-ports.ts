@@ -1,10 +1,10 @@
+import type { GeneratorName } from "@leaderlab/check-formats";
 import {
   allProxyFormats,
   choosePeerListenPort,
   type GenerateOptions,
-  type GeneratorName,
   getPeerPort,
-} from "@leaderlab/check-core/generate";
+} from "@leaderlab/check-proxies";
 import { UsageError } from "@leaderlab/options";
 
 /** Returns a warning if a proxy unexpectedly routes no peers. Throws a UsageError if a peer port is taken. */

@@ -1,8 +1,5 @@
-import {
-  allProxyFormats,
-  type GenerateOptions,
-  type GeneratorName,
-} from "@leaderlab/check-core/generate";
+import type { GeneratorName } from "@leaderlab/check-formats";
+import { allProxyFormats, type GenerateOptions } from "@leaderlab/check-proxies";
 import type { GivenFlags } from "../command-line/command-line.ts";
 
 /**

@@ -1,4 +1,4 @@
-import type { RunLncli } from "@leaderlab/check-core/run";
+import type { RunLncli } from "@leaderlab/check-probes";
 import type { Clock, Random } from "@leaderlab/clock";
 import type { Terminal } from "../terminal/terminal.ts";
 import { runLncli } from "./run-lncli.ts";

@@ -1,4 +1,4 @@
-import type { HeldNodeSlot } from "@leaderlab/check-core/lab";
+import type { HeldNodeSlot } from "@leaderlab/check-held-nodes";
 import { formatTable } from "@leaderlab/options";
 import { toGrpcHost } from "@leaderlab/rpc";
 

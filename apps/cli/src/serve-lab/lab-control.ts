@@ -1,6 +1,6 @@
 import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
-import type { HeldNodeSlot } from "@leaderlab/check-core/lab";
+import type { HeldNodeSlot } from "@leaderlab/check-held-nodes";
 import { isFromForeignSite } from "@leaderlab/cluster-core";
 import { parseJson, UsageError } from "@leaderlab/options";
 import { describeNode, type NamedHeldNode } from "./describe-node.ts";

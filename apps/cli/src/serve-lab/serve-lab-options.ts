@@ -1,5 +1,5 @@
-import type { HeldPorts } from "@leaderlab/check-core/lab";
-import { type HeldState, heldStates } from "@leaderlab/check-core/lint";
+import type { HeldPorts } from "@leaderlab/check-held-nodes";
+import { type HeldState, heldStates } from "@leaderlab/check-model";
 import { quoteInput, UsageError } from "@leaderlab/options";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {

@@ -1,4 +1,4 @@
-import { type HeldLab, startHeldLab } from "@leaderlab/check-core/lab";
+import { type HeldLab, startHeldLab } from "@leaderlab/check-held-nodes";
 import { ListenError } from "@leaderlab/lnd-node";
 import { CommandError, wrapText } from "@leaderlab/options";
 import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import type { ConfiguredNode } from "@leaderlab/check-core/check";
+import type { ConfiguredNode } from "@leaderlab/check-core/read-configured-nodes";
 import { goReadError } from "@leaderlab/golang";
 import {
   leaderSettingFlags,

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { judgeFile } from "@leaderlab/check-core/lint";
+import { judgeFile } from "@leaderlab/check-lint";
 import { parseDuration } from "@leaderlab/clock";
 import { corePath, mergedLessons } from "../course/curriculum.ts";
 import { findAnswer, isQuestionEvent, timeUntil } from "../simulation/find-answer.ts";

@@ -1,4 +1,4 @@
-import type { ProbeVerdict } from "@leaderlab/check-core/lint";
+import type { ProbeVerdict } from "@leaderlab/check-shell";
 import { formatSeconds, parseDuration } from "@leaderlab/clock";
 import { StateHistory } from "@leaderlab/cluster-core/state";
 import {
@@ -67,7 +67,7 @@ let evaluated: { readonly probe: string; readonly judgements: readonly ProbeVerd
 
 /** Evaluates a probe in each wallet state. The shell is large, so it loads on first use. */
 async function evaluateProbe(probe: string): Promise<readonly ProbeVerdict[]> {
-  const { judgeIn } = await import("@leaderlab/check-core/judge-in");
+  const { judgeIn } = await import("@leaderlab/check-shell/judge-in");
   if (evaluated?.probe !== probe)
     evaluated = { probe, judgements: await judgeIn(lndStates, probe) };
   return evaluated.judgements;

@@ -1,4 +1,4 @@
-import type { runProbeIn } from "@leaderlab/check-core/judge-in";
+import type { runProbeIn } from "@leaderlab/check-shell/judge-in";
 
 /** The readiness probe of a run that has none of its own. */
 export const defaultProbe = "lncli state | grep -q SERVER_ACTIVE";

@@ -41,7 +41,7 @@ export class Simulation {
       case "ping":
         return undefined;
       case "probe":
-        return (await import("@leaderlab/check-core/judge-in")).runProbeIn(
+        return (await import("@leaderlab/check-shell/judge-in")).runProbeIn(
           request.state,
           request.command,
         );

@@ -1,4 +1,4 @@
-import type { ProbeOutput } from "@leaderlab/check-core/judge-in";
+import type { ProbeOutput } from "@leaderlab/check-shell/judge-in";
 import type { EtcdSample, TraceRecord } from "@leaderlab/cluster-core/memory";
 import type { TimelineEvent } from "@leaderlab/cluster-core/state";
 import type { ExpectationResult } from "@leaderlab/experiments/scenarios";

@@ -5,7 +5,7 @@ import {
   type Finding,
   outcomeOf,
   type StateVerdict,
-} from "@leaderlab/check-core/lint";
+} from "@leaderlab/check-model";
 import type { ProbeSettings } from "@leaderlab/lnd-timing";
 import { program } from "@leaderlab/options";
 import { parse, stringify } from "yaml";

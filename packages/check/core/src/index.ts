@@ -8,13 +8,6 @@
  * @module
  */
 
-export { checkCommand } from "./check/check-command.ts";
-export type { CheckSettings, RunningProxySettings } from "./check/check-settings.ts";
-export { checkUrl } from "./check/check-url.ts";
-export { proposeFixes } from "./check/fix/fix-file.ts";
-export { judgeFile } from "./check/judge-file.ts";
-export { type CheckPathsOptions, checkFile, checkPaths } from "./check/project/check-paths.ts";
-export type { HelmOptions } from "./check/project/render-job.ts";
 export { type Contract, type ContractCase, ContractError } from "./contracts/contract.ts";
 export {
   type ManifestContractOptions,
@@ -31,39 +24,18 @@ export {
   type ProxySubject,
   proxyContract,
 } from "./contracts/proxy-contract.ts";
-export { probeOverTime } from "./harness/over-time/probe-over-time.ts";
+export { checkCommand, commandFile } from "./pipeline/check-command.ts";
+export { checkUrl } from "./pipeline/check-url.ts";
+export { findChartPart } from "./pipeline/project/chart-files.ts";
 export {
-  breaks,
-  type CheckContract,
-  type CheckEvidence,
-  type CheckOutcome,
-  type CheckReport,
-  type Lane,
-  type LaneSegment,
-  type Measure,
-  outcomeOf,
-  type ProbeRun,
-  type ScenarioVerdict,
-  type StateVerdict,
-  type Survival,
-  type SurvivalAnswer,
-  type TruthTable,
-} from "./model/check-report.ts";
-export {
-  kubernetesTimings,
-  type Probe,
-  type ProbeAction,
-  type ProbeRole,
-  type ProbeTimings,
-} from "./model/deployment/probe.ts";
-export { type Shell, shells } from "./model/file-kind.ts";
-export type { SourceText } from "./model/files/source-text.ts";
-export type { Edit, Finding, Notice, Position } from "./model/finding.ts";
-export { type HeldState, heldStates } from "./model/held-state.ts";
-export type { Severity } from "./model/rule.ts";
-export type { RuleId } from "./model/rule-id.ts";
-export { overallOutcome } from "./report/conclusion.ts";
-export { formatReports, type ReportFormatName } from "./report/format-reports.ts";
-export { casesOf, type ReportCase } from "./report/report-case.ts";
-export type { ReportContext } from "./report/report-format.ts";
-export { ruleTable } from "./rules/rule-table.ts";
+  type CheckPathsOptions,
+  checkFile,
+  checkLoaded,
+  checkPaths,
+} from "./pipeline/project/check-paths.ts";
+export { expandPath } from "./pipeline/project/expand-path.ts";
+export { describeEmptyInput, loadPaths } from "./pipeline/project/load-paths.ts";
+export type { HelmOptions } from "./pipeline/project/render-job.ts";
+export { createSiblingLister, createSiblingReader } from "./pipeline/project/sibling-reader.ts";
+export { readRestApi } from "./pipeline/rest-api.ts";
+export { isRoleUnused } from "./pipeline/role-notice.ts";

@@ -1,4 +1,4 @@
-import type { ProbeOutput } from "@leaderlab/check-core/judge-in";
+import type { ProbeOutput } from "@leaderlab/check-shell/judge-in";
 import { program } from "@leaderlab/options";
 import { useState } from "preact/hooks";
 import type { ProbePart } from "../../../src/mechanism/drawing/probe-parts.ts";

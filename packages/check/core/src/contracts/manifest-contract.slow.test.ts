@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { applyTextEdits, soundManifest, type TextEdit } from "../testing/sound-clusters.ts";
+import { applyTextEdits, soundManifest, type TextEdit } from "@leaderlab/check-lint/testing";
 import { manifestContract } from "./manifest-contract.ts";
 
 /** Returns a subject that has the sound cluster's StatefulSet, but not its Service. */

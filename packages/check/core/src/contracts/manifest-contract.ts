@@ -1,9 +1,8 @@
+import { checkSettingTable, validateSettings } from "@leaderlab/check-lint";
+import type { CheckReport, SurvivalAnswer } from "@leaderlab/check-model";
+import { casesOf, overallOutcome } from "@leaderlab/check-report";
 import { checkOptions, is, type OptionTable } from "@leaderlab/options";
-import { checkSettingTable, validateSettings } from "../check/check-settings.ts";
-import { type CheckPathsOptions, checkPaths, helmTable } from "../check/project/check-paths.ts";
-import type { CheckReport, SurvivalAnswer } from "../model/check-report.ts";
-import { overallOutcome } from "../report/conclusion.ts";
-import { casesOf } from "../report/report-case.ts";
+import { type CheckPathsOptions, checkPaths, helmTable } from "../pipeline/project/check-paths.ts";
 import { type Contract, ContractError, inconclusive } from "./contract.ts";
 import { reportSetupOnce } from "./report-once.ts";
 

@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { outcomeOf } from "@leaderlab/check-model";
 import { createRealClock, createSeededRandom } from "@leaderlab/clock";
-import { checkCommand } from "../check/check-command.ts";
-import { outcomeOf } from "../model/check-report.ts";
+import { checkCommand } from "../pipeline/check-command.ts";
 import { ContractError } from "./contract.ts";
 import { type ProbeSubject, probeContract } from "./probe-contract.ts";
 

@@ -1,15 +1,19 @@
+import { type CheckSettings, checkSettingTable, validateSettings } from "@leaderlab/check-lint";
+import {
+  type CheckContract,
+  type CheckReport,
+  formatExpected,
+  getExpectedResult,
+  heldStates,
+  type ProbeRole,
+} from "@leaderlab/check-model";
+import { type RunLncli, timeScenarios } from "@leaderlab/check-probes";
+import { casesOf, type ReportCase } from "@leaderlab/check-report";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { checkOptions, is, type OptionTable, type WithDurations } from "@leaderlab/options";
-import { checkSettingTable, validateSettings } from "../check/check-settings.ts";
-import { type CheckSettings, checkCommand, checkUrl } from "../check/index.ts";
-import { timeScenarios } from "../harness/over-time/time-scenarios.ts";
-import type { RunLncli } from "../harness/run/run-settings.ts";
-import { type CheckContract, type CheckReport, heldStates } from "../model/check-report.ts";
-import { getExpectedResult } from "../model/deployment/expectations.ts";
-import type { ProbeRole } from "../model/deployment/probe.ts";
-import { formatExpected } from "../model/format.ts";
-import { casesOf, type ReportCase } from "../report/report-case.ts";
+import { checkCommand } from "../pipeline/check-command.ts";
+import { checkUrl } from "../pipeline/check-url.ts";
 import { type Contract, ContractError, inconclusive } from "./contract.ts";
 import { reportSetupOnce } from "./report-once.ts";
 

@@ -1,29 +1,29 @@
-import { createSystemRandom } from "@leaderlab/clock";
-import { createRealClock } from "@leaderlab/clock/real";
-import { checkOptions, is, type OptionTable } from "@leaderlab/options";
-import { analyzeFile } from "../check/analyze-file.ts";
-import { checkProxy, type ProxyUnderTest } from "../check/check-proxy.ts";
-import { validateSource } from "../check/check-settings.ts";
-import { describeIdleLimit, getRecoveryMs } from "../check/run-proxy.ts";
-import { detectFileKind } from "../formats/file-kinds.ts";
-import { proxyEngines } from "../formats/proxies/proxy-formats.ts";
-import { findLabFailure } from "../harness/proxies/lab-health.ts";
+import { detectFileKind } from "@leaderlab/check-formats";
 import {
+  analyzeFile,
+  explainProxyScenarios,
+  explainsRequirement,
+  toFinding,
+  validateSource,
+} from "@leaderlab/check-lint";
+import type { Finding, Requirement, SourceText } from "@leaderlab/check-model";
+import { type NodeAddresses, proxyEngines } from "@leaderlab/check-proxies";
+import {
+  checkProxy,
+  findLabFailure,
   type LabScenarioName,
   labScenarioNames,
   labScenarios,
+  type ProxyEndpoints,
+  type ProxyUnderTest,
   trafficScenarioNames,
   validateScenarios,
-} from "../harness/proxies/lab-scenarios.ts";
-import type { ProxyEndpoints } from "../harness/proxies/proxy-endpoints.ts";
-import type { NodeAddresses } from "../harness/proxies/proxy-engine.ts";
-import type { SourceText } from "../model/files/source-text.ts";
-import type { Finding } from "../model/finding.ts";
-import type { Requirement } from "../model/requirement.ts";
-import { describeTraffic } from "../report/traffic.ts";
-import { explainProxyScenarios } from "../results/explain-proxy-scenarios.ts";
-import { explainsRequirement } from "../rules/rule.ts";
-import { toFinding } from "../rules/to-finding.ts";
+} from "@leaderlab/check-proxy-runner";
+import { describeTraffic } from "@leaderlab/check-report";
+import { createSystemRandom } from "@leaderlab/clock";
+import { createRealClock } from "@leaderlab/clock/real";
+import { checkOptions, is, type OptionTable } from "@leaderlab/options";
+import { describeIdleLimit, getRecoveryMs } from "../pipeline/run-proxy.ts";
 import { type Contract, ContractError, inconclusive } from "./contract.ts";
 import { reportSetupOnce } from "./report-once.ts";
 

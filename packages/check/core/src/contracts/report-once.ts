@@ -1,4 +1,4 @@
-import { ProxyError } from "../harness/proxies/proxy-error.ts";
+import { ProxyError } from "@leaderlab/check-proxy-runner";
 import { type ContractCase, ContractError } from "./contract.ts";
 
 /** Returns whether an error says that the subject could not be tested, rather than that it failed. */

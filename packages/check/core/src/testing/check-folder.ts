@@ -2,9 +2,8 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join, posix } from "node:path";
 import type { TestContext } from "node:test";
-import { type CheckOptions, readSettings } from "../check/check-settings.ts";
-import { overallOutcome } from "../report/conclusion.ts";
-import { formatReports } from "../report/format-reports.ts";
+import { type CheckOptions, readSettings } from "@leaderlab/check-lint";
+import { formatReports, overallOutcome } from "@leaderlab/check-report";
 import { checkSources } from "./check-sources.ts";
 
 /** Writes files into a new folder that lasts as long as the test, and returns its path. */

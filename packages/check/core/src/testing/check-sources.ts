@@ -1,8 +1,6 @@
-import { checkTogether } from "../check/check-files.ts";
-import type { CheckSettings } from "../check/check-settings.ts";
-import { Silencer } from "../check/silence/silencer.ts";
-import type { CheckReport } from "../model/check-report.ts";
-import type { SourceText } from "../model/files/source-text.ts";
+import { type CheckSettings, Silencer } from "@leaderlab/check-lint";
+import type { CheckReport, SourceText } from "@leaderlab/check-model";
+import { checkTogether } from "../pipeline/check-files.ts";
 
 /** Checks texts together, as `checkPaths` checks files, but reads nothing from the disk. */
 export async function checkSources(

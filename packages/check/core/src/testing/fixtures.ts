@@ -1,9 +1,6 @@
 import { readFileSync } from "node:fs";
+import type { HeldState, ProbeRole, RuleId, SourceText } from "@leaderlab/check-model";
 import type { TrafficContract } from "@leaderlab/lnd-timing";
-import type { HeldState } from "../model/check-report.ts";
-import type { ProbeRole } from "../model/deployment/probe.ts";
-import type { SourceText } from "../model/files/source-text.ts";
-import type { RuleId } from "../model/rule-id.ts";
 
 /** A real-world probe, with its expected results. */
 export interface Fixture {

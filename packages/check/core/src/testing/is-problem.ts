@@ -1,5 +1,5 @@
-import type { Finding } from "../model/finding.ts";
-import { needsFix } from "../rules/needs-fix.ts";
+import { needsFix } from "@leaderlab/check-lint";
+import type { Finding } from "@leaderlab/check-model";
 
 /** Like `needsFix`, but ignores the note about a missing time limit, which most sample probes get. */
 export const isProblem = (finding: Pick<Finding, "rule" | "severity">) =>

@@ -1,6 +1,12 @@
 import { AsyncQueue, type Clock } from "@leaderlab/clock";
-import type { EtcdClient, KeyRange, KeyValue, WatchResult } from "@leaderlab/election-core";
-import { EtcdClientError, toBytes } from "@leaderlab/election-core";
+import {
+  type EtcdClient,
+  EtcdClientError,
+  type KeyRange,
+  type KeyValue,
+  toBytes,
+  type WatchResult,
+} from "@leaderlab/election-core";
 import type { WalletState } from "@leaderlab/proto/lnd";
 import type { Backend } from "../tracker/backend.ts";
 import type { StateConnection, StateSource } from "../tracker/state-source.ts";

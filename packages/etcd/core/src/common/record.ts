@@ -1,5 +1,4 @@
-import type { ByteString } from "./requests.ts";
-import { noLease } from "./requests.ts";
+import { type ByteString, noLease } from "./requests.ts";
 import type { KeyValue } from "./responses.ts";
 
 /** Whether a record marks the deletion of its key. */

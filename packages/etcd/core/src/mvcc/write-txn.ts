@@ -1,6 +1,5 @@
 import { createTombstone } from "../common/record.ts";
-import type { ByteString, KeyRange, LeaseId } from "../common/requests.ts";
-import { noLease } from "../common/requests.ts";
+import { type ByteString, type KeyRange, type LeaseId, noLease } from "../common/requests.ts";
 import type { KeyValue } from "../common/responses.ts";
 import type { StoreCounters } from "../common/store-counters.ts";
 import type { KeyIndex, RangeResult } from "./key-index.ts";

@@ -1,5 +1,4 @@
-import type { Clock, Timer } from "@leaderlab/clock";
-import { type Duration, toMilliseconds } from "@leaderlab/clock";
+import { type Clock, type Duration, type Timer, toMilliseconds } from "@leaderlab/clock";
 import { connectionMs } from "../protocol/timing.ts";
 import { Inbox } from "./inbox.ts";
 import type { DialEvents, Packet, PeerHost, PeerTransport } from "./transport.ts";

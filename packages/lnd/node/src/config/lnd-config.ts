@@ -21,8 +21,7 @@ import type { LndEnvironment } from "./lnd-environment.ts";
 import type { LndRelease } from "./lnd-release.ts";
 import { type MiddlewareConfig, readMiddlewareConfig } from "./middleware-config.ts";
 import { getCoinType, type Network } from "./network.ts";
-import type { OverrideSettings } from "./override-settings.ts";
-import { readOverrides } from "./override-settings.ts";
+import { type OverrideSettings, readOverrides } from "./override-settings.ts";
 import { type PaymentConfig, readPaymentConfig } from "./payment-config.ts";
 import type { ValidatedSettings } from "./validate-config.ts";
 

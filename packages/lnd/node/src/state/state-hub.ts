@@ -1,6 +1,5 @@
 import { AsyncQueue } from "@leaderlab/clock";
-import type { WalletState } from "./wallet-state.ts";
-import { canTransition } from "./wallet-state.ts";
+import { canTransition, type WalletState } from "./wallet-state.ts";
 
 /** How many states are buffered for a slow subscriber. A process never goes through this many. */
 const maxBuffered = 16;

@@ -1,5 +1,4 @@
-import type { SignDigest } from "../crypto/public-key.ts";
-import { signAndCacheSigner } from "../crypto/public-key.ts";
+import { type SignDigest, signAndCacheSigner } from "../crypto/public-key.ts";
 import type { ExtendedKey, ExtendedPublicKey } from "../seed/extended-key.ts";
 import { type AccountPath, deriveCoinKey, deriveNodeKey } from "../seed/node-key.ts";
 

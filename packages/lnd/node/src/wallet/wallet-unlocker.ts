@@ -1,8 +1,7 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import { goFileError } from "@leaderlab/golang";
 import * as lnd from "@leaderlab/proto/lnd";
-import type { Call } from "@leaderlab/rpc";
-import { type Implementation, implement } from "@leaderlab/rpc";
+import { type Call, type Implementation, implement } from "@leaderlab/rpc";
 import type { MacaroonPaths } from "../config/lnd-config.ts";
 import type { DeriveKey } from "../crypto/derive-key.ts";
 import { quickKey } from "../crypto/quick-key.ts";

@@ -1,7 +1,6 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Clock, Random } from "@leaderlab/clock";
-import { createPromptClock } from "@leaderlab/clock";
+import { type Clock, createPromptClock, type Random } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { createEtcd3Client } from "@leaderlab/election-core/etcd3";
 import type { Etcd } from "@leaderlab/etcd-core";

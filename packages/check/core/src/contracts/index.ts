@@ -1,1 +1,0 @@
-export { proxyContract } from "./proxy-contract.ts";

@@ -1,0 +1,238 @@
+import { simulateJointDeployment } from "@leaderlab/check-facts";
+import { detectFileKind } from "@leaderlab/check-formats";
+import { type CheckSettings, findIncludedSources, getContract } from "@leaderlab/check-lint";
+import {
+  type CheckReport,
+  type Deployment,
+  type Finding,
+  isSameFinding,
+  mayConcernLnd,
+  mentionsElection,
+  outcomeOf,
+  readFence,
+  type SourceText,
+  tryParse,
+} from "@leaderlab/check-model";
+import { abortable } from "@leaderlab/clock";
+import { hasCertainError } from "./certain-error.ts";
+import { checkText } from "./check-file.ts";
+import { withoutConfirmedFindings } from "./confirmed-findings.ts";
+import {
+  joinsEtcdMembers,
+  readHostFile,
+  readHostProxy,
+  readProxyUnit,
+} from "./hosts/host-files.ts";
+import { joinHosts } from "./hosts/join-hosts.ts";
+import { addSkipNotices, findMountedSources, runMountedSource } from "./mounted-sources.ts";
+import { readRestApi } from "./rest-api.ts";
+import { runEmbeddedProxies } from "./run-embedded-proxies.ts";
+
+/** Computing fixes is much slower than linting, so only this many files get them. */
+const maxFilesWithFixes = 10;
+
+const hasFixes = ({ findings }: CheckReport) => findings.some(({ edits }) => edits !== undefined);
+
+/**
+ * Checks several files and returns one report for each. Their Kubernetes objects are treated as one
+ * deployment, and a file that a Compose project mounts is part of that project's report.
+ * `filesBeside` and `foldersBeside` return the `readFile` and `listFiles` settings for a file.
+ * The caller applies ignore comments and the `ignore` setting.
+ */
+export async function checkTogether(
+  sources: readonly SourceText[],
+  settings: CheckSettings,
+  filesBeside?: (file: string) => CheckSettings["readFile"],
+  foldersBeside?: (file: string) => CheckSettings["listFiles"],
+): Promise<readonly CheckReport[]> {
+  const projectSettings = {
+    ...settings,
+    isSingleNode: settings.isSingleNode ?? isSingleNodeFolder(sources),
+    fence: readFence(sources),
+  };
+  // The output of helm, kustomize or Compose is a complete deployment, so it is not merged with other files.
+  const joint = await simulateTogether(
+    sources.filter(({ renderedFrom }) => renderedFrom === undefined),
+    projectSettings,
+  );
+  const getSettings = (source: SourceText): CheckSettings => {
+    const readFile = filesBeside?.(source.file);
+    const listFiles = foldersBeside?.(source.file);
+    const isRendered = source.renderedFrom !== undefined;
+    return {
+      ...projectSettings,
+      ...(!isRendered && joint),
+      ...(readFile && { readFile: isRendered ? hideComposeFiles(readFile) : readFile }),
+      ...(listFiles && { listFiles }),
+    };
+  };
+  const mounted = await findMountedSources(sources, getSettings);
+  const unmounted = sources.filter((source) => !mounted.has(source));
+  const included = findIncludedSources(unmounted, getSettings);
+  const hosts = await joinHosts(
+    unmounted.flatMap((source) => readHostFile(source, getSettings(source)) ?? []),
+    unmounted
+      .filter((source) => !included.has(source))
+      .flatMap((source) => readHostProxy(source, getSettings(source)) ?? []),
+    sources.some(({ text }) => joinsEtcdMembers(text)),
+    unmounted.flatMap((source) => readProxyUnit(source) ?? []),
+  );
+  const restApi = await readRestApi(sources, (source) => ({
+    ...getSettings(source),
+    contract: getContract(settings),
+  }));
+  const checked: SourceText[] = [];
+  const reports: CheckReport[] = [];
+  const findings: Finding[] = [];
+  let filesWithFixes = 0;
+  // Check mounted files last: a proxy is not started if its deployment has reported an error in it.
+  for (const source of [...unmounted, ...mounted.keys()]) {
+    settings.signal?.throwIfAborted();
+    const mount = mounted.get(source);
+    const { skipNotice, expanded, jointFacts, isIncluded = included.has(source) } = mount ?? {};
+    if (skipNotice !== undefined || isIncluded) continue;
+    const earlierFindings = findings.filter(({ position }) => position?.file === source.file);
+    if (mount && hasCertainError(earlierFindings, source, getSettings(source))) continue;
+    const hasNoFixes = filesWithFixes >= maxFilesWithFixes || settings.hasNoFixes === true;
+    const check = mount ? runMountedSource : checkText;
+    const together = hosts.get(source) ?? jointFacts;
+    const report = await check(
+      { ...source, ...(expanded && { expanded }) },
+      { ...getSettings(source), ...(together && { together }), restApi, hasNoFixes },
+    );
+    if (report === undefined) continue;
+    checked.push(source);
+    if (hasFixes(report)) filesWithFixes++;
+    reports.push(addSkipNotices(withoutRepeatedFindings(report, findings), source, mounted));
+    findings.push(...report.findings);
+  }
+  await addEmbeddedRuns(reports, checked, getSettings);
+  return skipEmptyFiles(withoutConfirmedFindings(reports), checked, settings.role !== undefined);
+}
+
+/**
+ * Adds the runs of the proxies that each source embeds to its report. They come last, because another
+ * file's report may have an error in them.
+ */
+async function addEmbeddedRuns(
+  reports: CheckReport[],
+  sources: readonly SourceText[],
+  getSettings: (source: SourceText) => CheckSettings,
+): Promise<void> {
+  const findings = reports.flatMap((report) => report.findings);
+  for (const [index, report] of reports.entries()) {
+    const source = sources[index];
+    if (source)
+      reports[index] = await runEmbeddedProxies(source, report, findings, getSettings(source));
+  }
+}
+
+/** Hides `.env` and Compose files from `readFile`, because Compose's output already includes them. */
+const hideComposeFiles = (readFile: (path: string) => string | undefined) => (path: string) =>
+  /^\.env$|compose[^/]*\.ya?ml$/.test(path) ? undefined : readFile(path);
+
+/** Returns whether all files were found in folders, and none mentions leader election or handles standbys. */
+function isSingleNodeFolder(sources: readonly SourceText[]): boolean {
+  const isCluster = (source: SourceText) =>
+    mentionsElection(source.text) ||
+    (source.text.includes("WAITING_TO_START") && /leader|standby/i.test(source.text));
+  return (
+    sources.length > 0 && sources.every(({ isInFolder }) => isInFolder) && !sources.some(isCluster)
+  );
+}
+
+/** Matches manifests that a cluster may depend on, even if they never mention lnd. */
+const infrastructurePattern =
+  /\b(?:Service|PodDisruptionBudget|\w*Secret|Certificate|Namespace)["\s,]|NetworkPolicy|rbac\.authorization|etcd|postgres/;
+
+async function simulateTogether(
+  sources: readonly SourceText[],
+  settings: CheckSettings,
+): Promise<Pick<CheckSettings, "together" | "manifests">> {
+  const isCandidate = (source: SourceText) =>
+    source.isInFolder !== true ||
+    mayConcernLnd(source) ||
+    infrastructurePattern.test(source.text) ||
+    // In a cluster, any object with a spec may be an ingress route or a proxy in front of lnd.
+    (settings.isSingleNode !== true && source.text.includes("spec"));
+  const manifests = sources.filter(({ text }) => /\bkind"?:\s*"?(?:ConfigMap|Secret)\b/.test(text));
+  const deployments = sources
+    .filter(isCandidate)
+    .flatMap((source) => readManifest(source, { ...settings, manifests }) ?? []);
+  if (deployments.length < 2) return { manifests };
+  const { kubernetes, asCluster, isSingleNode, etcdLatencyMs, signal } = settings;
+  const lintSettings = {
+    contract: getContract(settings),
+    kubernetes,
+    asCluster,
+    isSingleNode,
+    etcdLatencyMs,
+  };
+  const together = await abortable(simulateJointDeployment(deployments, lintSettings), signal);
+  return { manifests, ...(together && { together }) };
+}
+
+/** Drops warnings and notes that were already reported. Errors are kept, because they decide the outcome. */
+function withoutRepeatedFindings(report: CheckReport, earlier: readonly Finding[]): CheckReport {
+  const isRepeated = (finding: Finding) =>
+    finding.severity !== "error" && earlier.some((other) => isSameFinding(finding, other));
+  return { ...report, findings: report.findings.filter((finding) => !isRepeated(finding)) };
+}
+
+/**
+ * Turns "nothing to judge" into a notice for files that were found in a folder, or passed along
+ * with a file that was checked. Projects often have such files, for example volume manifests. The
+ * same applies to the unjudged parts of a script in a folder, unless `role` is set.
+ */
+function skipEmptyFiles(
+  reports: readonly CheckReport[],
+  sources: readonly SourceText[],
+  hasRole: boolean,
+): readonly CheckReport[] {
+  const wasChecked = ({ isEmpty, isUnrelated }: CheckReport) => !(isEmpty || isUnrelated);
+  const hasChecked = reports.some(wasChecked);
+  return reports.map((report, index) => {
+    const isInFolder = sources[index]?.isInFolder === true;
+    const isScript = report.evidence?.kind === "script";
+    // A file passed by name needs a verdict if no other file has one, or if it is a script with a role.
+    const needsVerdict = !hasChecked || (isScript && hasRole);
+    if (!isInFolder && needsVerdict) return report;
+    // If standard input is not about lnd, the command that wrote it has probably failed.
+    if (report.target === "-" && report.isUnrelated === true) {
+      const problems = [
+        "standard input has nothing to do with lnd: check the command that wrote it",
+      ];
+      return { ...report, isUnrelated: false, isUnjudged: true, problems };
+    }
+    const isOptional = isScript && isInFolder && !hasRole && hasUnjudgedParts(report);
+    if (!(report.isEmpty || isOptional) || report.target === "-") return report;
+    const { problems, isUnjudged: _isUnjudged, ...rest } = report;
+    const notices = [
+      ...report.notices.map(({ message, position, rule }) => ({
+        message,
+        ...(position && { position }),
+        // A probe that was skipped still keeps `--strict` from passing.
+        ...(rule === "PROBE020" && !isScript && { rule }),
+      })),
+      ...problems.map((message) => ({ message })),
+    ];
+    return { ...rest, problems: [], notices, isEmpty: true };
+  });
+}
+
+const hasUnjudgedParts = (report: CheckReport) =>
+  outcomeOf(report) === "holds"
+    ? report.notices.some(({ isUnjudged }) => isUnjudged)
+    : report.isUnjudged === true;
+
+/** Parses a Kubernetes manifest. Returns undefined for other files, and for parse errors (reported later). */
+function readManifest(
+  source: SourceText,
+  { kind: name, manifests }: CheckSettings,
+): Deployment | undefined {
+  return tryParse(() => {
+    if (!source.text.includes("apiVersion")) return undefined;
+    const kind = detectFileKind(source, name);
+    return kind.name === "kubernetes" ? kind.read(source, { manifests }) : undefined;
+  });
+}

@@ -1,0 +1,247 @@
+import {
+  type AnalyzedFile,
+  type CheckSettings,
+  explainProxyScenarios,
+  explainsRequirement,
+  isError,
+  toFinding,
+  toRunnableSource,
+  type Violation,
+  withdrawGuessedFailures,
+} from "@leaderlab/check-lint";
+import {
+  type CheckReport,
+  collectEvidence,
+  formatList,
+  getUrlPort,
+  isLeaderProxy,
+  type Notice,
+  redactText,
+  type ScenarioVerdict,
+  type SourceText,
+} from "@leaderlab/check-model";
+import { type NodeAddresses, type ProxyEngineName, proxyEngines } from "@leaderlab/check-proxies";
+import {
+  type CheckProxyOptions,
+  checkProxy,
+  detectTls,
+  explainOnlyRead,
+  findLabFailure,
+  findOutsideAccess,
+  isInstalled,
+  listAssumptions,
+  type ProxyEndpoint,
+  ProxyError,
+  type ProxyUnderTest,
+  RejectedConfigError,
+  type RunAssumptions,
+  trafficScenarioNames,
+} from "@leaderlab/check-proxy-runner";
+import { UnsupportedPlatformError } from "@leaderlab/files/system";
+import { NoFreePortError } from "@leaderlab/rpc/ports";
+import { hasCertainError } from "./certain-error.ts";
+import { emptyResult, type RunResults } from "./run-results.ts";
+
+/**
+ * Runs a proxy configuration in front of a test cluster, or of one node if it has only one backend.
+ * Returns a notice if it is only read. With `isOptional`, that includes a proxy that fails to start.
+ */
+export async function runProxyFile(
+  main: SourceText,
+  { kind, nodes, facts, violations }: Pick<AnalyzedFile, "kind" | "nodes" | "facts" | "violations">,
+  settings: CheckSettings,
+  isOptional = false,
+): Promise<RunResults> {
+  if (settings.hasNoScenarios) return emptyResult;
+  const source = toRunnableSource(main, settings);
+  if (source === undefined || nodes === 0) return emptyResult;
+  if (facts.pools.some(({ pool }) => pool.saysLeaderProxy) && !isLeaderProxy(source.text)) {
+    const message = `${kind} in front of \`leaderlab proxy\` is only read: put leaderlab in the backend's name to run both`;
+    return skip(message);
+  }
+  if (!isEngine(kind)) return skip(createNotRunMessage(kind));
+  const engine = proxyEngines[kind];
+  const onlyReadReason = await explainOnlyRead(engine, source);
+  if (onlyReadReason !== undefined) return skip(`${source.file} ${onlyReadReason}`);
+  const program = findProgramDirective(source, kind);
+  if (program !== undefined && settings.runsAnything !== true) {
+    const message = `${kind} in front of a cluster: ${program} runs a program, so the file is only read; --run-anything runs it`;
+    return skip(message);
+  }
+  const access = await findOutsideAccess(engine, source);
+  if (access) return skip(`a run of ${source.file}, because ${access}`);
+  if (facts.pools.some(({ pool }) => pool.transport === "public-tls"))
+    return skip(
+      `a run of ${source.file}, because the lab's nodes have no certificate from a public CA`,
+    );
+  if (isOptional && !isInstalled(engine.program.name))
+    return skip(`a run of ${source.file}, because ${kind} is not installed`);
+  settings.onRun?.([`${kind}, with a copy of ${source.file} that uses the lab's nodes`]);
+  const proxy = { kind: "config", engine: kind, source } as const;
+  // A failure that may be silenced is no reason to skip the other scenarios.
+  const endsCheck = (verdict: ScenarioVerdict) => {
+    const { matches } = explainProxyScenarios(violations, [verdict], facts);
+    const hasComments = source.text.includes("leaderlab-ignore");
+    return !hasComments && hasCertainError(matches.map(toFinding), source, settings);
+  };
+  const { error, ...run } = await runScenarios(proxy, source.file, settings, {
+    nodes,
+    ...(nodes === 1 && { scenarios: trafficScenarioNames }),
+    recoveryMs: getRecoveryMs({ facts, violations, nodes }),
+    endsCheck,
+  });
+  if (error === undefined) {
+    const listed = listAssumptions(engine, source);
+    // If the files show no-rest-tls, that is no assumption.
+    const isShown = facts.pools.some((pool) => pool.hasRestTls === false);
+    const assumptions = { ...listed, hasPlainRest: listed.hasPlainRest && !isShown };
+    const notices = [...run.notices, ...describeAssumptions(assumptions, source.file)];
+    const guessed = nodes === 1 ? assumptions.guessedPools : [];
+    const { scenarios, doubt } = withdrawGuessedFailures(run.scenarios, guessed, facts);
+    if (doubt === undefined) return { ...run, notices };
+    const message = `${source.file}: ${doubt}`;
+    return isOptional
+      ? { ...run, scenarios, notices: [...notices, { message }] }
+      : { ...run, scenarios, notices, problems: [...run.problems, message] };
+  }
+  if (isOptional) return skip(`a run of ${source.file}: ${error.message}`);
+  // A main file that only includes lnd's site may use modules that this machine's nginx lacks.
+  const directive = error instanceof RejectedConfigError ? error.unknownDirective : undefined;
+  const isOutsideSite =
+    directive !== undefined && main.text.includes(directive) && !/_pass\s/.test(main.text);
+  if (!isOutsideSite || settings.isStrict === true) return run;
+  const message = `${kind} in front of a cluster: the installed ${kind} has no directive ${directive}; check the file with lnd's site by itself`;
+  return skip(message);
+}
+
+function describeAssumptions(
+  { hasPlainRest, accessRules, hasEmptyFiles }: RunAssumptions,
+  file: string,
+): readonly Notice[] {
+  return [
+    hasPlainRest &&
+      `TLS on lnd's REST port: ${file} sends plain HTTP there, so the run assumed that lnd has no-rest-tls`,
+    accessRules.length > 0 &&
+      `who may connect, and how often: the run of ${file} turned off ${formatList(accessRules)}`,
+    hasEmptyFiles && `the lists and other files that ${file} names: the run used empty ones`,
+  ].flatMap((message) => (message === false ? [] : [{ message }]));
+}
+
+const recoveryLimits = { minMs: 30_000, maxMs: 300_000 };
+
+/**
+ * Returns the session TTL or twice the proxy's detection time, whichever is longer, within
+ * `recoveryLimits`. Returns undefined if an error in the file shows that the proxy cannot find the leader.
+ */
+export function getRecoveryMs({
+  facts,
+  violations,
+  nodes,
+}: Pick<AnalyzedFile, "facts" | "violations" | "nodes">) {
+  const isFatal = (match: Violation) =>
+    isError(match) && explainsRequirement(match, "leader-responds");
+  if (violations.some(isFatal)) return undefined;
+  const { pools } = facts;
+  // One node has no lease to wait for.
+  const ttlSeconds = nodes === 1 ? 0 : facts.ttlSeconds;
+  const checkTimesMs = pools.map(({ pool }) => 2 * (pool.detectMs ?? 0));
+  const { minMs, maxMs } = recoveryLimits;
+  return Math.min(maxMs, Math.max(minMs, ttlSeconds * 1000, ...checkTimesMs));
+}
+
+/** Returns whether this kind of file belongs to a proxy that can be started. */
+export const isEngine = (kind: string): kind is ProxyEngineName => kind in proxyEngines;
+
+/** Returns the first directive of a configuration that runs a program, if any. */
+export function findProgramDirective(
+  { text }: SourceText,
+  engine: ProxyEngineName,
+): string | undefined {
+  const { runsPrograms } = proxyEngines[engine];
+  return text.split("\n").flatMap((line) => runsPrograms?.exec(line)?.[0].trim() ?? [])[0];
+}
+
+const skip = (message: string): RunResults => ({ ...emptyResult, notices: [{ message }] });
+
+const createNotRunMessage = (kind: string) =>
+  `${kind} is not started here, so only its rules are checked; ` +
+  "run it yourself and check it with --url";
+
+/** lnd's default ports and the next two, as in `leaderlab up`. */
+const defaultAddresses: readonly NodeAddresses[] = [0, 1, 2].map((index) => ({
+  host: "127.0.0.1",
+  grpcPort: 10_009 + index,
+  restPort: 8080 + index,
+}));
+
+const lockedLeaderNotice: Notice = {
+  message:
+    "whether the proxy routes to a leader that is LOCKED or still starting, because the lab's nodes unlock at once; check the proxy's configuration file for that",
+};
+
+/** Says which idle timeouts go unnoticed in a running proxy, whose timeouts cannot be scaled down. */
+export const describeIdleLimit = (isStrict: boolean | undefined, strictOption: string) =>
+  isStrict === true
+    ? "whether the proxy cuts a stream that is idle for more than 65 s; check the proxy's configuration file for that"
+    : `whether the proxy cuts a stream that is idle for more than 5 s; ${strictOption} holds streams open for a minute`;
+
+const stoppedEarlyNotice: Notice = {
+  message: "the other scenarios, because the steady state failed; correct that, and check again",
+};
+
+const tlsDetectionTimeoutMs = 2000;
+
+/** Checks an already running proxy, by starting simulated nodes on its backend addresses. */
+export async function checkRunningProxy(url: URL, settings: CheckSettings): Promise<CheckReport> {
+  const { contract = "serving", runningProxy = {} } = settings;
+  const { nodes = defaultAddresses, grpc } = runningProxy;
+  const target = redactText(url.href);
+  const isTls = url.protocol === "https:";
+  const port = getUrlPort(url);
+  const rest: ProxyEndpoint = { host: url.hostname, port, isTls };
+  const grpcEndpoint = grpc && {
+    ...grpc,
+    isTls: await detectTls(grpc, settings.clock, tlsDetectionTimeoutMs),
+  };
+  const endpoints = { rest, ...(grpcEndpoint !== undefined && { grpc: grpcEndpoint }) };
+  const proxy = { kind: "running", endpoints, backends: nodes } as const;
+  const { isStrict, ignore = [] } = settings;
+  const endsCheck = ({ holds }: ScenarioVerdict) => !holds && ignore.length === 0;
+  const { error: _error, ...run } = await runScenarios(proxy, target, settings, {
+    isStrict,
+    endsCheck,
+  });
+  const { matches, scenarios } = explainProxyScenarios([], run.scenarios);
+  const idleNotice = { message: describeIdleLimit(isStrict, "--strict") };
+  return {
+    target,
+    contract,
+    ...run,
+    scenarios,
+    findings: matches.map(toFinding),
+    notices: [...run.notices, lockedLeaderNotice, ...(scenarios.length > 1 ? [idleNotice] : [])],
+    evidence: collectEvidence(run, 0, "url"),
+  };
+}
+
+async function runScenarios(
+  proxy: ProxyUnderTest,
+  subject: string,
+  { clock, random, signal, onScenario }: CheckSettings,
+  options: Pick<CheckProxyOptions, "nodes" | "recoveryMs" | "isStrict" | "endsCheck" | "scenarios">,
+): Promise<RunResults & { readonly error?: Error }> {
+  try {
+    const checkOptions = { clock, random, proxy, subject, signal, onScenario, ...options };
+    const scenarios = await checkProxy(checkOptions);
+    const causes = scenarios.flatMap((scenario) => findLabFailure(scenario) ?? []);
+    const notices = scenarios.length === 1 ? [stoppedEarlyNotice] : [];
+    if (causes.length === 0) return { ...emptyResult, scenarios, notices };
+    const problem = `${subject}: the lab itself failed in ${causes.length} of ${scenarios.length} scenarios: ${causes[0]}. Check again on an idle machine.`;
+    const judged = scenarios.filter((scenario) => findLabFailure(scenario) === undefined);
+    return { ...emptyResult, scenarios: judged, problems: [problem] };
+  } catch (error) {
+    const expected = [ProxyError, NoFreePortError, UnsupportedPlatformError];
+    if (!expected.some((type) => error instanceof type)) throw error;
+    return { ...emptyResult, problems: [(error as Error).message], error: error as Error };
+  }
+}

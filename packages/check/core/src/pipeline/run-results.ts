@@ -1,0 +1,20 @@
+import type { RuleInputGroup } from "@leaderlab/check-lint";
+import type { CheckReport } from "@leaderlab/check-model";
+
+/** The fields of a report that running probes or proxies contributes to. */
+export type RunResults = Pick<
+  CheckReport,
+  "probes" | "findings" | "notices" | "tables" | "scenarios" | "problems" | "isUnjudged"
+> & {
+  /** How long the probes took in real shells, for the rules to judge. */
+  readonly timings?: RuleInputGroup;
+};
+
+export const emptyResult: RunResults = {
+  probes: [],
+  findings: [],
+  notices: [],
+  tables: [],
+  scenarios: [],
+  problems: [],
+};

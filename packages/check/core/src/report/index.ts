@@ -1,1 +1,0 @@
-export { type ReportFormatName, reportFormats } from "./format-reports.ts";

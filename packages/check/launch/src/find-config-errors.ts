@@ -1,0 +1,167 @@
+import {
+  type ConfEntry,
+  type ConfigError,
+  findLastEntry,
+  hasPlaceholder,
+  isIpAddress,
+  type Position,
+} from "@leaderlab/check-model";
+import { createFakeEnvironment, loadLndConfig } from "@leaderlab/lnd-node";
+import { blankLines, type ConfFile, type Flag, readConfEntries } from "./read-options.ts";
+
+/** A node's command line and configuration file. */
+export interface NodeInput {
+  readonly flags: readonly Flag[];
+  readonly conf: ConfFile | undefined;
+  readonly versionFlags: readonly string[];
+  /** Whether all of its options are known, so that missing and conflicting ones can be reported. */
+  readonly isComplete: boolean;
+  readonly mayHaveHiddenConf: boolean;
+  readonly entries: readonly ConfEntry[];
+  readonly position: Position;
+}
+
+const confPath = "/lnd.conf";
+const maxErrors = 20;
+const maxAttempts = 10 * maxErrors;
+
+/** Runs lnd's configuration loader. Returns its error message, if any. */
+export function loadConfig(args: readonly string[], conf = ""): string | undefined {
+  const environment = createFakeEnvironment({ files: { [confPath]: conf } });
+  const outcome = loadLndConfig([`--configfile=${confPath}`, ...args], {
+    ...environment,
+    fileExists: () => true,
+  });
+  if (outcome.outcome === "config" || outcome.exitCode === 0) return undefined;
+  const message = outcome.stderr.at(-1)?.replace(/^failed to load config: /, "");
+  // lnd resolves a listener's name first, and that of a container usually has a private address.
+  const host = /publicly reachable interface (\S+):\d+/.exec(message ?? "")?.[1];
+  return host !== undefined && /^[\w.-]+$/.test(host) && !isIpAddress(host) ? undefined : message;
+}
+
+/**
+ * Runs lnd's own loader on a node's options, and returns its errors. lnd stops at the first error,
+ * so each invalid option is removed before the next attempt.
+ */
+export function findConfigErrors(input: NodeInput): readonly ConfigError[] {
+  const { conf, versionFlags, isComplete, position } = input;
+  const flags = input.flags.filter(({ entry }) => entry.name !== "configfile");
+  const configErrors = [
+    ...flags.flatMap((flag) => checkFlag(flag, versionFlags)),
+    ...(conf ? checkConf(conf, versionFlags) : []),
+  ];
+  const args = flags.flatMap(({ words }) => words);
+  if (configErrors.length > 0) return configErrors;
+  const invalidValue = findInvalidValue(input);
+  if (invalidValue !== undefined) return [invalidValue];
+  if (!isComplete) return [];
+  const message = hasPlaceholder(`${args.join(" ")} ${conf?.text}`)
+    ? checkEtcdHost(input)
+    : loadConfig([...versionFlags, ...args], conf?.text);
+  if (message === undefined) return [];
+  const isSecret = conf?.locate([0, 0]).isSecret === true;
+  const mayBeSetElsewhere = input.mayHaveHiddenConf && message.endsWith("must be set");
+  return [{ message, position, isSecret, mayBeSetElsewhere }];
+}
+
+/** Matches the errors that another, unread option could resolve. */
+const missingOptionError =
+  /must be (?:set|specified$|enabled)|without|bolt backend|credentials|channel size|backoff|real hops/;
+
+function findInvalidValue({
+  entries,
+  versionFlags,
+  isComplete,
+}: NodeInput): ConfigError | undefined {
+  const isOverridden = (entry: ConfEntry) =>
+    !entry.isFlag && entries.some(({ name, isFlag }) => isFlag && name === entry.name);
+  const known = entries.filter(
+    (entry) =>
+      !hasPlaceholder(entry.name + entry.value) &&
+      !isOverridden(entry) &&
+      entry.name !== "configfile",
+  );
+  const load = (options: readonly ConfEntry[]) => {
+    const lines = options.map(({ name, value }) => `${name}=${value}`);
+    return loadConfig(
+      versionFlags,
+      ["db.postgres.dsn=unread", "db.etcd.host=unread", ...lines].join("\n"),
+    );
+  };
+  const message = load(known);
+  if (message === undefined || message.startsWith(confPath) || missingOptionError.test(message))
+    return undefined;
+  // The invalid option is the one whose removal changes the error.
+  const entry = known.findLast((item) => load(known.filter((other) => other !== item)) !== message);
+  // An empty value may be filled in by something outside the checked files.
+  if (entry === undefined || (entry.value === "" && !isComplete)) return undefined;
+  return { message, position: entry.position, isSecret: entry.isSecret === true };
+}
+
+/** Returns lnd's error for a missing etcd host. This is certain even if some values are placeholders. */
+function checkEtcdHost({ entries, conf }: NodeInput): string | undefined {
+  const hasPlaceholderName = conf?.text
+    .split("\n")
+    .some((line) => /^[ \t]*[^#;\s]/.test(line) && hasPlaceholder(line.split("=")[0] ?? ""));
+  const isSet = entries.some(({ name }) => /^db\.etcd\.(?:host|embedded)$/.test(name));
+  const isEtcd = findLastEntry(entries, "db.backend")?.value === "etcd";
+  return isEtcd && !isSet && !hasPlaceholderName ? loadConfig(["--db.backend=etcd"]) : undefined;
+}
+
+const invalidValueError =
+  /^(?:invalid argument for flag|bool flag|expected argument|Invalid value)/;
+
+function checkFlag(
+  { entry, words }: Flag,
+  versionFlags: readonly string[],
+): readonly ConfigError[] {
+  if (hasPlaceholder(entry.name)) return [];
+  const message = loadConfig(["--sim.strict", ...versionFlags, ...words]) ?? "";
+  const position = entry.namePosition;
+  if (message.startsWith("unknown flag"))
+    return [{ message, position, isSecret: false, unknownOption: entry }];
+  const isInvalid = invalidValueError.test(message);
+  return isInvalid && !hasPlaceholder(entry.value) ? [{ message, position, isSecret: false }] : [];
+}
+
+function checkConf(conf: ConfFile, versionFlags: readonly string[]): readonly ConfigError[] {
+  // A ConfigMap that was generated from a file keeps its byte order mark, which lnd does not skip.
+  if (conf.text.startsWith("\ufeff")) {
+    const message = "lnd.conf starts with a byte order mark; save it as UTF-8 without one";
+    return [{ message, ...conf.locate([0, 1]) }];
+  }
+  const configErrors: ConfigError[] = [];
+  const entries = readConfEntries(conf);
+  let text = conf.text;
+  for (let attempt = 0; attempt < maxAttempts && configErrors.length < maxErrors; attempt++) {
+    const error = loadConfig(versionFlags, text) ?? "";
+    const lines = text.split("\n");
+    const section = /^could not find option group `(.*)'$/.exec(error)?.[1];
+    const [, lineNumber, message = error] = /^\/lnd\.conf:(\d+): (.*)$/s.exec(error) ?? [];
+    const index =
+      section === undefined
+        ? Number(lineNumber) - 1
+        : lines.findIndex((item) => item.trim().slice(1, -1).trim() === section);
+    const line = lines[index];
+    if (line === undefined) break;
+    const lineOffset = lines.slice(0, index).reduce((sum, item) => sum + item.length + 1, 0);
+    const from = lineOffset + line.search(/\S/);
+    const name = /^unknown option: (.*)$/.exec(message)?.[1];
+    const unknownOption = entries.find((entry) => entry.name === name);
+    const location = conf.locate([from, from + (name ?? line.trim()).length]);
+    if (!hasPlaceholder(name ?? line)) {
+      configErrors.push({
+        message,
+        ...location,
+        ...(unknownOption && { unknownOption }),
+        ...(section !== undefined && { unknownSection: section }),
+      });
+    }
+    // Blank out the invalid line, or all of an unknown section, and try again.
+    const nextHeading = lines.findIndex((item, at) => at > index && item.trim().startsWith("["));
+    const sectionEnd = nextHeading < 0 ? lines.length : nextHeading;
+    const end = section === undefined ? index + 1 : sectionEnd;
+    text = blankLines(text, (_item, at) => at >= index && at < end);
+  }
+  return configErrors;
+}

@@ -1,0 +1,3 @@
+export { findProbedNode, resolveDeployment } from "./resolve-deployment.ts";
+export { resolveNode } from "./resolve-node.ts";
+export { findLndImage, mayStartLnd, scriptStartsLnd, startsLnd } from "./starts-lnd.ts";

@@ -1,0 +1,254 @@
+import {
+  type ConfEntry,
+  createEntry,
+  type DeclaredNode,
+  type EffectiveConfig,
+  type ElectionStatus,
+  enablesElection,
+  findLastEntry,
+  hasPlaceholder,
+  hasUnknownOutput,
+  type ImageVersion,
+  isEnabled,
+  isNodeOption,
+  type LintSettings,
+  listLoopbackPorts,
+  type Notice,
+  parseImageVersion,
+  type StartedReplica,
+} from "@leaderlab/check-model";
+import { type LndRelease, leaderSettingFlags, parseLndRelease } from "@leaderlab/lnd-node";
+import { summarizeGuard } from "./describe-watchdog.ts";
+import { findConfigErrors, loadConfig } from "./find-config-errors.ts";
+import { hasReaper } from "./has-reaper.ts";
+import { resolveShutdown } from "./resolve-shutdown.ts";
+import { type Replica, startReplica } from "./start-replica.ts";
+
+const electionOptions: readonly string[] = [
+  "cluster.enable-leader-election",
+  ...leaderSettingFlags,
+];
+/** Simulating a failover takes time in proportion to the session TTL. */
+const maxTtlSeconds = 3600;
+const maxReplicas = 5;
+const defaultRestPort = 8080;
+
+/**
+ * Resolves a node's effective configuration from its arguments, environment, mounted files,
+ * entrypoint and image, and passes it through lnd's own loader.
+ */
+export async function resolveNode(
+  node: DeclaredNode,
+  { asCluster, isSingleNode = false }: Pick<LintSettings, "asCluster" | "isSingleNode">,
+): Promise<DeclaredNode> {
+  const { launch } = node;
+  if (launch === undefined) return node;
+  const replica = await startReplica(node, launch, 0);
+  const version = parseImageVersion(launch.image);
+  const release = findRelease(version);
+  const versionFlags = toVersionFlags(release);
+  const configured = detectElection(
+    replica,
+    launch.looksStandalone === true || isSingleNode,
+    node.nodes,
+  );
+  // `--as-cluster` checks a single node as if it were a cluster.
+  const isForcedCluster = asCluster !== undefined && configured !== "yes" && node.isFile !== true;
+  const election = isForcedCluster ? "yes" : configured;
+  const nodes = isForcedCluster ? asCluster : (node.nodes ?? 1);
+  const replicas = [replica];
+  // The first two replicas are representative, unless each may read a different file.
+  const readsFiles = node.isUnit === true || Object.keys(replica.entrypoint.files).length > 0;
+  while (replicas.length < Math.min(nodes, readsFiles ? maxReplicas : 2))
+    replicas.push(await startReplica(node, launch, replicas.length));
+  const [, second] = replicas;
+  const configErrors = replicas
+    .map((item) => findConfigErrors({ ...item, versionFlags, position: launch.position }))
+    .find(({ length }) => length > 0);
+  const entries = [
+    ...(launch.hostname && !isForcedCluster ? [launch.hostname] : []),
+    ...(election === "yes" && second ? markPerNodeValues(replica, second) : replica.entries),
+    ...(isForcedCluster
+      ? [createEntry("cluster.enable-leader-election", "true", launch.position)]
+      : []),
+  ];
+  const guard = summarizeGuard(replicas.map(({ watchdog }) => watchdog));
+  const { shutdown, unverified } =
+    election === "yes"
+      ? await resolveShutdown(launch, replica, guard.hasHandover)
+      : { shutdown: { delayMs: 0 }, unverified: [] };
+  const keyParts = isForcedCluster ? [node.subject] : listElectionKeyParts(entries);
+  const unreadOptionSources = [
+    ...(replicas.find((item) => item.unverified.length > 0)?.unverified ?? []),
+    ...findUnknownValues(entries, nodes),
+  ];
+  const effective: EffectiveConfig = {
+    election,
+    electionKey: [launch.scope ?? "", ...keyParts].join(" "),
+    version,
+    release,
+    database: readDatabase(replica, node),
+    restApi: readRestApi(replica, node),
+    flags: [...versionFlags, ...toTimingFlags(entries, versionFlags)],
+    guard,
+    configErrors: configErrors ?? [],
+    loopbackPorts: findLoopbackPorts(replica),
+    shutdown,
+    hasReaper: await hasReaper(launch, replica.entrypoint),
+    replicas: isForcedCluster ? [] : replicas.map((item) => toStartedReplica(item, node)),
+    unreadOptionSources,
+    electionDoubt: election === "yes" ? undefined : findElectionDoubt(replica, node),
+    unverified: [
+      ...unreadOptionSources,
+      ...findExcessiveTtl(entries),
+      ...unverified,
+      ...(election === "yes" ? (launch.unmodelled ?? []) : []),
+    ],
+  };
+  return { ...node, entries, nodes, effective, ...(isForcedCluster && { hasOwnHostname: true }) };
+}
+
+const listElectionKeyParts = (entries: readonly ConfEntry[]) =>
+  ["cluster.etcd-election-prefix", "db.etcd.host", "db.etcd.namespace"].map(
+    (name) => findLastEntry(entries, name)?.value ?? "",
+  );
+
+function toStartedReplica(replica: Replica, node: DeclaredNode): StartedReplica {
+  const { subject, isFile, launch } = node;
+  const { entries, env, unverified, isComplete, mayHaveHiddenConf, entrypoint } = replica;
+  // A standalone lnd.conf may be completed by flags, and a systemd unit usually has an lnd.conf.
+  const isContainer = isFile !== true && env.has("HOSTNAME");
+  const areOptionsVisible = isContainer && unverified.length === 0 && entrypoint.args !== undefined;
+  // If the flags even select the chain backend, there is probably no lnd.conf in a volume.
+  const isSelfContained =
+    isComplete ||
+    (launch?.isPartial === false && findLastEntry(entries, "bitcoin.node") !== undefined);
+  const unreadIfVisible = isSelfContained && !mayHaveHiddenConf ? "none" : "unlikely";
+  return {
+    name: env.get("HOSTNAME") ?? subject,
+    entries,
+    unreadOptions: areOptionsVisible ? unreadIfVisible : "possible",
+    env,
+    files: entrypoint.files,
+    watchdog: replica.watchdog,
+  };
+}
+
+/** Returns whether a boolean option is on. Returns undefined if an unread source may turn it on. */
+function readSwitch(replica: Replica, node: DeclaredNode, name: string): boolean | undefined {
+  const { entries, conf, unverified } = replica;
+  const { unreadOptions } = toStartedReplica(replica, node);
+  const hasAllOptions = unreadOptions === "none" || (conf !== undefined && unverified.length === 0);
+  const value = findLastEntry(entries, name)?.value;
+  const isKnown = value === undefined ? hasAllOptions : !hasPlaceholder(value);
+  return isKnown ? isEnabled({ entries }, name) : undefined;
+}
+
+const readDatabase = (replica: Replica, node: DeclaredNode) => ({
+  backend: findLastEntry(replica.entries, "db.backend")?.value,
+  usesNativeSql: readSwitch(replica, node, "db.use-native-sql"),
+});
+
+function readRestApi(replica: Replica, node: DeclaredNode): EffectiveConfig["restApi"] {
+  const noRestTls = readSwitch(replica, node, "no-rest-tls");
+  if (noRestTls === undefined) return undefined;
+  const ports = replica.entries
+    .filter(({ name }) => name === "restlisten")
+    .map(({ value }) => Number(/(?:^|:)(\d+)$/.exec(value)?.[1] ?? defaultRestPort));
+  return { hasTls: !noRestTls, ports: ports.length > 0 ? ports : [defaultRestPort] };
+}
+
+function detectElection(
+  { entries, conf, unverified, flags, watchdog }: Replica,
+  looksStandalone: boolean,
+  nodes = 1,
+): ElectionStatus {
+  // The watchdog only runs lnd with leader election, so an unread source must enable it.
+  if (enablesElection(entries) || (watchdog && unverified.length > 0)) return "yes";
+  if (hasPlaceholder(findLastEntry(entries, "cluster.enable-leader-election")?.value ?? ""))
+    return "unknown";
+  const hasFlags = nodes <= 1 && flags.some(({ entry }) => isNodeOption(entry));
+  const areOptionsVisible = unverified.length === 0 && (conf !== undefined || hasFlags);
+  return areOptionsVisible || (looksStandalone && nodes <= 1) ? "no" : "unknown";
+}
+
+function findElectionDoubt(replica: Replica, node: DeclaredNode): EffectiveConfig["electionDoubt"] {
+  if (replica.hasUnfinishedConf) return "unfinished";
+  return detectElection(replica, false, node.nodes) === "unknown" ? "unseen" : undefined;
+}
+
+function markPerNodeValues({ entries }: Replica, other: Replica): readonly ConfEntry[] {
+  return entries.map((entry) => {
+    const isShared = other.entries.some(
+      ({ name, value }) => name === entry.name && value === entry.value,
+    );
+    // A program's output, and a systemd specifier such as `%H`, can differ between hosts.
+    const mayVary = hasUnknownOutput(entry.value) || /%[Hlim]/.test(entry.value);
+    return isShared && !mayVary ? entry : { ...entry, isPerNode: true };
+  });
+}
+
+function findUnknownValues(entries: readonly ConfEntry[], nodes: number): readonly Notice[] {
+  const id = findLastEntry(entries, "cluster.id");
+  const unknown = [
+    ...electionOptions
+      .flatMap((name) => findLastEntry(entries, name) ?? [])
+      .filter(({ value }) => hasPlaceholder(value)),
+    ...(nodes > 1 && id && hasUnknownOutput(id.value) ? [id] : []),
+  ];
+  return unknown.map(({ name, position }) => ({
+    message: `the value of ${name} is not in the checked files: check a copy that sets it`,
+    position,
+  }));
+}
+
+function findExcessiveTtl(entries: readonly ConfEntry[]): readonly Notice[] {
+  const ttl = findLastEntry(entries, "cluster.leader-session-ttl");
+  const message = `a session TTL above ${maxTtlSeconds} s is not simulated: lower it`;
+  return ttl && Number(ttl.value) > maxTtlSeconds ? [{ message, position: ttl.position }] : [];
+}
+
+/** Returns the election timings as flags. Invalid values are left out, since rules report them. */
+function toTimingFlags(
+  entries: readonly ConfEntry[],
+  versionFlags: readonly string[],
+): readonly string[] {
+  return leaderSettingFlags.flatMap((name) => {
+    const value = findLastEntry(entries, name)?.value;
+    const flag = `--${name}=${value}`;
+    // A very long TTL, or a leader check more than once a second, would make the simulation too
+    // slow.
+    const isTtlTooLong = name.endsWith("ttl") && Number(value) > maxTtlSeconds;
+    const isIntervalTooShort =
+      name.endsWith("interval") && /^(?:-|0|[\d.]+[mnuµ]s$)/.test(value ?? "");
+    if (value === undefined || isTtlTooLong || isIntervalTooShort) return [];
+    return loadConfig([...versionFlags, flag]) === undefined ? [flag] : [];
+  });
+}
+
+function findLoopbackPorts({
+  entries,
+  isComplete,
+  conf,
+  entrypoint,
+}: Replica): readonly number[] | undefined {
+  if (!isComplete && conf === undefined && entrypoint.scripts.length === 0) return undefined;
+  return listLoopbackPorts(
+    (option) => entries.filter(({ name }) => name === option).map(({ value }) => value),
+    isComplete && entries.length > 0,
+  );
+}
+
+/** Returns the simulated release for an image's version, or the next newer one. Undefined if none is. */
+function findRelease(version: ImageVersion | undefined): LndRelease | undefined {
+  if (version === undefined) return undefined;
+  const { minor, patch } = version;
+  const series = Array.from({ length: 20 }, (_, step) => `0.${minor + step}`);
+  return [`0.${minor}.${patch}`, ...series].map((text) => parseLndRelease(text)).find(Boolean);
+}
+
+function toVersionFlags(release: LndRelease | undefined): readonly string[] {
+  if (release === undefined) return [];
+  const version = release.api === "master" ? "master" : `0.${release.minor}.${release.patch}`;
+  return [`--sim.version=${version}`];
+}

@@ -1,0 +1,55 @@
+import { isIdleTimeoutTooShort } from "@leaderlab/check-model";
+import { formatRoundedSeconds } from "@leaderlab/clock";
+import { atSetting, type CheckRule } from "../rule.ts";
+
+/** PROXY004: lnd's streams can be silent for days. */
+export const idleTimeout: CheckRule = {
+  id: "PROXY004",
+  family: "proxy",
+  impact: {
+    consequence: "no-recovery",
+    uncertainty: { condition: "a client does not subscribe again when its stream is cut" },
+  },
+  title: "a timeout or a buffer interrupts streams",
+  reason:
+    "SubscribeState only sends a message when the state changes, and a leader can keep its state for days; SubscribeInvoices and two-way streams such as ChannelAcceptor can be just as quiet. A proxy with an idle timeout cuts them, and one that buffers responses holds their messages back. lnd's pings (once a minute) prevent that only if the proxy forwards TCP.",
+  advice: "Allow streams to be idle for at least an hour, or better a day.",
+  example: {
+    wrong: "timeout server 50s",
+    right: "timeout tunnel 24h",
+  },
+  explainsRequirements: ["idle-streams", "other-idle-streams", "streams-start"],
+  check: {
+    *pool({ pool }) {
+      const tooShort = pool.idleLimits.filter(isIdleTimeoutTooShort);
+      for (const { name, ms, position, passesPings, onlyCuts, fix } of tooShort) {
+        if (position === undefined) continue;
+        const time = formatRoundedSeconds(ms, 1);
+        if (onlyCuts !== undefined) {
+          const message = `after ${time}, ${name} cuts ${onlyCuts}`;
+          yield { message, position, ...fix, explainsRequirements: ["other-idle-streams"] };
+          continue;
+        }
+        const reason = passesPings
+          ? ", and lnd pings only once a minute"
+          : ": a leader keeps its state for days";
+        yield {
+          message: `${name} cuts SubscribeState after ${time} without a message${reason}`,
+          position,
+          ...fix,
+          explainsRequirements: ["idle-streams", "other-idle-streams"],
+        };
+      }
+      if (pool.responseBuffer === undefined) return;
+      yield {
+        message: `${pool.responseBuffer.name} holds back the messages of REST streams until a buffer is full`,
+        ...atSetting(pool.responseBuffer),
+        impact: {
+          consequence: "broken-calls",
+          uncertainty: { condition: "a client uses such a stream" },
+        },
+        explainsRequirements: ["streams-start"],
+      };
+    },
+  },
+};

@@ -1,0 +1,30 @@
+import type { Position } from "../findings/finding.ts";
+import type { ElectionStatus } from "./lnd-settings.ts";
+
+/** How systemd or Docker supervises a process. A time of Infinity means no limit. */
+export interface Supervision {
+  /** When the service counts as started: at once, when lnd notifies systemd, or when the process exits. */
+  readonly startedWhen: "running" | "notified" | "exited";
+  readonly startLimitMs: number;
+  /** The watchdog timeout. lnd never pings systemd's watchdog. */
+  readonly watchdogMs: number;
+  /** The restart policy in systemd's terms, such as `no`, `always` or `on-failure`. */
+  readonly restart: string;
+  /** Whether it restarts after exit code 0. Undefined if the restart policy decides. */
+  readonly restartsCleanExit?: boolean;
+  readonly restartDelayMs: number;
+  /** The start rate limit: at most `starts` within `withinMs`. */
+  readonly burst: { readonly starts: number; readonly withinMs: number };
+}
+
+/** A systemd service that runs lnd. */
+export interface ServiceUnit {
+  readonly election: ElectionStatus;
+  readonly supervision: Supervision;
+  /** The flags that give a simulated node its version and election timings. Default: none. */
+  readonly lndFlags?: readonly string[] | undefined;
+  /** Which of its processes systemd signals when it stops, such as `mixed`. */
+  readonly killMode?: string;
+  readonly afterStart: readonly string[];
+  readonly positions: ReadonlyMap<string, Position>;
+}

@@ -1,0 +1,1 @@
+export { assertRows } from "./assert-rows.ts";

@@ -1,0 +1,71 @@
+import {
+  findEntry,
+  itemsAt,
+  nodeAt,
+  textAt,
+  toPlainValue,
+  type YamlNode,
+} from "@leaderlab/check-model";
+
+interface FilterConfig {
+  readonly config: YamlNode;
+  readonly chain: YamlNode;
+}
+
+/** Returns the filters whose `@type` ends with `type`. */
+function filterConfigs(root: YamlNode, type: string): readonly FilterConfig[] {
+  return itemsAt(root, "static_resources", "listeners")
+    .flatMap((listener) => itemsAt(listener, "filter_chains"))
+    .flatMap((chain) =>
+      itemsAt(chain, "filters").flatMap((filter) => {
+        const config = nodeAt(filter, "typed_config");
+        const matchesType = textAt(config, "@type")?.endsWith(type) === true;
+        return config !== undefined && matchesType ? [{ config, chain }] : [];
+      }),
+    );
+}
+
+function routesToCluster(cluster: string, node: YamlNode | undefined): boolean {
+  const weighted = itemsAt(node, "weighted_clusters", "clusters");
+  return (
+    textAt(node, "cluster") === cluster || weighted.some((item) => textAt(item, "name") === cluster)
+  );
+}
+
+const tcpFilters = (cluster: string, root: YamlNode) =>
+  filterConfigs(root, ".TcpProxy").filter(({ config }) => routesToCluster(cluster, config));
+
+export function tcpProxiesTo(cluster: string, root: YamlNode): readonly YamlNode[] {
+  return tcpFilters(cluster, root).map(({ config }) => config);
+}
+
+/** Returns whether a listener terminates TLS before tcp_proxy forwards to the cluster. */
+export function terminatesTls(cluster: string, root: YamlNode): boolean {
+  return tcpFilters(cluster, root).some(({ chain }) => findEntry(chain, "transport_socket"));
+}
+
+/** A route to a cluster. */
+export interface EnvoyRoute {
+  /** Its `route` action. */
+  readonly route: YamlNode;
+  readonly match: unknown;
+  /** Its http_connection_manager. */
+  readonly manager: YamlNode;
+  /** The route's entry, its virtual host and their route_config, each of which can edit headers. */
+  readonly scopes: readonly [entry: YamlNode, host: YamlNode, config: YamlNode | undefined];
+}
+
+export function routesTo(cluster: string, root: YamlNode): readonly EnvoyRoute[] {
+  return filterConfigs(root, ".HttpConnectionManager").flatMap(({ config: manager }) =>
+    itemsAt(manager, "route_config", "virtual_hosts")
+      .flatMap((host) => itemsAt(host, "routes").map((item) => ({ host, item })))
+      .flatMap(({ host, item }) => {
+        const scopes = [item, host, nodeAt(manager, "route_config")] as const;
+        const route = nodeAt(item, "route");
+        const match = nodeAt(item, "match");
+        return route !== undefined && routesToCluster(cluster, route)
+          ? [{ route, manager, scopes, match: match && toPlainValue(match) }]
+          : [];
+      }),
+  );
+}

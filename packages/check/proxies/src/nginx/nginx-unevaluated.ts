@@ -1,0 +1,97 @@
+import type { Notice, ProxiedPool, UnevaluatedDirective } from "@leaderlab/check-model";
+import { toUnevaluated } from "../includes/unread-includes.ts";
+import { findDirective } from "../text/read-blocks.ts";
+import type { NginxPass } from "./nginx-pass.ts";
+import { findInherited, type NginxDirective, type NginxFile } from "./read-nginx.ts";
+
+/** Matches the directives that run Lua, Perl or JavaScript, except those that only log. */
+const scriptDirective =
+  /^(?:(?!log_)\w+_by_lua\w*|perl(?:_set)?|js_(?:access|content|filter|periodic|preread|set))$/;
+/** Matches the usual names of included files that only have MIME types, headers or TLS settings. */
+const harmlessFiles =
+  /(?:mime\.types|_params(?:\.conf)?|(?:ssl|tls|headers|self-signed|snakeoil)[^/]*)$/;
+/** Matches LNDg and LNDhub, which often share a proxy with lnd and must not be mistaken for it. */
+const companionApps = /lnd(?:g(?![a-z])|[-_]?hub)/gi;
+
+/**
+ * Lists the directives that can reroute these `proxy_pass` or `grpc_pass` directives, but are not
+ * evaluated.
+ */
+export function findUnevaluated(
+  passes: readonly NginxPass[],
+  file: NginxFile,
+): readonly UnevaluatedDirective[] {
+  const blocks = new Set<NginxDirective>();
+  for (const { directive, upstream } of passes) {
+    if (upstream !== undefined) blocks.add(upstream);
+    for (let at = directive.parent; at !== undefined; at = at.parent) blocks.add(at);
+  }
+  const inScope = [...file.directives, ...[...blocks].flatMap(({ block = [] }) => block)];
+  const locate = ({ name }: NginxDirective) => ({
+    name: name.text,
+    position: file.at(name.from, name.to),
+  });
+  const matchNames = passes.flatMap(
+    ({ directive }) => findDirective(directive.parent?.block, "health_check")?.args ?? [],
+  );
+  const conditions = inScope
+    .filter(({ name }) => name.text === "match")
+    .filter(({ args }) => matchNames.some(({ text }) => text === `match=${args[0]?.text}`))
+    .flatMap(({ block = [] }) =>
+      block.filter(({ name }) => /^(?:header|require)$/.test(name.text)),
+    );
+  return [
+    ...inScope
+      .filter(({ name }) => scriptDirective.test(name.text))
+      .map((item) => ({ ...locate(item), remedy: "check a copy without scripts" })),
+    ...inScope.filter(isRelevantInclude).map((item) => toUnevaluated(item, file)),
+    ...conditions.map(locate),
+  ];
+}
+
+/** Points out each `proxy_pass` that sends HTTP/1 to lnd's gRPC port, which no rule judges. */
+export function listHttp1Notices(
+  pools: readonly (ProxiedPool & { readonly passes: readonly NginxPass[] })[],
+  file: NginxFile,
+): readonly Notice[] {
+  return pools
+    .filter(({ servers }) => servers.some(({ port }) => port === 10_009))
+    .flatMap(({ passes }) => passes)
+    .filter(({ kind }) => kind === "http")
+    .filter(
+      ({ directive }) => findInherited(directive, "proxy_http_version")?.args[0]?.text !== "2",
+    )
+    .map(({ directive: { from, to }, target }) => ({
+      message: `proxy_pass ${target} sends HTTP/1 to lnd's gRPC port, but gRPC needs HTTP/2: use grpc_pass, and a listener with HTTP/2`,
+      position: file.at(from, to),
+    }));
+}
+
+function isRelevantInclude({ name, args, parent }: NginxDirective): boolean {
+  if (name.text !== "include") return false;
+  const block = parent?.name.text;
+  // An include outside of a server or an upstream usually adds other sites.
+  if (block === undefined || block === "http" || block === "stream") return false;
+  return block === "upstream" || !harmlessFiles.test(args[0]?.text ?? "");
+}
+
+/** Lists the `proxy_pass` and `grpc_pass` directives whose target mentions lnd but cannot be resolved. */
+export function findUnresolvedPasses(
+  all: readonly NginxDirective[],
+  resolved: readonly NginxPass[],
+  file: NginxFile,
+): readonly UnevaluatedDirective[] {
+  return all
+    .filter(
+      ({ name, args }) =>
+        /^(?:proxy|grpc)_pass$/.test(name.text) &&
+        /lnd/i.test(args[0]?.text.replace(companionApps, "") ?? ""),
+    )
+    .filter((item) => !resolved.some(({ directive }) => directive === item))
+    .map(({ name, from, to }) => ({
+      name: `${name.text} to a variable`,
+      position: file.at(from, to),
+      remedy: "check a copy that names its target",
+      isExternal: true,
+    }));
+}

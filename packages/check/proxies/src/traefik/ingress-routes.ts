@@ -1,0 +1,55 @@
+import {
+  findEntry,
+  itemsAt,
+  nodeAt,
+  numberAt,
+  type ProxiedPool,
+  textAt,
+  type YamlNode,
+} from "@leaderlab/check-model";
+import { servicePool } from "./traefik-pools.ts";
+import { readRequestSettings } from "./traefik-requests.ts";
+
+/**
+ * Returns a pool for each route of an IngressRoute. A single Service selects pods by readiness. If
+ * a route lists several Services, such as one per node, all of them get traffic.
+ * Middlewares are looked up in `objects`.
+ */
+export function ingressRoutePools(
+  root: YamlNode,
+  objects: readonly YamlNode[] = [],
+): readonly ProxiedPool[] {
+  const kind = textAt(root, "kind") ?? "";
+  if (!/^IngressRoute(TCP)?$/.test(kind)) return [];
+  const subject = `${kind} ${textAt(root, "metadata", "name") ?? "without a name"}`;
+  const protocol = kind === "IngressRouteTCP" ? "tcp" : "http";
+  const advice = "Name one Service whose pods have a readiness probe that asks for the state.";
+  const findMiddleware = (name: string) => {
+    const isNamed = (object: YamlNode) =>
+      textAt(object, "kind") === "Middleware" && textAt(object, "metadata", "name") === name;
+    return nodeAt(objects.find(isNamed), "spec");
+  };
+  return itemsAt(root, "spec", "routes").flatMap((route): readonly ProxiedPool[] => {
+    const services = itemsAt(route, "services");
+    const [first] = services;
+    if (first === undefined) return [];
+    const { position } = first;
+    const scheme = textAt(first, "scheme");
+    // The TLS verification settings are in a separate ServersTransport object.
+    const transport = protocol === "tcp" ? undefined : scheme === "https" ? "tls" : "plain";
+    const servers = services.map((service) => {
+      const host = textAt(service, "name") ?? "";
+      const port = numberAt(service, "port") ?? Number.NaN;
+      return { name: host, host, ...(port > 0 && { port }), position: service.position };
+    });
+    const balancer = services.find((service) => findEntry(service, "healthCheck")) ?? first;
+    const pool = servicePool({ subject, protocol, position, balancer, servers, transport });
+    const fixes = { ...pool.fixes, PROXY001: { advice }, PROXY003: { advice } };
+    const requests = readRequestSettings(
+      { routers: [route], service: first },
+      servers,
+      findMiddleware,
+    );
+    return [{ ...pool, ...requests, choosesElsewhere: services.length === 1, fixes }];
+  });
+}

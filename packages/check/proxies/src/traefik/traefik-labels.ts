@@ -1,0 +1,163 @@
+import {
+  entriesAt,
+  itemsAt,
+  nodeAt,
+  numberAt,
+  type PooledServer,
+  type ProxiedPool,
+  parseBoolean,
+  textAt,
+  type YamlEntry,
+  type YamlNode,
+} from "@leaderlab/check-model";
+import { groupBy } from "@leaderlab/options";
+import { servicePool } from "./traefik-pools.ts";
+import { readRequestSettings } from "./traefik-requests.ts";
+
+interface Label {
+  /** The name in reports, such as `tcp service lnd`. */
+  readonly subject: string;
+  readonly serviceName: string;
+  readonly protocol: "http" | "tcp";
+  /** The option in lower case, such as `healthcheck.path`. Traefik ignores case. */
+  readonly option: string;
+  readonly value: YamlNode;
+  readonly container: string;
+}
+
+const serviceLabelPattern = /^traefik\.(http|tcp)\.services\.([^.]+)\.loadbalancer\.([^=]+)$/i;
+
+/**
+ * Returns the Traefik services that a compose file's labels define. Containers that refer to the same
+ * service are its servers. Traefik skips a container whose healthcheck fails, but keeps existing
+ * connections to it open.
+ */
+export function readLabelPools(services: YamlNode | undefined): readonly ProxiedPool[] {
+  const labels = entriesAt(services).flatMap(({ key, value }) => readLabels(key, value));
+  const subjects = new Set(labels.map(({ subject }) => subject));
+  return [...subjects].flatMap((subject) =>
+    readPool(
+      labels.filter((label) => label.subject === subject),
+      services,
+    ),
+  );
+}
+
+/** Lists a container's labels, which are either a map or a list of `name=value` strings. */
+function listLabels(service: YamlNode | undefined): readonly YamlEntry[] {
+  const labels = nodeAt(service, "labels") ?? nodeAt(service, "deploy", "labels");
+  const listed = itemsAt(labels).map((item) => {
+    const [, key = "", text = ""] =
+      (item.kind === "scalar" && /^([^=]*)=?(.*)$/s.exec(item.text)) || [];
+    const value = { ...item, kind: "scalar", value: text, text } as YamlNode;
+    return { key, keyPosition: item.position, value };
+  });
+  return [...entriesAt(labels), ...listed];
+}
+
+/** Converts the labels whose names begin with `prefix` to nested maps, with keys in lower case. */
+function nestLabels(labels: readonly YamlEntry[], prefix: string): readonly YamlEntry[] {
+  const inside = labels.filter(({ key }) => key.toLowerCase().startsWith(prefix));
+  const getName = ({ key }: YamlEntry) =>
+    key.slice(prefix.length).toLowerCase().replace(/\..*/, "");
+  return [...groupBy(inside, getName)].flatMap(([key, group]) =>
+    group.slice(0, 1).map(({ keyPosition, value }): YamlEntry => {
+      const entries = nestLabels(group, `${prefix}${key}.`);
+      const map = { kind: "map", entries, position: keyPosition } as const;
+      return { key, keyPosition, value: entries.length === 0 ? value : map };
+    }),
+  );
+}
+
+/** Reads the middlewares of a service's routers. A router without `service` uses its container's. */
+function readRouterSettings(
+  { serviceName, container }: Label,
+  servers: readonly PooledServer[],
+  services: YamlNode | undefined,
+) {
+  const routers = entriesAt(services).flatMap(({ key, value }) =>
+    nestLabels(listLabels(value), "traefik.http.routers.")
+      .map((router) => router.value)
+      .filter((router) => {
+        const name = textAt(router, "service")?.replace(/@.*/, "");
+        return name === undefined ? key === container : name === serviceName;
+      }),
+  );
+  const labels = entriesAt(services).flatMap(({ value }) => listLabels(value));
+  const middlewares = nestLabels(labels, "traefik.http.middlewares.");
+  const find = (name: string) => middlewares.find(({ key }) => key === name.toLowerCase())?.value;
+  return readRequestSettings({ routers }, servers, find);
+}
+
+function readLabels(container: string, service: YamlNode): readonly Label[] {
+  return listLabels(service).flatMap(({ key, value }): Label[] => {
+    const [, prefix, name, option] = serviceLabelPattern.exec(key) ?? [];
+    if (name === undefined || option === undefined) return [];
+    const protocol = prefix?.toLowerCase() === "tcp" ? "tcp" : "http";
+    const subject = `${protocol} service ${name}`;
+    return [
+      { subject, serviceName: name, protocol, option: option.toLowerCase(), value, container },
+    ];
+  });
+}
+
+function readPool(
+  labels: readonly Label[],
+  services: YamlNode | undefined,
+): readonly ProxiedPool[] {
+  const [first] = labels;
+  if (first === undefined) return [];
+  const { subject, protocol, value } = first;
+  const { position } = value;
+  const getText = (option: string) =>
+    textAt(labels.find((label) => label.option === option)?.value);
+  const containers = [...new Set(labels.map(({ container }) => container))];
+  const servers = containers.flatMap((name): readonly PooledServer[] => {
+    const portLabel = labels.find(
+      (entry) => entry.container === name && entry.option === "server.port",
+    );
+    const port = numberAt(portLabel?.value) ?? Number.NaN;
+    const count = (numberAt(services, name, "deploy", "replicas") ?? 1) || 1;
+    const server = {
+      name,
+      host: name,
+      ...(port > 0 && { port }),
+      position: portLabel?.value.position ?? position,
+    };
+    return Array.from({ length: count }, () => server);
+  });
+  const isTls =
+    getText("server.scheme") === "https" || parseBoolean(getText("server.tls")) === true;
+  // The TLS verification settings are in another file.
+  const transport = isTls ? "tls" : protocol === "http" ? "plain" : undefined;
+  const balancing = servicePool({
+    subject,
+    protocol,
+    position,
+    servers,
+    transport,
+    balancer: toBalancerNode(labels, position),
+    ownText: containers.map((name) => textAt(services, name, "image")).join(" "),
+  });
+  const pool = {
+    ...balancing,
+    ...(protocol === "http" && readRouterSettings(first, servers, services)),
+  };
+  const hasHealthchecks = containers.every((name) => nodeAt(services, name, "healthcheck", "test"));
+  if (!hasHealthchecks) return [pool];
+  const reason = "uses the containers whose healthcheck passes";
+  return [{ ...pool, check: { kind: "unknown", position, reason } }];
+}
+
+function toBalancerNode(labels: readonly Label[], position: YamlNode["position"]): YamlNode {
+  const checks = labels.filter(({ option }) => option.startsWith("healthcheck."));
+  const entries = checks.map(({ option, value }) => ({
+    key: option.slice("healthcheck.".length),
+    keyPosition: value.position,
+    value,
+  }));
+  const check: YamlNode = { kind: "map", entries, position };
+  const keyPosition = checks[0]?.value.position ?? position;
+  const fields = checks.length === 0 ? [] : [{ key: "healthCheck", keyPosition, value: check }];
+  return { kind: "map", entries: fields, position };
+}

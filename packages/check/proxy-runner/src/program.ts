@@ -1,0 +1,134 @@
+import { existsSync } from "node:fs";
+import { delimiter, join } from "node:path";
+import type { Program } from "@leaderlab/check-proxies";
+import { type Clock, formatSeconds } from "@leaderlab/clock";
+import { ProcessGroup } from "@leaderlab/cluster-core/processes";
+import { getInstallHint } from "@leaderlab/files/system";
+import { ProxyError, RejectedConfigError } from "./proxy-error.ts";
+
+export interface ProgramOptions {
+  readonly args: readonly string[];
+  readonly folder: string;
+  readonly env?: { readonly [name: string]: string };
+}
+
+/** Adds the sbin directories, where Debian installs servers and which are not on every user's PATH. */
+const searchPath = () => `${process.env["PATH"] ?? ""}:/usr/local/sbin:/usr/sbin:/sbin`;
+export const isInstalled = (name: string) =>
+  searchPath()
+    .split(delimiter)
+    .some((folder) => existsSync(join(folder, name)));
+const maxOutputChars = 20_000;
+/** A configuration check can hang, for example on a DNS lookup or on including a pipe. */
+const validateTimeoutMs = 60_000;
+
+/** A running program and the tail of its output. It is killed when this process dies, even by SIGKILL. */
+export class RunningProgram {
+  readonly #group: Promise<ProcessGroup>;
+  readonly #exited: Promise<number | null>;
+  #output = "";
+  #hasExited = false;
+
+  constructor({ name }: Program, { args, folder, env = {} }: ProgramOptions) {
+    let onEnd: (code: number | null) => void;
+    const ended = new Promise<number | null>((resolve) => {
+      onEnd = resolve;
+    });
+    this.#group = ProcessGroup.start({
+      command: [name, ...args],
+      cwd: folder,
+      env: { ...process.env, ...env, PATH: searchPath(), HOME: folder },
+      onLine: (line) => {
+        this.#output = `${this.#output}${line}\n`.slice(-maxOutputChars);
+      },
+      onEnd: ({ code }) => onEnd(code),
+    });
+    this.#exited = this.#group
+      .then(
+        () => ended,
+        ({ message }: Error) => {
+          throw new ProxyError(
+            isInstalled(name) ? message : `${name} is not installed: ${getInstallHint(name)}`,
+          );
+        },
+      )
+      .finally(() => {
+        this.#hasExited = true;
+      });
+    this.#exited.catch(() => {});
+  }
+
+  get output(): string {
+    return this.#output;
+  }
+
+  get hasExited(): boolean {
+    return this.#hasExited;
+  }
+
+  get exited(): Promise<number | null> {
+    return this.#exited;
+  }
+
+  /** Sends SIGTERM, and SIGKILL three seconds later if it is still running. */
+  async stop(clock: Clock): Promise<void> {
+    const group = await this.#group.catch(() => undefined);
+    group?.signal("SIGTERM");
+    const timer = clock.setTimer(3000, () => group?.signal("SIGKILL"));
+    await this.#exited.catch(() => {});
+    timer.cancel();
+  }
+}
+
+/** Runs a proxy's own configuration check, and returns its output. Throws a ProxyError if it fails. */
+export async function validate(
+  program: Program,
+  options: ProgramOptions,
+  { file, clock }: { readonly file: string; readonly clock: Clock },
+): Promise<string> {
+  const runningProgram = new RunningProgram(program, options);
+  let hasTimedOut = false;
+  const timer = clock.setTimer(validateTimeoutMs, () => {
+    hasTimedOut = true;
+    void runningProgram.stop(clock);
+  });
+  const code = await runningProgram.exited.finally(() => timer.cancel());
+  // The exit code means nothing after SIGTERM, on which many servers exit with 0.
+  if (hasTimedOut) {
+    throw new ProxyError(
+      `${program.name} did not finish validating ${file} within ${formatSeconds(validateTimeoutMs)}; check its host names and included files`,
+    );
+  }
+  if (code === 0) return runningProgram.output;
+  const reason = summarizeRefusal(runningProgram.output);
+  const directive = /^unknown directive "(\w+)"/.exec(reason)?.[1];
+  if (directive === "stream" || /^(?:dlopen\(\)|module) "/.test(reason)) {
+    const module = directive ?? /(\w+)\.so\b/.exec(reason)?.[1] ?? "that it lists";
+    const message = `${file} cannot be run, because the installed ${program.name} cannot load the module ${module}; install it, or pass --lint-only`;
+    throw new RejectedConfigError(message, directive);
+  }
+  throw new RejectedConfigError(
+    `the installed ${program.name} refuses the lab's copy of ${file} (${reason}); correct that, install the version that you deploy, or pass --lint-only`,
+    directive,
+  );
+}
+
+const infoLine = /^\{"level":"(?:debug|info|warn)"|^\[(?:NOTICE|WARNING)\]|\[warn\]|syntax is ok$/;
+/** The parts of an error that belong to the log or point into the lab's copy, which the user never sees. */
+const logDetails = [
+  /^.*?\[(?:emerg|ALERT)\]\s*(?:\(\d+\) : |\d+#\d+: )?(?:config : )?/,
+  /^Error: (?:adapting config using caddyfile: )?/,
+  /(?:parsing )?\[\/[^\]]*:\d+\] ?: /g,
+  /(?:,? (?:in|at) )?\S*\/leaderlab-proxy-[^\s:]*:\d+(?: - Error during parsing)?:? ?/g,
+  /\/[^\s"'(]*\/leaderlab-proxy-[^\s"')]*\//g,
+  / \(SSL: .*/,
+  /[.\s]+$/,
+];
+
+/** Returns the first error in a proxy's output as a phrase. */
+export function summarizeRefusal(output: string): string {
+  const lines = output.trim().split("\n");
+  const cause = lines.find((line) => !infoLine.test(line)) ?? "";
+  const phrase = logDetails.reduce((text, pattern) => text.replace(pattern, ""), cause);
+  return phrase.slice(0, 300) || "it gave no reason";
+}

@@ -1,0 +1,123 @@
+import type { Protocol, TrafficKind } from "@leaderlab/check-model";
+import type { Clock } from "@leaderlab/clock";
+import { callLnd, type Transport } from "./app-client.ts";
+import { type LndCall, lndCalls } from "./lnd-calls.ts";
+import type { ProxyEndpoints } from "./proxy-endpoints.ts";
+
+interface StreamPlan {
+  /** The method and protocol, such as `SubscribeState over gRPC`. */
+  readonly name: string;
+  readonly transport: Transport;
+  /** Undefined for SubscribeState over gRPC and REST, which every proxy must carry. */
+  readonly kind?: TrafficKind;
+  readonly createCall: (id: string) => LndCall;
+}
+
+/** A streaming call that is being monitored. */
+export interface OpenStream extends Pick<StreamPlan, "name" | "kind"> {
+  /** A number that is unique among this process's streams. */
+  readonly id: string;
+  readonly protocol: Protocol;
+  readonly messageCount: number;
+  /** When its first message arrived, if that showed that it had reached a serving node. */
+  readonly servedMs?: number | undefined;
+  readonly endedMs: number | undefined;
+  readonly closeReason: string;
+  close(): void;
+}
+
+const state = () => lndCalls.subscribeState;
+const invoices = lndCalls.subscribeInvoices;
+const twoWay = (id: string) => lndCalls.registerMiddleware(`stream-${id}`);
+
+/** The streams that clients hold during a failover. They show whether the proxy closes streams. */
+export const stateStreams: readonly StreamPlan[] = [
+  { name: "SubscribeState over gRPC", transport: "grpc", createCall: state },
+  { name: "GET /v1/state/subscribe", transport: "rest", createCall: state },
+  {
+    name: "WebSocket /v1/state/subscribe",
+    transport: "webSocket",
+    kind: "web-sockets",
+    createCall: state,
+  },
+];
+
+/** Every kind of stream that lnd serves. */
+export const allStreams: readonly StreamPlan[] = [
+  ...stateStreams,
+  {
+    name: "SubscribeInvoices over gRPC",
+    transport: "grpc",
+    kind: "subscriptions",
+    createCall: invoices,
+  },
+  {
+    name: "GET /v1/invoices/subscribe",
+    transport: "rest",
+    kind: "subscriptions",
+    createCall: invoices,
+  },
+  {
+    name: "a browser's WebSocket /v1/invoices/subscribe",
+    transport: "browserWebSocket",
+    kind: "web-sockets",
+    createCall: invoices,
+  },
+  {
+    name: "a two-way stream over gRPC",
+    transport: "grpc",
+    kind: "two-way-streams",
+    createCall: twoWay,
+  },
+  {
+    name: "a two-way stream over a WebSocket",
+    transport: "webSocket",
+    kind: "web-sockets",
+    createCall: twoWay,
+  },
+];
+
+let streamCount = 0;
+
+/** Opens the streams whose protocol the proxy serves. */
+export function openStreams(
+  plans: readonly StreamPlan[],
+  endpoints: ProxyEndpoints,
+  clock: Clock,
+): readonly OpenStream[] {
+  return plans.flatMap(({ transport, createCall, ...plan }) => {
+    const protocol: Protocol = transport === "grpc" ? "grpc" : "rest";
+    const endpoint = endpoints[protocol];
+    if (endpoint === undefined) return [];
+    const closeController = new AbortController();
+    const { signal } = closeController;
+    const id = String(++streamCount);
+    const call = createCall(id);
+    const stream = {
+      ...plan,
+      id,
+      protocol,
+      messageCount: 0,
+      servedMs: undefined as number | undefined,
+      endedMs: undefined as number | undefined,
+      closeReason: "",
+      close: () => closeController.abort(),
+    };
+    const read = async () => {
+      // Compression can hold messages back, but only for clients that ask for it.
+      const options = { signal, acceptsGzip: plan.kind !== undefined };
+      for await (const message of callLnd(transport, endpoint, call, options)) {
+        if (stream.messageCount === 0 && Object(message).state === "SERVER_ACTIVE")
+          stream.servedMs = clock.now();
+        stream.messageCount += 1;
+      }
+      return "ended";
+    };
+    void read()
+      .catch(({ message }: Error) => message)
+      .then((closeReason) => {
+        if (!signal.aborted) Object.assign(stream, { endedMs: clock.now(), closeReason });
+      });
+    return stream;
+  });
+}

@@ -1,0 +1,236 @@
+import { ruleTable } from "@leaderlab/check-lint";
+import {
+  type CheckReport,
+  type Finding,
+  outcomeOf,
+  type Position,
+  type RuleId,
+} from "@leaderlab/check-model";
+import { visibleText } from "@leaderlab/options";
+import type { Fix, Location, Log, Notification, Region, ReportingDescriptor, Result } from "sarif";
+import { exitCodes, overallOutcome } from "./conclusion.ts";
+import { casesOf, type ReportCase } from "./report-case.ts";
+import type { ReportContext, ReportFormat } from "./report-format.ts";
+import { getExcerpt } from "./source-excerpt.ts";
+import { describeUnrunProxies } from "./unrun-proxies.ts";
+
+/** Synthetic rules for state and scenario failures, because SARIF requires a rule for every result. */
+const syntheticRules = {
+  STATE: {
+    title: "a probe's result in a state differs from the contract",
+    reason: "The probe was run against a node that was held in this state.",
+  },
+  SCENARIO: {
+    title: "a scenario failed",
+    reason: "The probe or proxy was run while leadership moved.",
+  },
+} as const;
+
+type ResultRule = RuleId | keyof typeof syntheticRules;
+
+/**
+ * Formats reports as one SARIF 2.1.0 run, for code scanning. Findings and failed states and
+ * scenarios become results, and notices become notifications.
+ */
+export const formatSarif: ReportFormat = (reports, context) => {
+  const rules = listUsedRules(reports);
+  const outcome = overallOutcome(reports);
+  const results = reports.flatMap((report) => buildResults(report, rules, context));
+  const log: Log = {
+    $schema: "https://json.schemastore.org/sarif-2.1.0.json",
+    version: "2.1.0",
+    runs: [
+      {
+        tool: {
+          driver: { name: "leaderlab", version: context.version, rules: rules.map(describeRule) },
+        },
+        columnKind: "utf16CodeUnits",
+        invocations: [
+          {
+            executionSuccessful: outcome !== "could-not-run",
+            exitCode: exitCodes[outcome],
+            toolExecutionNotifications: reports.flatMap(listNotifications),
+          },
+        ],
+        // SARIF requires that either all results of a run have `suppressions`, or none.
+        results: results.some(({ suppressions }) => suppressions)
+          ? results.map((result) => ({ suppressions: [], ...result }))
+          : results,
+      },
+    ],
+  };
+  return `${JSON.stringify(log, null, 2)}\n`;
+};
+
+function listUsedRules(reports: readonly CheckReport[]): readonly ResultRule[] {
+  const found = reports.flatMap(({ findings, silenced = [] }) =>
+    [...findings, ...silenced].map(({ rule }) => rule),
+  );
+  return [...new Set<ResultRule>([...found.toSorted(), "STATE", "SCENARIO"])];
+}
+
+function describeRule(id: ResultRule): ReportingDescriptor {
+  if (id === "STATE" || id === "SCENARIO") {
+    const { title, reason } = syntheticRules[id];
+    return {
+      id,
+      shortDescription: { text: title },
+      fullDescription: { text: reason },
+      defaultConfiguration: { level: "error" },
+    };
+  }
+  const { title, reason, advice, severity } = ruleTable[id];
+  return {
+    id,
+    shortDescription: { text: title },
+    fullDescription: { text: reason || title },
+    help: { text: advice || title },
+    defaultConfiguration: { level: severity },
+  };
+}
+
+function buildResults(report: CheckReport, rules: readonly ResultRule[], context: ReportContext) {
+  const cases = casesOf(report);
+  // The cases of findings come first, in the order of the findings.
+  const found = report.findings.map((finding, index) =>
+    toFindingResult(finding, cases[index]?.id ?? "", rules, context),
+  );
+  const failed = cases
+    .slice(report.findings.length)
+    .filter(({ outcome }) => outcome === "failed")
+    .map((item) => toFailureResult(item, rules, context));
+  const silencedCases = cases.filter(({ isSilenced }) => isSilenced);
+  const silencedIds = silencedCases.filter(({ rule }) => rule !== undefined).map(({ id }) => id);
+  const silenced = (report.silenced ?? []).map(
+    (finding, index): Result => ({
+      ...toFindingResult(finding, silencedIds[index] ?? "", rules, context),
+      suppressions: [
+        finding.reason === undefined
+          ? { kind: "external", justification: `--ignore ${finding.rule}` }
+          : { kind: "inSource", justification: finding.reason },
+      ],
+    }),
+  );
+  const consequences = silencedCases
+    .filter(({ rule }) => rule === undefined)
+    .map(
+      (item): Result => ({
+        ...toFailureResult(item, rules, context),
+        suppressions: [{ kind: "external", justification: "It follows from a silenced finding." }],
+      }),
+    );
+  const suppressed = [...silenced, ...consequences];
+  return [...found, ...failed, ...suppressed];
+}
+
+function toFindingResult(
+  { rule, severity, message, advice, subject, position, edits }: Finding,
+  id: string,
+  rules: readonly ResultRule[],
+  context: ReportContext,
+): Result {
+  return {
+    ruleId: rule,
+    ruleIndex: rules.indexOf(rule),
+    level: severity,
+    message: { text: `${message} ${advice}` },
+    locations: [toLocation(subject, position, context)],
+    partialFingerprints: { "leaderlabCase/v1": id },
+    ...(edits !== undefined && edits.length > 0 && { fixes: [toFix(advice, edits)] }),
+  };
+}
+
+function toFailureResult(
+  item: ReportCase,
+  rules: readonly ResultRule[],
+  context: ReportContext,
+): Result {
+  const rule = item.id.startsWith("scenarios/") ? "SCENARIO" : "STATE";
+  return {
+    ruleId: rule,
+    ruleIndex: rules.indexOf(rule),
+    level: "error",
+    message: { text: `${item.name}: ${item.message}` },
+    locations: [toLocation(item.group, item.position, context)],
+    partialFingerprints: { "leaderlabCase/v1": item.id },
+  };
+}
+
+function toLocation(
+  subject: string,
+  position: Position | undefined,
+  context: ReportContext,
+): Location {
+  const logicalLocations = [{ fullyQualifiedName: subject }];
+  if (position === undefined) return { logicalLocations };
+  const excerpt = getExcerpt(context.sourceOf(position.file), position);
+  const region = toRegion(position);
+  return {
+    logicalLocations,
+    physicalLocation: {
+      artifactLocation: { uri: toUri(position.file) },
+      region: excerpt === undefined ? region : { ...region, snippet: { text: excerpt.text } },
+    },
+  };
+}
+
+function toFix(advice: string, edits: NonNullable<Finding["edits"]>): Fix {
+  const files = [...new Set(edits.map(({ position }) => position.file))];
+  return {
+    description: { text: advice },
+    artifactChanges: files.map((file) => ({
+      artifactLocation: { uri: toUri(file) },
+      replacements: edits
+        .filter(({ position }) => position.file === file)
+        .map(({ position, text }) => ({
+          deletedRegion: toRegion(position),
+          insertedContent: { text },
+        })),
+    })),
+  };
+}
+
+function toPhysicalLocation(position: Position) {
+  return { artifactLocation: { uri: toUri(position.file) }, region: toRegion(position) };
+}
+
+function toRegion({ line, column, endLine, endColumn }: Position): Region {
+  return { startLine: line, startColumn: column, endLine, endColumn };
+}
+
+/** Converts a path to a URI. Standard input becomes `stdin`. */
+function toUri(file: string): string {
+  if (file === "-") return "stdin";
+  const parts = file
+    // `encodeURIComponent` throws on a lone surrogate.
+    .replace(/\p{Surrogate}/gu, "\ufffd")
+    .split("/")
+    .map(encodeURIComponent);
+  if (/^[a-z]:\//i.test(file)) return `file:///${parts.join("/").replace("%3A", ":")}`;
+  return file.startsWith("/") ? `file://${parts.join("/")}` : parts.join("/");
+}
+
+function listNotifications(report: CheckReport): Notification[] {
+  const { target, notices, problems } = report;
+  const couldNotRun = outcomeOf(report) === "could-not-run";
+  const notes = [
+    ...notices.map((notice) => ({ ...notice, message: `not checked: ${notice.message}` })),
+    ...describeUnrunProxies([report]).map((message) => ({ message, position: undefined })),
+    ...(report.unusedIgnores ?? []),
+  ];
+  return [
+    ...notes.map(({ message, position }) => ({
+      level: "note" as const,
+      message: { text: message },
+      ...(position !== undefined && {
+        locations: [{ physicalLocation: toPhysicalLocation(position) }],
+      }),
+    })),
+    ...(couldNotRun
+      ? problems.map((problem) => ({
+          level: "error" as const,
+          message: { text: `${visibleText(target)}: ${problem}` },
+        }))
+      : []),
+  ];
+}

@@ -1,0 +1,1 @@
+export { stubNode } from "./stub-node.ts";
