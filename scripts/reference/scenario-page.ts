@@ -1,11 +1,11 @@
+import { eventFields } from "../../packages/cluster/experiments/src/scenarios/event-kinds.ts";
+import { scenarioJsonSchema } from "../../packages/cluster/experiments/src/scenarios/scenario.ts";
 import {
   faultJsonSchema,
   faultKinds,
   faultNames,
   preferredFaultName,
-} from "../../packages/cluster/core/src/faults/fault-table.ts";
-import { eventFields } from "../../packages/cluster/experiments/src/scenarios/event-kinds.ts";
-import { scenarioJsonSchema } from "../../packages/cluster/experiments/src/scenarios/scenario.ts";
+} from "../../packages/cluster/faults/src/fault-table.ts";
 import { generatedBy, table, toMarkdown } from "./markdown.ts";
 import { fieldTable, formatField, type Schema } from "./schema-table.ts";
 

@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { formatTable } from "@leaderlab/options";
+import { formatTable } from "@leaderlab/text";
 import { leaderlabBin } from "../harness/leaderlab.ts";
 import { RunningLab } from "../harness/running-lab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";

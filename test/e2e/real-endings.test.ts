@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
-import { type ProcessInfo, stillExists, waitUntilGone } from "@leaderlab/cluster-core/processes";
+import { type ProcessInfo, stillExists, waitUntilGone } from "@leaderlab/processes";
 import { RealRunFixture, readProcessState } from "../harness/real-run.ts";
 import { needs, parts } from "../harness/required-part.ts";
 

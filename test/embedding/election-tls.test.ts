@@ -4,7 +4,7 @@ import { createSecureServer } from "node:http2";
 import type { AddressInfo } from "node:net";
 import { type TestContext, test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import { createEtcd3Client } from "@leaderlab/election-core/etcd3";
+import { createEtcd3Client } from "@leaderlab/election-client/etcd3";
 import { createCertificate } from "@leaderlab/rpc/certificate";
 
 /** Calls a TLS server on 127.0.0.1 that answers NOT_FOUND, and whose certificate is for `ip` and localhost. */

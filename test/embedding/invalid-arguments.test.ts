@@ -12,8 +12,8 @@ import {
 import { formatReports } from "@leaderlab/check-report";
 import { createVirtualClock } from "@leaderlab/clock";
 import { awaitEvent, startCluster, startMemoryCluster } from "@leaderlab/cluster-core";
+import { createEtcd3Client } from "@leaderlab/election-client/etcd3";
 import { Election, Mutex, openSession } from "@leaderlab/election-core";
-import { createEtcd3Client } from "@leaderlab/election-core/etcd3";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { simulate } from "@leaderlab/experiments";
 import { startLeaderProxy } from "@leaderlab/leader-proxy";

@@ -5,7 +5,7 @@ import { startHeldLab } from "@leaderlab/check-held-nodes";
 import { createVirtualClock } from "@leaderlab/clock";
 import { startCluster } from "@leaderlab/cluster-core";
 import { startMemoryCluster } from "@leaderlab/cluster-core/memory";
-import { createEtcd3Client } from "@leaderlab/election-core/etcd3";
+import { createEtcd3Client } from "@leaderlab/election-client/etcd3";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { startLeaderProxy } from "@leaderlab/leader-proxy";
 import { startLnd, startNetwork } from "@leaderlab/lnd-sim";

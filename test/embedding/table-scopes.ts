@@ -1,8 +1,8 @@
 /** The variables with which the snippets in the docs' tables run. */
 
 import { createRealClock } from "@leaderlab/clock/real";
+import { createEtcd3Client } from "@leaderlab/election-client/etcd3";
 import { Election, Mutex, observeLeader, openSession } from "@leaderlab/election-core";
-import { createEtcd3Client } from "@leaderlab/election-core/etcd3";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { startLab } from "@leaderlab/lab-core";
 import { startLnd } from "@leaderlab/lnd-sim";

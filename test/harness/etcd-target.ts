@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { createRealClock } from "@leaderlab/clock/real";
-import { createEtcd3Client, type Etcd3Client } from "@leaderlab/election-core/etcd3";
+import { createEtcd3Client, type Etcd3Client } from "@leaderlab/election-client/etcd3";
 import { channelOptionsFor } from "@leaderlab/rpc/client";
 import { type ProcessOptions, TestProcess } from "./child-process.ts";
 import { freePort } from "./free-port.ts";

@@ -1,6 +1,6 @@
 import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { findDetachedDescendants, type ProcessInfo } from "@leaderlab/cluster-core/processes";
+import { findDetachedDescendants, type ProcessInfo } from "@leaderlab/processes";
 import type { TestProcess } from "./child-process.ts";
 import { leaderlab, leaderlabBin } from "./leaderlab.ts";
 import { parts } from "./required-part.ts";

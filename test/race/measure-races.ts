@@ -11,7 +11,7 @@ import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { availableParallelism, loadavg } from "node:os";
 import { parseArgs } from "node:util";
 import { createRealClock } from "@leaderlab/clock/real";
-import { killAllGroups } from "@leaderlab/cluster-core/processes";
+import { killAllGroups } from "@leaderlab/processes";
 import { BackendServers } from "./backend-servers.ts";
 import { type Mutant, mutants } from "./mutants.ts";
 import { correctWorkers, faultyWorkers, raceWorker } from "./race-worker.ts";

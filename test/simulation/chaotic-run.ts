@@ -6,13 +6,12 @@ import { createHash } from "node:crypto";
 import { fileURLToPath } from "node:url";
 import { createSeededRandom, type Random } from "@leaderlab/clock";
 import {
-  type ActiveFault,
   type Cluster,
-  type FaultSpec,
   startCluster,
   startInvoiceWorkload,
   startReadinessProbes,
 } from "@leaderlab/cluster-core";
+import type { ActiveFault, FaultSpec } from "@leaderlab/cluster-faults";
 
 const rounds = process.env["LEADERLAB_THOROUGH"] === "1" ? 30 : 12;
 const roundMs = 15_000;

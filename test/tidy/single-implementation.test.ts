@@ -30,19 +30,19 @@ const helpers = [
     sign: /function (?:mask(?:Secrets|Passwords|Text)|findPasswords)\(|["'$\d]\*{3,4}@?["']\)|= "\*{3}"/,
   },
   {
-    home: "packages/shared/options/src/quote-for-shell.ts",
+    home: "packages/shared/text/src/quote-for-shell.ts",
     use: "quoteForShell from @leaderlab/options",
     sign: /'\\+''|'\\?"'\\?"'|(?:function|const) (?:shellQuote|quoteForShell)\b/,
   },
   {
-    home: "packages/shared/options/src/pluralize.ts",
+    home: "packages/shared/text/src/pluralize.ts",
     use: "pluralize from @leaderlab/options",
     sign: /(?:function|const) plural(?:ize)?\b|1 \? (?:"(\w*)" : "\1s"|"s" : "")/,
     // The ledger imports no other package.
     exempt: ["packages/bitcoin/ledger/"],
   },
   {
-    home: "packages/shared/options/src/near-names.ts",
+    home: "packages/shared/text/src/near-names.ts",
     use: "nearest from @leaderlab/options",
     sign: /(?:function|const) (?:editDistance|levenshtein\w*)\b/,
   },

@@ -1,4 +1,4 @@
-import { program } from "@leaderlab/options";
+import { program } from "@leaderlab/text";
 
 /** A hint for a command that other tools have but leaderlab does not, such as `logs`. */
 interface CommandHint {

@@ -1,4 +1,4 @@
-import { program } from "@leaderlab/options";
+import { program } from "@leaderlab/text";
 import { type commands, findCommand, listCommands, topics } from "./command-table.ts";
 
 /** The commands that a new user needs first, for each of the three uses. */

@@ -1,4 +1,5 @@
-import { CommandError, maskMessage, UsageError, visibleText } from "@leaderlab/options";
+import { CommandError, UsageError } from "@leaderlab/options";
+import { maskMessage, visibleText } from "@leaderlab/text";
 import { SaveError } from "./command-line/usage-error.ts";
 import { getStderrColumns } from "./terminal/stderr-columns.ts";
 import type { ExitStatus, Terminal } from "./terminal/terminal.ts";

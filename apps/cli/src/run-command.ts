@@ -1,4 +1,5 @@
-import { InputError, program, quoteInput } from "@leaderlab/options";
+import { InputError } from "@leaderlab/options";
+import { program, quoteInput } from "@leaderlab/text";
 import { findCommand, listCommands } from "./command-table.ts";
 import { formatAllCommands, formatOverview } from "./format-overview.ts";
 import { reportError } from "./report-error.ts";

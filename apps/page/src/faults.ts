@@ -1,4 +1,4 @@
-import type { FaultSpec } from "@leaderlab/cluster-core/state";
+import type { FaultSpec } from "@leaderlab/cluster-faults";
 import type { DisplayedState } from "./view/node-view.ts";
 
 /** A fault that the page offers. */

@@ -1,4 +1,4 @@
-import { program } from "@leaderlab/options";
+import { program } from "@leaderlab/text";
 import { basicsLesson, parseScore } from "../src/course/curriculum.ts";
 import { openingLesson } from "../src/course/opening-lesson.ts";
 import { readQuestionLink } from "../src/lessons/custom-question.ts";

@@ -9,7 +9,6 @@
 
 export {
   awaitEvent,
-  FaultError,
   MissingPackageError,
   NodeStateError,
   parseTimeline,
@@ -21,6 +20,7 @@ export {
   TimelineFileError,
 } from "@leaderlab/cluster-core";
 export { ScenarioError } from "@leaderlab/cluster-core/formats";
+export { FaultError } from "@leaderlab/cluster-faults";
 export {
   recordedRun,
   replay,
@@ -36,11 +36,9 @@ export { CounterpartyError, PaymentError } from "@leaderlab/lnd-sim";
 
 export type {
   AcknowledgedInvoice,
-  ActiveFault,
   AwaitEventOptions,
   ClosedWindow,
   Cluster,
-  ClusterLink,
   ClusterNode,
   ClusterOptions,
   ClusterProcess,
@@ -49,16 +47,12 @@ export type {
   EtcdProcess,
   EventBody,
   FailedInvoice,
-  FaultName,
   FaultSnapshot,
-  FaultSpec,
-  InjectOptions,
   InvariantName,
   InvariantReport,
   InvariantStatus,
   InvoiceWorkload,
   InvoiceWorkloadParts,
-  LinkFaultName,
   MemoryClusterOptions,
   NodeSnapshot,
   NodeStatus,
@@ -83,6 +77,14 @@ export type {
   WindowName,
   WindowSummary,
 } from "@leaderlab/cluster-core";
+export type {
+  ActiveFault,
+  ClusterLink,
+  FaultName,
+  FaultSpec,
+  InjectOptions,
+  LinkFaultName,
+} from "@leaderlab/cluster-faults";
 export type {
   FaultProfile,
   RecordedRun,

@@ -4,8 +4,8 @@
  * @module
  */
 
-export { createEtcd3Client } from "@leaderlab/election-core/etcd3";
+export { createEtcd3Client } from "@leaderlab/election-client/etcd3";
 
 // The types of their arguments and results.
 
-export type { Etcd3Client, Etcd3ClientOptions } from "@leaderlab/election-core/etcd3";
+export type { Etcd3Client, Etcd3ClientOptions } from "@leaderlab/election-client/etcd3";

@@ -8,7 +8,8 @@ export { LabError, startLab } from "@leaderlab/lab-core";
 
 // The types of its argument and result, and of what the lab's methods return.
 
-export type { ActiveFault, InvariantReport } from "@leaderlab/cluster-core";
+export type { InvariantReport } from "@leaderlab/cluster-core";
+export type { ActiveFault } from "@leaderlab/cluster-faults";
 export type {
   ClosedChannel,
   Lab,

@@ -10,7 +10,8 @@ import {
   shells,
 } from "@leaderlab/check-model";
 import { type ReportFormatName, reportFormats } from "@leaderlab/check-report";
-import { quoteInput, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { parseMs } from "../command-line/duration.ts";
 import {

@@ -1,5 +1,6 @@
 import { ruleIdOf } from "@leaderlab/check-lint";
-import { quoteInput, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import { choice, repeatedFlag } from "../command-line/flag.ts";
 
 /** The roles that a probe can have. */

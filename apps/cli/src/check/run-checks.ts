@@ -19,7 +19,8 @@ import {
 } from "@leaderlab/check-report";
 import { writeOutput } from "@leaderlab/files";
 import { removeRunFolders } from "@leaderlab/lnd-node/run-folder";
-import { InputError, wrapText } from "@leaderlab/options";
+import { InputError } from "@leaderlab/options";
+import { wrapText } from "@leaderlab/text";
 import { lncliInProcess } from "../lncli/lncli-in-process.ts";
 import { version } from "../process/version.ts";
 import {

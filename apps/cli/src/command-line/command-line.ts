@@ -1,5 +1,6 @@
 import { parseArgs } from "node:util";
-import { formatInput, InputError, program, UsageError } from "@leaderlab/options";
+import { InputError, UsageError } from "@leaderlab/options";
+import { formatInput, program } from "@leaderlab/text";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import type { Flags, FlagValues } from "./flag.ts";
 import { type CommandHelp, formatHelp, formatShortUsage } from "./format-help.ts";

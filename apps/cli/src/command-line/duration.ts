@@ -1,5 +1,6 @@
 import { parseDuration } from "@leaderlab/clock";
-import { quoteInput, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 
 /** The unit of a bare number, for the flags that accept one. */
 type BareUnit = "ms" | "s";

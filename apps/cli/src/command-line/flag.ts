@@ -1,4 +1,5 @@
-import { quoteInput, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import { parseMs, parseWholeUnits } from "./duration.ts";
 import { parseInteger } from "./integer.ts";
 

@@ -1,4 +1,4 @@
-import { program } from "@leaderlab/options";
+import { program } from "@leaderlab/text";
 import { wrapColumns } from "../terminal/wrap-columns.ts";
 import { type Flag, type Flags, toggle } from "./flag.ts";
 

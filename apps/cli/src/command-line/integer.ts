@@ -1,4 +1,5 @@
-import { quoteInput, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 
 /**
  * Parses a flag's value as an unsigned integer from `min` to `max`. Throws a UsageError that states

@@ -1,4 +1,5 @@
-import { quoteInput, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 
 /** The placeholder of `--node` in the commands that need to know where a node listens. */
 export const nodeAddressForm = "[NAME=]HOST[:GRPC[:REST]]";

@@ -1,4 +1,4 @@
-import { nearest } from "@leaderlab/options";
+import { nearest } from "@leaderlab/text";
 
 /**
  * Returns the known word that is closest to `input` or starts with it, or undefined if none is

@@ -1,6 +1,7 @@
 import { nearRules, ruleIdOf, ruleLines, ruleTable } from "@leaderlab/check-lint";
 import { ruleIds } from "@leaderlab/check-model";
-import { InputError, quoteInput, wrapText } from "@leaderlab/options";
+import { InputError } from "@leaderlab/options";
+import { quoteInput, wrapText } from "@leaderlab/text";
 import { type CommandLine, defineCommand } from "../command-line/command-line.ts";
 import { toggle } from "../command-line/flag.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";

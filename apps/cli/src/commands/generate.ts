@@ -1,5 +1,5 @@
 import { generators } from "@leaderlab/check-formats";
-import { wrapText } from "@leaderlab/options";
+import { wrapText } from "@leaderlab/text";
 import { defineCommand } from "../command-line/command-line.ts";
 import { generateCommandLine } from "../generate/generate-options.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";

@@ -1,7 +1,13 @@
 import { createSeededRandom } from "@leaderlab/clock";
-import { formatLinkName, type LinkName, parseLinkName } from "@leaderlab/cluster-core/faults";
-import { type Address, startStandaloneLink } from "@leaderlab/cluster-core/links";
-import { CommandError, quoteInput, UsageError, wrapText } from "@leaderlab/options";
+import {
+  type Address,
+  formatLinkName,
+  type LinkName,
+  parseLinkName,
+  startStandaloneLink,
+} from "@leaderlab/cluster-faults";
+import { CommandError, UsageError } from "@leaderlab/options";
+import { quoteInput, wrapText } from "@leaderlab/text";
 import { type CommandLine, defineCommand } from "../command-line/command-line.ts";
 import { flag, integerBetween, port, toggle } from "../command-line/flag.ts";
 import { firstSignal } from "../terminal/terminal.ts";

@@ -7,7 +7,8 @@ import {
   splitBrainOutageMs,
   toleratedOutageMs,
 } from "@leaderlab/lnd-timing";
-import { InputError, wrapText } from "@leaderlab/options";
+import { InputError } from "@leaderlab/options";
+import { wrapText } from "@leaderlab/text";
 import { defineCommand } from "../command-line/command-line.ts";
 import { tuneJitForShortRun } from "../process/tune-jit.ts";
 import { createStyle } from "../terminal/style.ts";

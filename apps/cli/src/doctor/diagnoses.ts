@@ -1,8 +1,8 @@
 import { probePrograms } from "@leaderlab/check-probes";
 import { getInstallHint, isWindows } from "@leaderlab/files/system";
 import { defaultWebPort } from "@leaderlab/lab-core/options";
-import { program } from "@leaderlab/options";
 import { tryListen } from "@leaderlab/rpc/ports";
+import { program } from "@leaderlab/text";
 import { upFlags as flags } from "../up/up-flags.ts";
 
 /** The result of checking one requirement. */

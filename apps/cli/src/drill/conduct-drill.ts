@@ -2,7 +2,8 @@ import { formatSeconds } from "@leaderlab/clock";
 import { createEndpoint, type Deployment, runDrill } from "@leaderlab/drill";
 import { writeOutput } from "@leaderlab/files";
 import { requireAddress } from "@leaderlab/leader-proxy";
-import { InputError, wrapText } from "@leaderlab/options";
+import { InputError } from "@leaderlab/options";
+import { wrapText } from "@leaderlab/text";
 import { getStderrColumns } from "../terminal/stderr-columns.ts";
 import { createStyle } from "../terminal/style.ts";
 import {

@@ -1,5 +1,6 @@
 import { type Backend, parseAddress, type SocketAddress } from "@leaderlab/leader-proxy";
-import { quoteInput, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
   anyString,

@@ -1,6 +1,6 @@
 import { formatJunitSuites } from "@leaderlab/check-report/junit";
 import type { DrillReport, Finding } from "@leaderlab/drill";
-import { formatCommand, pluralize } from "@leaderlab/options";
+import { formatCommand, pluralize } from "@leaderlab/text";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import type { Style } from "../terminal/style.ts";
 import type { DrillCommandOptions } from "./drill-options.ts";

@@ -18,7 +18,7 @@ import {
   type SourceText,
 } from "@leaderlab/check-model";
 import { replaceFile } from "@leaderlab/files";
-import { visibleText, wrapText } from "@leaderlab/options";
+import { visibleText, wrapText } from "@leaderlab/text";
 import { readSource } from "../check/read-source.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import { getStderrColumns } from "../terminal/stderr-columns.ts";

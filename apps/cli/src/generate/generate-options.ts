@@ -5,7 +5,8 @@ import {
   type GenerateOptions,
   generateDefaults,
 } from "@leaderlab/check-proxies";
-import { quoteInput, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import { contractFlag } from "../check/file-flags.ts";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { choice, flag, repeatedFlag, toggle } from "../command-line/flag.ts";

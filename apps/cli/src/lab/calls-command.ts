@@ -1,5 +1,6 @@
 import type { LabCall } from "@leaderlab/lnd-sim";
-import { formatTable, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { formatTable } from "@leaderlab/text";
 import { anyString, flag } from "../command-line/flag.ts";
 import type { LabCommand } from "./lab-command.ts";
 

@@ -1,4 +1,5 @@
-import { quoteInput, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import { anyString, flag, toggle } from "../command-line/flag.ts";
 import type { LabCommand } from "./lab-command.ts";
 

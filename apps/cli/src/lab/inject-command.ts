@@ -8,8 +8,9 @@ import {
   parseFaultSpec,
   preferredFaultName,
   resolveFaultName,
-} from "@leaderlab/cluster-core/faults";
-import { quoteInput, UsageError } from "@leaderlab/options";
+} from "@leaderlab/cluster-faults";
+import { UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import { parseMs } from "../command-line/duration.ts";
 import { duration, type Flag, flag } from "../command-line/flag.ts";
 import { formatFault } from "./fault-commands.ts";

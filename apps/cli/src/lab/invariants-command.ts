@@ -1,6 +1,7 @@
 import { formatSeconds } from "@leaderlab/clock";
 import type { InvariantReport, InvariantStatus, WindowSummary } from "@leaderlab/cluster-core";
-import { pluralize, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import { toggle } from "../command-line/flag.ts";
 import { formatMissing, formatSplitBrain, verdictCodes } from "../terminal/verdict-text.ts";
 import { LabError } from "./lab-api.ts";

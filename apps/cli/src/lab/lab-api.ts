@@ -1,7 +1,8 @@
 import type { IncomingMessage } from "node:http";
 import { readBody } from "@leaderlab/files/streams";
 import { splitLabId } from "@leaderlab/lab-core/folder";
-import { CommandError, program } from "@leaderlab/options";
+import { CommandError } from "@leaderlab/options";
+import { program } from "@leaderlab/text";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 
 const maxResponseBytes = 64 * 1024 * 1024;

@@ -8,7 +8,7 @@ import {
   readLabInfo,
   splitLabId,
 } from "@leaderlab/lab-core/folder";
-import { visibleText } from "@leaderlab/options";
+import { visibleText } from "@leaderlab/text";
 import type { Terminal } from "../terminal/terminal.ts";
 import { tryReadStatus } from "./find-lab.ts";
 import { defaultApi, LabApi } from "./lab-api.ts";

@@ -1,5 +1,6 @@
 import type { LabFaultName, PointsStatus } from "@leaderlab/lab-core";
-import { program, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { program } from "@leaderlab/text";
 import { duration, flag } from "../command-line/flag.ts";
 import type { LabCommand } from "./lab-command.ts";
 

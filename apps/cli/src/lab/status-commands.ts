@@ -10,14 +10,8 @@ import {
   readLabInfo,
 } from "@leaderlab/lab-core/folder";
 import { judgeEvents } from "@leaderlab/lnd-sim/judge-events";
-import {
-  CommandError,
-  formatTable,
-  pluralize,
-  program,
-  quoteForShell,
-  UsageError,
-} from "@leaderlab/options";
+import { CommandError, UsageError } from "@leaderlab/options";
+import { formatTable, pluralize, program, quoteForShell } from "@leaderlab/text";
 import { toggle } from "../command-line/flag.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";

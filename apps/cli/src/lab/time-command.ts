@@ -1,4 +1,5 @@
-import { quoteInput, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import { parseMs } from "../command-line/duration.ts";
 import type { LabCommand } from "./lab-command.ts";
 

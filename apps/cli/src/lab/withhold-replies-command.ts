@@ -1,4 +1,5 @@
-import { InputError, quoteInput, UsageError } from "@leaderlab/options";
+import { InputError, UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import { LabError } from "./lab-api.ts";
 import type { LabCommand } from "./lab-command.ts";
 

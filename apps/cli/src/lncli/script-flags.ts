@@ -2,7 +2,8 @@ import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { getDefaultNode, type LabInfo, type NodeInfo } from "@leaderlab/lab-core/folder";
 import { splitGlobalFlags } from "@leaderlab/lncli";
-import { CommandError, program } from "@leaderlab/options";
+import { CommandError } from "@leaderlab/options";
+import { program } from "@leaderlab/text";
 
 /** The global flags of lncli that say where a node and its files are. */
 const locationFlags = ["rpcserver", "lnddir", "tlscertpath", "macaroonpath", "network"];

@@ -4,7 +4,8 @@ import {
   parseLndRelease,
   versionChoices,
 } from "@leaderlab/lnd-node/release";
-import { quoteInput, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import { flag } from "../command-line/flag.ts";
 
 /**

@@ -1,7 +1,8 @@
 import { parseEtcdEndpoint, parseEtcdUser } from "@leaderlab/lab-core/options";
 import { type Backend, parseAddress, type SocketAddress } from "@leaderlab/leader-proxy";
 import type { TrafficContract } from "@leaderlab/lnd-timing";
-import { quoteInput, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import { contractFlag } from "../check/file-flags.ts";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {

@@ -1,7 +1,7 @@
 import { formatTimeOfDay } from "@leaderlab/clock";
 import type { LeaderChange, LeaderProxy, LeaderTracker } from "@leaderlab/leader-proxy";
-import { wrapText } from "@leaderlab/options";
 import { toGrpcHost } from "@leaderlab/rpc";
+import { wrapText } from "@leaderlab/text";
 import { version } from "../process/version.ts";
 import { createStyle } from "../terminal/style.ts";
 import type { Terminal } from "../terminal/terminal.ts";

@@ -1,4 +1,4 @@
-import { createEtcd3Client, type Etcd3Client } from "@leaderlab/election-core/etcd3";
+import { createEtcd3Client, type Etcd3Client } from "@leaderlab/election-client/etcd3";
 import { type LeaderProxy, startLeaderProxy } from "@leaderlab/leader-proxy";
 import { CommandError } from "@leaderlab/options";
 import { channelOptionsFor } from "@leaderlab/rpc/client";

@@ -1,4 +1,4 @@
-import { quoteInput, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
 import {
   defaultMarkers,
   placeholders,
@@ -7,6 +7,7 @@ import {
   serverFaultKinds,
   type WorkMarkers,
 } from "@leaderlab/race/run";
+import { quoteInput } from "@leaderlab/text";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { parseMs } from "../command-line/duration.ts";
 import {

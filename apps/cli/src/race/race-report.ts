@@ -1,5 +1,4 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { formatTable, pluralize, wrapText } from "@leaderlab/options";
 import {
   causeOf,
   describeInjection,
@@ -12,6 +11,7 @@ import {
   type Violation,
 } from "@leaderlab/race/run";
 import { secretPlaceholder } from "@leaderlab/secrets";
+import { formatTable, pluralize, wrapText } from "@leaderlab/text";
 import { formatFaultNames } from "./fault-names.ts";
 
 /** The input of a race's report. */

@@ -1,10 +1,10 @@
-import { formatCommand } from "@leaderlab/options";
 import {
   createProgramMasker,
   defaultMarkers,
   type RaceOptions,
   type SmallestRace,
 } from "@leaderlab/race/run";
+import { formatCommand } from "@leaderlab/text";
 import { formatFaultNames } from "./fault-names.ts";
 import { lndLineMarkers, parseLndCommand } from "./real-lnd.ts";
 

@@ -1,7 +1,7 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { killAllGroups } from "@leaderlab/cluster-core/processes";
 import { writeOutput } from "@leaderlab/files";
-import { InputError, program as leaderlab, wrapText } from "@leaderlab/options";
+import { InputError } from "@leaderlab/options";
+import { killAllGroups } from "@leaderlab/processes";
 import {
   RaceError,
   type RaceOptions,
@@ -10,6 +10,7 @@ import {
   type SmallestRace,
   shrinkRace,
 } from "@leaderlab/race/run";
+import { program as leaderlab, wrapText } from "@leaderlab/text";
 import { checkTimelineFile } from "../files/record-timeline.ts";
 import { getStderrColumns } from "../terminal/stderr-columns.ts";
 import {

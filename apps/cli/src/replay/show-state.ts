@@ -1,13 +1,15 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { describeFault, FaultError, parseTimeline } from "@leaderlab/cluster-core";
+import { parseTimeline } from "@leaderlab/cluster-core";
 import {
   type ClusterState,
   type NodeState,
   placeOf,
   StateHistory,
 } from "@leaderlab/cluster-core/state";
+import { describeFault, FaultError } from "@leaderlab/cluster-faults";
 import { decodeText } from "@leaderlab/files";
-import { formatTable, InputError } from "@leaderlab/options";
+import { InputError } from "@leaderlab/options";
+import { formatTable } from "@leaderlab/text";
 import { readInputFile } from "../files/read-file.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";

@@ -21,7 +21,8 @@ import { checkRealScenario, type RealRun, RealRunError } from "@leaderlab/experi
 import type { Scenario } from "@leaderlab/experiments/scenarios";
 import { writeOutput } from "@leaderlab/files";
 import { parseLndRelease } from "@leaderlab/lnd-node/release";
-import { formatCommand, InputError, wrapText } from "@leaderlab/options";
+import { InputError } from "@leaderlab/options";
+import { formatCommand, wrapText } from "@leaderlab/text";
 import { createProgress } from "../check/progress.ts";
 import { SaveError } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";

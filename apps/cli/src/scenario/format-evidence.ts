@@ -1,5 +1,5 @@
 import type { ScenarioEvidence } from "@leaderlab/experiments";
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import { formatFaultEvidence, formatInvariantEvidence } from "../terminal/verdict-text.ts";
 
 /** Summarizes what one or more runs of a scenario exercised, as one line. */

@@ -1,5 +1,4 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { killAllGroups } from "@leaderlab/cluster-core/processes";
 import {
   checkRealScenario,
   estimateDurationMs,
@@ -13,6 +12,7 @@ import {
 import type { Scenario } from "@leaderlab/experiments/scenarios";
 import { removeRunFolders } from "@leaderlab/lnd-node/run-folder";
 import { InputError } from "@leaderlab/options";
+import { killAllGroups } from "@leaderlab/processes";
 import {
   exitBySignal,
   firstSignal,

@@ -1,14 +1,13 @@
 import { formatSeconds } from "@leaderlab/clock";
 import {
-  describeFault,
   eventWords,
-  type FaultSpec,
   initialState,
   isServing,
   nextState,
   type TimelineEvent,
 } from "@leaderlab/cluster-core";
 import type { EventWords } from "@leaderlab/cluster-core/state";
+import { describeFault, type FaultSpec } from "@leaderlab/cluster-faults";
 
 /** The events that only say how something came about, or that repeat every second. */
 const details: ReadonlySet<TimelineEvent["kind"]> = new Set([

@@ -1,6 +1,7 @@
 import { type Cluster, writeTimeline } from "@leaderlab/cluster-core";
 import { writeOutput } from "@leaderlab/files";
-import { formatCommand, InputError } from "@leaderlab/options";
+import { InputError } from "@leaderlab/options";
+import { formatCommand } from "@leaderlab/text";
 import { checkTimelineFile, getTimelineOptions } from "../files/record-timeline.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import type { Terminal } from "../terminal/terminal.ts";

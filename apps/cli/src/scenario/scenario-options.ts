@@ -9,7 +9,8 @@ import {
 } from "@leaderlab/experiments/scenarios";
 import { goErrorReason } from "@leaderlab/golang";
 import { parseEtcdEndpoint } from "@leaderlab/lab-core/options";
-import { InputError, program, UsageError } from "@leaderlab/options";
+import { InputError, UsageError } from "@leaderlab/options";
+import { program } from "@leaderlab/text";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
   anyString,

@@ -1,6 +1,6 @@
 import type { HeldNodeSlot } from "@leaderlab/check-held-nodes";
-import { formatTable } from "@leaderlab/options";
 import { toGrpcHost } from "@leaderlab/rpc";
+import { formatTable } from "@leaderlab/text";
 
 /** A named node that is pinned ("held") in a fixed state. */
 export interface NamedHeldNode {

@@ -1,6 +1,7 @@
 import type { HeldPorts } from "@leaderlab/check-held-nodes";
 import { type HeldState, heldStates } from "@leaderlab/check-model";
-import { quoteInput, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
   anyString,

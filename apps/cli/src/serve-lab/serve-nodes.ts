@@ -1,6 +1,7 @@
 import { type HeldLab, startHeldLab } from "@leaderlab/check-held-nodes";
 import { ListenError } from "@leaderlab/lnd-node";
-import { CommandError, wrapText } from "@leaderlab/options";
+import { CommandError } from "@leaderlab/options";
+import { wrapText } from "@leaderlab/text";
 import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";
 import { describeNode, type NamedHeldNode, renderNodeTable } from "./describe-node.ts";
 import { startLabControl } from "./lab-control.ts";

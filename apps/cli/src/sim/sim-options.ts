@@ -1,5 +1,6 @@
 import { type FaultProfile, faultProfiles } from "@leaderlab/experiments/fault-profiles";
-import { quoteInput, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { parseMs } from "../command-line/duration.ts";
 import {

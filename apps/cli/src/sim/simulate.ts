@@ -1,7 +1,7 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { describeScheduledFault, type SimulationResult } from "@leaderlab/experiments";
 import { grantedTtlMs } from "@leaderlab/lnd-timing";
-import { formatCommand, pluralize } from "@leaderlab/options";
+import { formatCommand, pluralize } from "@leaderlab/text";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import {

@@ -1,6 +1,7 @@
 import { type Clock, formatTimeOfDay } from "@leaderlab/clock";
-import { describeFault, type TimelineEvent } from "@leaderlab/cluster-core";
+import type { TimelineEvent } from "@leaderlab/cluster-core";
 import { type EventTone, eventWords } from "@leaderlab/cluster-core/state";
+import { describeFault } from "@leaderlab/cluster-faults";
 import { escapeStrings } from "./escaping-terminal.ts";
 import type { Style } from "./style.ts";
 

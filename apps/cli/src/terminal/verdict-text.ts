@@ -1,6 +1,6 @@
 import { formatSeconds } from "@leaderlab/clock";
 import type { InvariantChecks, RunVerdict } from "@leaderlab/cluster-core";
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 
 /** The exit code of each verdict. */
 export const verdictCodes = { pass: 0, fail: 1, inconclusive: 2 } as const satisfies Record<

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { formatTable } from "@leaderlab/options";
+import { formatTable } from "@leaderlab/text";
 import { startAt } from "../testing/fake-terminal.ts";
 import { wrapColumns } from "./wrap-columns.ts";
 

@@ -1,4 +1,4 @@
-import { displayWidth, wrapText } from "@leaderlab/options";
+import { displayWidth, wrapText } from "@leaderlab/text";
 
 /** Matches a line up to the end of a column that holds a path. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: a colour code may precede the path.

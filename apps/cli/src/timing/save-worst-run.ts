@@ -1,7 +1,7 @@
 import { findWorstRun } from "@leaderlab/cluster-core/state";
 import { formatRunFile, type SearchRun } from "@leaderlab/experiments/worst-case";
 import { writeOutput } from "@leaderlab/files";
-import { formatCommand } from "@leaderlab/options";
+import { formatCommand } from "@leaderlab/text";
 import { SaveError } from "../command-line/usage-error.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 

@@ -1,5 +1,6 @@
 import { maxEtcdLatencyMs } from "@leaderlab/lnd-timing";
-import { quoteInput, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import { anyString, duration, flag } from "../command-line/flag.ts";
 
 /** Defines `--etcd-latency`. `condition` starts the help text, as in "Needs --phases. ". */

@@ -25,7 +25,7 @@ import {
   toleratedOutageMs,
   worstCaseOf,
 } from "@leaderlab/lnd-timing";
-import { formatCommand } from "@leaderlab/options";
+import { formatCommand } from "@leaderlab/text";
 import type { Style } from "../terminal/style.ts";
 import { formatMissing } from "../terminal/verdict-text.ts";
 import type { TimedNode } from "./timing-options.ts";

@@ -5,8 +5,8 @@ import { defaultWebPort, loopback } from "@leaderlab/lab-core/options";
 import { allowsDirectPayments, type LightningNetwork } from "@leaderlab/lnd-lightning";
 import { masterRelease } from "@leaderlab/lnd-node/release";
 import { grantedTtlMs } from "@leaderlab/lnd-timing";
-import { formatTable, program, quoteForShell } from "@leaderlab/options";
 import { toGrpcHost } from "@leaderlab/rpc";
+import { formatTable, program, quoteForShell } from "@leaderlab/text";
 import type { Style } from "../terminal/style.ts";
 import { wrapColumns } from "../terminal/wrap-columns.ts";
 

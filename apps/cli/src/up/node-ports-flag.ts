@@ -1,4 +1,5 @@
-import { quoteInput, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import { type Flag, port } from "../command-line/flag.ts";
 
 /** The first node's port, or the ports of some nodes by name. */

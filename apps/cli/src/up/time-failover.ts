@@ -1,4 +1,5 @@
-import { causesOf, isPartition, type TimelineEvent } from "@leaderlab/cluster-core/state";
+import { causesOf, type TimelineEvent } from "@leaderlab/cluster-core/state";
+import { isPartition } from "@leaderlab/cluster-faults";
 
 /**
  * Times a failover from the fault that caused it, for display. The event's own duration includes the

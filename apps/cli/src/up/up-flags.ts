@@ -8,7 +8,8 @@ import {
   type ProxyPorts,
   usualPorts,
 } from "@leaderlab/lab-core/options";
-import { quoteInput, UsageError } from "@leaderlab/options";
+import { UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import {
   anyString,
   choice,

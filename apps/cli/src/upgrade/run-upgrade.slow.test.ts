@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
-import { ProcessGroup } from "@leaderlab/cluster-core/processes";
+import { ProcessGroup } from "@leaderlab/processes";
 import { runAt } from "../testing/fake-terminal.ts";
 
 type Env = Readonly<Record<string, string | undefined>>;

@@ -1,12 +1,13 @@
 import { rm } from "node:fs/promises";
-import { killAllGroups, ProcessGroup, SpawnError } from "@leaderlab/cluster-core/processes";
 import { isSetByLab, launchLabWith } from "@leaderlab/lab-core";
 import { spellFlag } from "@leaderlab/lab-core/messages";
 import { labDefaults } from "@leaderlab/lab-core/options";
 import { readUsage, usageVariable } from "@leaderlab/lnd-lightning/usage-files";
 import { versionVariable } from "@leaderlab/lnd-node/release";
 import { createRunFolder, removeRunFolders } from "@leaderlab/lnd-node/run-folder";
-import { InputError, wrapText } from "@leaderlab/options";
+import { InputError } from "@leaderlab/options";
+import { killAllGroups, ProcessGroup, SpawnError } from "@leaderlab/processes";
+import { wrapText } from "@leaderlab/text";
 import { toCommandError } from "../command-line/usage-error.ts";
 import type { ChosenVersion } from "../lnd/version-flag.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";

@@ -1,6 +1,6 @@
 import type { ApiUsage, ApiUse, MethodUsage } from "@leaderlab/lnd-lightning";
 import { isSince, parseLndRelease } from "@leaderlab/lnd-node/release";
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import type { OtherChange } from "./table-changes.ts";
 import { decideVerdict, type RunSummary, type Verdict } from "./upgrade-verdict.ts";
 

@@ -1,5 +1,5 @@
 import { listProfileOptions, profiles, recommendedProbe } from "@leaderlab/lnd-timing";
-import { program } from "@leaderlab/options";
+import { program } from "@leaderlab/text";
 
 /** The settings of the cluster that the core path builds, and the command that generates it. */
 export const deployment = {

@@ -1,7 +1,7 @@
 /** Turns the lab's invoices, payments and deposits into the rows of the Develop view's lists. */
 import type { MissedEvent } from "@leaderlab/lnd-lightning";
 import type { NetworkInvoice, NetworkPayment, NetworkStatus } from "@leaderlab/lnd-sim";
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import { explainNoRoute } from "./explain-no-route.ts";
 import { describeFailure, describeFee, formatElapsed, quoteMemo } from "./format.ts";
 

@@ -1,4 +1,4 @@
-import { formatEnvLine, program, quoteForShell } from "@leaderlab/options";
+import { formatEnvLine, program, quoteForShell } from "@leaderlab/text";
 import { clusterName, displayName } from "../view/money-view.ts";
 
 /** Turns a lab's connection details into what an app needs: variables, hosts and lndconnect URIs. */

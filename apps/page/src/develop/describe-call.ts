@@ -1,6 +1,6 @@
 import { formatSatoshis } from "@leaderlab/cluster-core/state";
 import type { LabCall } from "@leaderlab/lnd-sim";
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import { describeFailure, quoteMemo } from "./format.ts";
 
 type Fields = { readonly [name: string]: unknown };

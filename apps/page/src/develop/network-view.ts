@@ -2,7 +2,7 @@
 
 import { formatSatoshis } from "@leaderlab/cluster-core/state";
 import type { LabCall, NetworkChannel, NetworkNode, NetworkStatus } from "@leaderlab/lnd-sim";
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import type { NodeConnection } from "./connection.ts";
 
 /** A node is `unknown` while the lab is offline, and `removed` while its last channel closes. */

@@ -1,7 +1,7 @@
 /** Plans the Develop view's two one-click payments from the lab's current state. */
 
 import type { NetworkInvoice, NetworkStatus } from "@leaderlab/lnd-sim";
-import { program } from "@leaderlab/options";
+import { program } from "@leaderlab/text";
 import { explainNoRoute } from "./explain-no-route.ts";
 import { listNeighbours } from "./network-selection.ts";
 import { lacksBitcoind, type NetworkView, type NodeView } from "./network-view.ts";

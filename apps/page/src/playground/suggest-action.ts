@@ -1,10 +1,9 @@
 import {
   type ClusterState,
-  isPartition,
   isShuttingDown,
   type StateHistory,
-  selectsEtcdLink,
 } from "@leaderlab/cluster-core/state";
+import { isPartition, selectsEtcdLink } from "@leaderlab/cluster-faults";
 import {
   type FaultButton,
   listAvailableActions,

@@ -1,6 +1,6 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { isPartitioned } from "@leaderlab/cluster-core/state";
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import { etcdStatus } from "../view/etcd-status.ts";
 import { formatDuration } from "../view/format-time.ts";
 import type { Headline } from "../view/headline.ts";

@@ -1,6 +1,6 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { isPartition } from "@leaderlab/cluster-core/state";
-import { pluralize } from "@leaderlab/options";
+import { isPartition } from "@leaderlab/cluster-faults";
+import { pluralize } from "@leaderlab/text";
 import { formatDuration } from "../view/format-time.ts";
 import type { Headline } from "../view/headline.ts";
 import type { Incident, LaneSpan, TimelineLane } from "../view/lanes.ts";

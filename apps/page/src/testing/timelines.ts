@@ -1,11 +1,11 @@
 import {
   type ClusterState,
-  type FaultSpec,
   initialState,
   nextState,
   type Outage,
   type TimelineEvent,
 } from "@leaderlab/cluster-core/state";
+import type { FaultSpec } from "@leaderlab/cluster-faults";
 
 type WithoutPosition<Event> = Event extends unknown
   ? Omit<Event, "seq" | "atMs" | "unixMs">

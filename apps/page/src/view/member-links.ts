@@ -1,9 +1,5 @@
-import {
-  type ClusterState,
-  type FaultSpec,
-  findPartition,
-  type MemberView,
-} from "@leaderlab/cluster-core/state";
+import { type ClusterState, findPartition, type MemberView } from "@leaderlab/cluster-core/state";
+import type { FaultSpec } from "@leaderlab/cluster-faults";
 
 /** A link between two etcd members, as displayed. */
 export interface MemberLink {

@@ -7,8 +7,8 @@ import {
   type Outage,
   placeOf,
   reachesEtcd,
-  selectsEtcdLink,
 } from "@leaderlab/cluster-core/state";
+import { selectsEtcdLink } from "@leaderlab/cluster-faults";
 import type { Safeguards } from "./safeguards.ts";
 
 /** The cluster's state at one point in time, with the ongoing outage, if any. */

@@ -1,13 +1,12 @@
 import {
   type ClusterState,
-  type FaultSpec,
   isPartitioned,
   type NodeState,
   placeOf,
   reachesEtcd,
   type StateHistory,
-  selectsEtcdLink,
 } from "@leaderlab/cluster-core/state";
+import { type FaultSpec, selectsEtcdLink } from "@leaderlab/cluster-faults";
 import { actsAsLeader, losesKeepAlives, servesWithoutElection, viewNodes } from "./node-view.ts";
 
 /** Something that can keep a node from renewing its lease, and the lesson about it. */

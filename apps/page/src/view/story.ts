@@ -1,7 +1,6 @@
 import {
   type ClusterState,
   eventWords,
-  type FaultSpec,
   formatSatoshis,
   isPartitioned,
   isShuttingDown,
@@ -9,6 +8,7 @@ import {
   type TimelineEvent,
   viewMembers,
 } from "@leaderlab/cluster-core/state";
+import type { FaultSpec } from "@leaderlab/cluster-faults";
 import { formatDuration } from "./format-time.ts";
 import { displayName } from "./money-view.ts";
 import { actsAsLeader, type NodeView, servesWithoutElection, viewNodes } from "./node-view.ts";

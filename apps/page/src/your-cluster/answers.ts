@@ -14,7 +14,7 @@ import {
   timingCaveats,
   toleratedOutageMs,
 } from "@leaderlab/lnd-timing";
-import { program } from "@leaderlab/options";
+import { program } from "@leaderlab/text";
 import type { Harm } from "../view/harm.ts";
 import { isImageError, type ProbeVerdict } from "./judge-probe.ts";
 import { findWorstFault, upperBoundMs } from "./worst-run.ts";

@@ -7,7 +7,7 @@ import {
   type StateVerdict,
 } from "@leaderlab/check-model";
 import type { ProbeSettings } from "@leaderlab/lnd-timing";
-import { program } from "@leaderlab/options";
+import { program } from "@leaderlab/text";
 import { parse, stringify } from "yaml";
 
 /** What `leaderlab check` says about a readiness probe. */

@@ -9,7 +9,7 @@ import {
   type TimingSettings,
   takeoverUpTo,
 } from "@leaderlab/lnd-timing";
-import { program } from "@leaderlab/options";
+import { program } from "@leaderlab/text";
 import type { ClusterForm, RunLink } from "./cluster-link.ts";
 import { judgeProbe, type ProbeVerdict } from "./judge-probe.ts";
 

@@ -1,4 +1,5 @@
-import { type FaultSpec, measureService, type TimelineEvent } from "@leaderlab/cluster-core/state";
+import { measureService, type TimelineEvent } from "@leaderlab/cluster-core/state";
+import type { FaultSpec } from "@leaderlab/cluster-faults";
 import { ScenarioRun } from "@leaderlab/experiments/memory";
 import { searchSettings } from "@leaderlab/experiments/worst-case";
 import { type LndState, minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";

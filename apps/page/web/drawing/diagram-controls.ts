@@ -1,4 +1,4 @@
-import type { FaultSpec } from "@leaderlab/cluster-core/state";
+import type { FaultSpec } from "@leaderlab/cluster-faults";
 import { getFaultId } from "../../src/faults.ts";
 import { asButton } from "../ui/button.tsx";
 

@@ -1,4 +1,4 @@
-import { inflect } from "@leaderlab/options";
+import { inflect } from "@leaderlab/text";
 import {
   coreQuestions,
   describeScore,

@@ -7,7 +7,7 @@ import {
   isDifferent,
   toleranceNote,
 } from "@leaderlab/experiments/comparison";
-import { pluralize, program, quoteForShell } from "@leaderlab/options";
+import { pluralize, program, quoteForShell } from "@leaderlab/text";
 import { useMemo, useState } from "preact/hooks";
 import { formatTime } from "../../src/view/format-time.ts";
 import { measureHarm } from "../../src/view/harm.ts";

@@ -1,4 +1,4 @@
-import { program } from "@leaderlab/options";
+import { program } from "@leaderlab/text";
 import { apiAddress } from "../screens/host.ts";
 import { toSentence } from "./live-lab.ts";
 

@@ -1,6 +1,6 @@
 import { formatSeconds } from "@leaderlab/clock";
-import type { FaultSpec } from "@leaderlab/cluster-core/state";
-import { program, quoteForShell } from "@leaderlab/options";
+import type { FaultSpec } from "@leaderlab/cluster-faults";
+import { program, quoteForShell } from "@leaderlab/text";
 import type { Safeguards } from "../../src/view/safeguards.ts";
 import { apiAddress } from "../screens/host.ts";
 

@@ -1,6 +1,6 @@
 import type { ClusterState, TimelineEvent } from "@leaderlab/cluster-core/state";
 import { grantedTtlMs } from "@leaderlab/lnd-timing";
-import { program } from "@leaderlab/options";
+import { program } from "@leaderlab/text";
 import { buildFault, getFaultId, isFaultType } from "../../src/faults.ts";
 import { LeaseMonitor } from "../../src/mechanism/lease-monitor.ts";
 import type { Action } from "../../src/run-link.ts";

@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import type { RaceFinding, RaceReport } from "../../src/scene/race-report.ts";
 import { formatDuration } from "../../src/view/format-time.ts";
 import { Button } from "../ui/button.tsx";

@@ -1,5 +1,5 @@
 import { minWatchdogTtlSeconds, profiles, timingCaveats } from "@leaderlab/lnd-timing";
-import { program } from "@leaderlab/options";
+import { program } from "@leaderlab/text";
 import { allowsWatchdog } from "../../src/run-link.ts";
 import { describeChange, safeguardNames, tradeOffs } from "../../src/setting-change.ts";
 import { areSafeguardsRelevant, describeInterventions } from "../../src/view/safeguards.ts";

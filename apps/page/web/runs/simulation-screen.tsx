@@ -1,4 +1,4 @@
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import { useLoading } from "../screens/use-loading.ts";
 import { useStore } from "../ui/store.ts";
 import { ClusterForm } from "./cluster-form.tsx";

@@ -1,4 +1,4 @@
-import { program } from "@leaderlab/options";
+import { program } from "@leaderlab/text";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { ClusterForm } from "../../src/your-cluster/cluster-link.ts";
 import type { Refusal } from "../../src/your-cluster/read-form.ts";

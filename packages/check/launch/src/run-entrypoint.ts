@@ -22,7 +22,7 @@ import {
   type ScriptTarget,
   type StartupResult,
 } from "@leaderlab/check-shell";
-import { quoteForShell } from "@leaderlab/options";
+import { quoteForShell } from "@leaderlab/text";
 import { adaptEntrypoint, isVariableName } from "./adapt-entrypoint.ts";
 import { decideHandover } from "./describe-watchdog.ts";
 import { findChildLnd } from "./lnd-process.ts";

@@ -18,7 +18,7 @@ import {
   type WatchdogLaunch,
 } from "@leaderlab/check-model";
 import { handoverFlags } from "@leaderlab/lnd-timing";
-import { singleQuote } from "@leaderlab/options";
+import { singleQuote } from "@leaderlab/text";
 import { decideHandover, matchPrefix } from "./describe-watchdog.ts";
 import {
   type ConfFile,

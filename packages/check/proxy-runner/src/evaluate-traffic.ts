@@ -4,7 +4,8 @@ import {
   type Requirement,
   trafficKinds,
 } from "@leaderlab/check-model";
-import { groupBy, pluralize } from "@leaderlab/options";
+import { groupBy } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import type { TrafficResult } from "./app-traffic.ts";
 import type { SeenCalls } from "./call-hooks.ts";
 import { requirement, requireStreamsStarted } from "./requirement.ts";

@@ -2,8 +2,8 @@ import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import type { Program } from "@leaderlab/check-proxies";
 import { type Clock, formatSeconds } from "@leaderlab/clock";
-import { ProcessGroup } from "@leaderlab/cluster-core/processes";
 import { getInstallHint } from "@leaderlab/files/system";
+import { ProcessGroup } from "@leaderlab/processes";
 import { ProxyError, RejectedConfigError } from "./proxy-error.ts";
 
 export interface ProgramOptions {

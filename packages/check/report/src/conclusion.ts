@@ -10,7 +10,7 @@ import {
   outcomeOf,
 } from "@leaderlab/check-model";
 import { proxyFormats } from "@leaderlab/check-proxies";
-import { pluralize, program, quoteForShell, visibleText } from "@leaderlab/options";
+import { pluralize, program, quoteForShell, visibleText } from "@leaderlab/text";
 import { shortText } from "./short-text.ts";
 import { listSilenced } from "./silenced.ts";
 import type { Style } from "./style.ts";

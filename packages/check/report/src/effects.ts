@@ -16,7 +16,8 @@ import {
   severalReadyMeasure,
   type TruthTable,
 } from "@leaderlab/check-model";
-import { groupBy, pluralize, visibleText } from "@leaderlab/options";
+import { groupBy } from "@leaderlab/options";
+import { pluralize, visibleText } from "@leaderlab/text";
 import { formatAmount, formatMeasure, isWithinLimit } from "./report-case.ts";
 import { shortText } from "./short-text.ts";
 

@@ -1,6 +1,6 @@
 import { rulesById } from "@leaderlab/check-lint";
 import { type Finding, formatPosition } from "@leaderlab/check-model";
-import { displayWidth, visibleText } from "@leaderlab/options";
+import { displayWidth, visibleText } from "@leaderlab/text";
 import type { ReportContext } from "./report-format.ts";
 import { getExcerpt } from "./source-excerpt.ts";
 import type { Style } from "./style.ts";

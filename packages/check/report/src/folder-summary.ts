@@ -1,5 +1,5 @@
 import { type CheckReport, type Finding, isSkipped, outcomeOf } from "@leaderlab/check-model";
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import { describePass, markPass, overallOutcome } from "./conclusion.ts";
 import type { ReportContext } from "./report-format.ts";
 import { listSilenced } from "./silenced.ts";

@@ -1,6 +1,7 @@
 import { type CheckReport, declareLndAdvice, isSkipped } from "@leaderlab/check-model";
 import { proxyFormats } from "@leaderlab/check-proxies";
-import { is, pluralize } from "@leaderlab/options";
+import { is } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import { formatGithub } from "./github.ts";
 import { formatHtml } from "./html.ts";
 import { formatJson } from "./json.ts";

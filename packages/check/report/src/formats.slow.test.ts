@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { stripVTControlCharacters } from "node:util";
 import type { CheckReport } from "@leaderlab/check-model";
-import { visibleText } from "@leaderlab/options";
+import { visibleText } from "@leaderlab/text";
 import fc from "fast-check";
 import type { Log } from "sarif";
 import { Parser } from "tap-parser";

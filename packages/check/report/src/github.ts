@@ -5,7 +5,8 @@ import {
   isInWorkloadOf,
   type ScenarioVerdict,
 } from "@leaderlab/check-model";
-import { groupBy, pluralize, visibleText } from "@leaderlab/options";
+import { groupBy } from "@leaderlab/options";
+import { pluralize, visibleText } from "@leaderlab/text";
 import { conclusionOf, shortConclusionOf } from "./conclusion.ts";
 import { joinEffects, listEffects } from "./effects.ts";
 import { listRatedCases, listRunCases, type RatedCase } from "./report-case.ts";

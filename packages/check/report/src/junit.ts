@@ -1,4 +1,4 @@
-import { visibleLines, visibleText } from "@leaderlab/options";
+import { visibleLines, visibleText } from "@leaderlab/text";
 import { escaped } from "./markup.ts";
 import { casesOf, type ReportCase } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";

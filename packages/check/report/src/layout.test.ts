@@ -13,7 +13,7 @@ import {
   type ScenarioVerdict,
 } from "@leaderlab/check-model";
 import { assertRows } from "@leaderlab/check-model/testing";
-import { visibleText } from "@leaderlab/options";
+import { visibleText } from "@leaderlab/text";
 import { conclusionOf, overallOutcome } from "./conclusion.ts";
 import { formatReports, type ReportFormatName } from "./format-reports.ts";
 import { casesOf } from "./report-case.ts";

@@ -1,4 +1,4 @@
-import { visibleLines } from "@leaderlab/options";
+import { visibleLines } from "@leaderlab/text";
 
 /**
  * How each format escapes `#` and `:`. GitHub's runner treats any log line that starts with `::`,

@@ -6,7 +6,7 @@ import {
   rateScenario,
   type TruthTable,
 } from "@leaderlab/check-model";
-import { visibleText } from "@leaderlab/options";
+import { visibleText } from "@leaderlab/text";
 import { conclusionOf, hasConcerns } from "./conclusion.ts";
 import { listRemarks } from "./remarks.ts";
 import { formatMeasure, isWithinLimit } from "./report-case.ts";

@@ -1,4 +1,4 @@
-import { visibleLines, visibleText } from "@leaderlab/options";
+import { visibleLines, visibleText } from "@leaderlab/text";
 
 const entities: { readonly [character: string]: string } = {
   "&": "&amp;",

@@ -5,7 +5,7 @@ import {
   severalReadyMeasure,
   splitBrainMeasure,
 } from "@leaderlab/check-model";
-import { visibleText } from "@leaderlab/options";
+import { visibleText } from "@leaderlab/text";
 import { overallOutcome } from "./conclusion.ts";
 import { isWithinLimit } from "./report-case.ts";
 import { describeClusterRequirements } from "./unchecked.ts";

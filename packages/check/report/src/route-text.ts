@@ -1,5 +1,5 @@
 import type { Route, RouteLink } from "@leaderlab/check-model";
-import { visibleText } from "@leaderlab/options";
+import { visibleText } from "@leaderlab/text";
 import { shortText } from "./short-text.ts";
 import type { Style } from "./style.ts";
 

@@ -6,7 +6,7 @@ import {
   type Position,
   type RuleId,
 } from "@leaderlab/check-model";
-import { visibleText } from "@leaderlab/options";
+import { visibleText } from "@leaderlab/text";
 import type { Fix, Location, Log, Notification, Region, ReportingDescriptor, Result } from "sarif";
 import { exitCodes, overallOutcome } from "./conclusion.ts";
 import { casesOf, type ReportCase } from "./report-case.ts";

@@ -1,5 +1,5 @@
 import { type Measure, rateScenario, type ScenarioVerdict } from "@leaderlab/check-model";
-import { displayWidth, formatTable, visibleText } from "@leaderlab/options";
+import { displayWidth, formatTable, visibleText } from "@leaderlab/text";
 import { formatAmount, formatMeasure, isWithinLimit } from "./report-case.ts";
 import { markSilenced } from "./silenced.ts";
 import type { Style } from "./style.ts";

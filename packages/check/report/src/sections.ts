@@ -8,7 +8,7 @@ import {
   slowestMs,
   type TruthTable,
 } from "@leaderlab/check-model";
-import { displayWidth, formatTable, pluralize, visibleText } from "@leaderlab/options";
+import { displayWidth, formatTable, pluralize, visibleText } from "@leaderlab/text";
 import {
   conclusionOf,
   describeEvidence,

@@ -1,5 +1,6 @@
 import { type CheckReport, type Finding, isSameFinding } from "@leaderlab/check-model";
-import { groupBy, visibleText } from "@leaderlab/options";
+import { groupBy } from "@leaderlab/options";
+import { visibleText } from "@leaderlab/text";
 import { joinEffects, listEffects } from "./effects.ts";
 import { compareSeverity, findingHeadline, locateFinding, renderFinding } from "./finding-text.ts";
 import type { ReportContext } from "./report-format.ts";

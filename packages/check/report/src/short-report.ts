@@ -7,7 +7,7 @@ import {
   type Notice,
   outcomeOf,
 } from "@leaderlab/check-model";
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import {
   conclusionOf,
   describeScope,

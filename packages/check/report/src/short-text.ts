@@ -1,4 +1,4 @@
-import { visibleText } from "@leaderlab/options";
+import { visibleText } from "@leaderlab/text";
 
 /** Escapes text and truncates it to `maxLength` characters, ending in an ellipsis. */
 export function shortText(text: string, maxLength: number): string {

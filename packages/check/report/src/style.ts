@@ -1,5 +1,5 @@
 import { styleText } from "node:util";
-import { wrapText } from "@leaderlab/options";
+import { wrapText } from "@leaderlab/text";
 
 /** Functions that colour and wrap text. They return it unchanged if that is disabled. */
 export interface Style {

@@ -1,5 +1,5 @@
 import { type CheckReport, formatPosition } from "@leaderlab/check-model";
-import { visibleText } from "@leaderlab/options";
+import { visibleText } from "@leaderlab/text";
 import { conclusionOf } from "./conclusion.ts";
 import { casesOf, type ReportCase } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";

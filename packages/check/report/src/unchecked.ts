@@ -5,7 +5,7 @@ import {
   type LinkStatus,
   linkQuestions,
 } from "@leaderlab/check-model";
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import { shortText } from "./short-text.ts";
 import { countUntriedWrites } from "./traffic.ts";
 

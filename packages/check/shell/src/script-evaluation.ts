@@ -10,7 +10,7 @@ import {
   ShellSyntaxError,
   type SimpleCommand,
 } from "@leaderlab/check-model";
-import { quoteForShell } from "@leaderlab/options";
+import { quoteForShell } from "@leaderlab/text";
 import { lndClients } from "./programs/lnd-clients.ts";
 import { inlineScript } from "./programs/wrappers.ts";
 import { type Exchange, RecordingNode } from "./recording-node.ts";

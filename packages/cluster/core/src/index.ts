@@ -45,19 +45,6 @@ export { walletPassword } from "./cluster/start-cluster.ts";
 export { startMemoryCluster } from "./cluster/start-memory-cluster.ts";
 export { withLeaderName } from "./cluster/with-leader-name.ts";
 export type { PostgresOptions } from "./database/start-database.ts";
-export type { ActiveFault, InjectOptions } from "./faults/active-fault.ts";
-export { fieldsOfFault } from "./faults/fault-fields.ts";
-export { FaultError } from "./faults/fault-kind.ts";
-export {
-  describeFault,
-  type FaultName,
-  type FaultSpec,
-  faultKinds,
-  faultNames,
-} from "./faults/fault-table.ts";
-export { selectsLink } from "./faults/link-name.ts";
-export type { ClusterLink, LinkFaultName } from "./faults/link-shorthand.ts";
-export { parseFaultSpec } from "./faults/parse-fault.ts";
 export type {
   InvariantReport,
   InvariantStatus,
@@ -67,7 +54,6 @@ export type {
 export { networkOf } from "./lightning/network-of.ts";
 export { watchLedger } from "./lightning/watch-ledger.ts";
 export { watchPayments } from "./lightning/watch-payments.ts";
-export { isFromForeignSite } from "./links/foreign-site.ts";
 export type { EtcdEndpoint } from "./runtimes/node-flags.ts";
 export type { ProgramLink } from "./runtimes/program-link.ts";
 export type { ProxySettings } from "./runtimes/runtime-proxy.ts";

@@ -8,10 +8,6 @@ export { createSerializer } from "./cluster/create-serializer.ts";
 export { defaultElectionPrefix, startClusterOn } from "./cluster/start-cluster.ts";
 export { type CheckInvariantsOptions, createReporter } from "./invariants/check-invariants.ts";
 export { ElectionChecker } from "./invariants/election-checker.ts";
-export { Link } from "./links/link.ts";
-export { LinkRegistry } from "./links/link-registry.ts";
-export type { Relay } from "./links/relay.ts";
-export type { Address } from "./links/relayed-connection.ts";
 export type {
   ClientOptions,
   ClosableEtcdClient,

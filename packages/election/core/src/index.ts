@@ -1,6 +1,5 @@
 export { type Bytes, equalBytes, prefixEnd, toBytes } from "./bytes.ts";
 export { contenderKey, contenderPrefix } from "./contender.ts";
-export { DialBackoff, longestReconnectMs } from "./dial-backoff.ts";
 export { type CampaignOptions, Election, type ResumedLeader } from "./election.ts";
 export {
   ElectionError,
@@ -8,6 +7,8 @@ export {
   EtcdClientError,
   type EtcdClientErrorOptions,
   type StatusCode,
+  statusCodeNames,
+  texts,
 } from "./errors.ts";
 export type {
   CallbackKeepAlive,
@@ -35,6 +36,7 @@ export type {
   WatchEvent,
   WatchResult,
 } from "./etcd-client.ts";
+export { ExponentialBackoff } from "./exponential-backoff.ts";
 export { Mutex } from "./mutex.ts";
 export { type ObservedLeader, type ObserveLeaderOptions, observeLeader } from "./observe-leader.ts";
 export { resumeWatch } from "./resume-watch.ts";

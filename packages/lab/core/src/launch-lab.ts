@@ -3,7 +3,8 @@ import { type Clock, createHostClock, createScaledClock, type Random } from "@le
 import { MissingPackageError } from "@leaderlab/cluster-core";
 import { DatabaseError } from "@leaderlab/lnd-node";
 import { createRunFolder, removeRunFolder } from "@leaderlab/lnd-node/run-folder";
-import { checkOptions, formatCommand } from "@leaderlab/options";
+import { checkOptions } from "@leaderlab/options";
+import { formatCommand } from "@leaderlab/text";
 import { serveLabApi } from "./api/serve-lab-api.ts";
 import { findEnvProblem, writeEnvFile } from "./folder/env-file.ts";
 import { releaseExitReason, reserveExitReason, writeExitReason } from "./folder/exit-reason.ts";

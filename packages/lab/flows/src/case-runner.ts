@@ -1,4 +1,4 @@
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import pLimit from "p-limit";
 import { describeRemovedCalls } from "./harness/flow-lab.ts";
 import { Session } from "./harness/session.ts";

@@ -1,4 +1,5 @@
-import { checkOptions, invalidType, is, quoteInput } from "@leaderlab/options";
+import { checkOptions, invalidType, is } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import type { NamedFlow } from "./harness/harness.ts";
 import type { Flow } from "./model/flow.ts";
 import { basicFlows } from "./standard/basic-flows.ts";

@@ -1,5 +1,4 @@
-import { nearest } from "./near-names.ts";
-import { formatInput } from "./quote-input.ts";
+import { formatInput, nearest } from "@leaderlab/text";
 import { invalidType, type Rule, wrongType } from "./rule.ts";
 
 /**

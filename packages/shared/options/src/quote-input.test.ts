@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { maskMessage, quoteInput } from "./quote-input.ts";
+import { maskMessage, quoteInput } from "@leaderlab/text";
 import { wrongType } from "./rule.ts";
 
 test("input without a secret is quoted, whatever its shape", () => {

@@ -1,5 +1,5 @@
 import { isSecretName } from "@leaderlab/secrets";
-import { quoteInput } from "./quote-input.ts";
+import { quoteInput } from "@leaderlab/text";
 
 /**
  * Validates one argument and returns it in its normal form. `name` begins the error message, as in

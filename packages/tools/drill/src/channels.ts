@@ -1,6 +1,6 @@
 /** Checks that the channels that were active before a failover are active after it. */
 import { formatSeconds } from "@leaderlab/clock";
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import { causes } from "./causes.ts";
 import { type Endpoint, isMacaroonError } from "./endpoints/endpoint.ts";
 import { DrillEnd, type Finding, fail, warn } from "./model.ts";

@@ -1,6 +1,6 @@
 /** Compares what clients saw with the nodes' terms. The route is judged only while a node served. */
 import { formatSeconds } from "@leaderlab/clock";
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import { causes, explainRouting } from "./causes.ts";
 import {
   isInterrupted,

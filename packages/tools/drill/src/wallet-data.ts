@@ -1,5 +1,5 @@
 /** Checks that a new leader has what the previous one had stored. Newer data is allowed. */
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import type { Endpoint } from "./endpoints/endpoint.ts";
 import type { Observer } from "./observer.ts";
 

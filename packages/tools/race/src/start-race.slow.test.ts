@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { killAllGroups } from "@leaderlab/cluster-core/processes";
+import { killAllGroups } from "@leaderlab/processes";
 import { defaultMarkers } from "./model/work-lines.ts";
 import { runRace } from "./run-race.ts";
 import { shrinkRace } from "./shrink-race.ts";

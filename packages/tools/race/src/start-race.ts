@@ -1,9 +1,10 @@
 import { types } from "node:util";
 import { type Clock, formatSeconds } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import type { Cluster, ClusterLink } from "@leaderlab/cluster-core";
-import { killAllGroups } from "@leaderlab/cluster-core/processes";
+import type { Cluster } from "@leaderlab/cluster-core";
+import type { ClusterLink } from "@leaderlab/cluster-faults";
 import { checkOptions, is, type OptionTable, type WithDurations } from "@leaderlab/options";
+import { killAllGroups } from "@leaderlab/processes";
 import { type LiveHarness, startLiveHarness } from "./live/live-harness.ts";
 import { type ProgramCopy, toWorkEvent } from "./live/program-copy.ts";
 import type { Template } from "./live/raced-program.ts";

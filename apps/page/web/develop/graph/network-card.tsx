@@ -1,4 +1,4 @@
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import {
   countRoom,
   frameGraph,

@@ -1,5 +1,5 @@
 import { formatSatoshis } from "@leaderlab/cluster-core/state";
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import { type NetworkSelection, orderSides } from "../../../src/develop/network-selection.ts";
 import type { NodeView } from "../../../src/develop/network-view.ts";
 import { Button } from "../../ui/button.tsx";

@@ -1,5 +1,5 @@
 import { formatSatoshis } from "@leaderlab/cluster-core/state";
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import { useRef } from "preact/hooks";
 import { describeInstance, describeVersion } from "../../../src/develop/connection.ts";
 import { findSelection } from "../../../src/develop/network-selection.ts";

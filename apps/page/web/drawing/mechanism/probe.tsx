@@ -1,5 +1,5 @@
 import type { ProbeOutput } from "@leaderlab/check-shell/judge-in";
-import { program } from "@leaderlab/options";
+import { program } from "@leaderlab/text";
 import { useState } from "preact/hooks";
 import type { ProbePart } from "../../../src/mechanism/drawing/probe-parts.ts";
 import type { ProbeRequest } from "../../../src/view/probe-request.ts";

@@ -1,6 +1,7 @@
 import { type CheckOptions, readSettings, Silencer } from "@leaderlab/check-lint";
 import { type CheckReport, getUrlPort, type ProbeRole, redactText } from "@leaderlab/check-model";
-import { formatInput, is, quoteInput } from "@leaderlab/options";
+import { is } from "@leaderlab/options";
+import { formatInput, quoteInput } from "@leaderlab/text";
 import { checkSource } from "./check-file.ts";
 import { roleNotice } from "./role-notice.ts";
 import { emptyResult } from "./run-results.ts";

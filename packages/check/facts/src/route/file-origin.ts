@@ -8,7 +8,7 @@ import {
   type Uncertainty,
   type VolumeFile,
 } from "@leaderlab/check-model";
-import { nearest } from "@leaderlab/options";
+import { nearest } from "@leaderlab/text";
 import { readDnsNames } from "./certificates/certificate-names.ts";
 import { expandPath, locateFile, type Member } from "./members.ts";
 

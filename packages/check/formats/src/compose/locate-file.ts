@@ -10,7 +10,7 @@ import {
   textAt,
   type YamlNode,
 } from "@leaderlab/check-model";
-import { nearest } from "@leaderlab/options";
+import { nearest } from "@leaderlab/text";
 import type { MountContext } from "./service-facts.ts";
 
 /** What is needed to tell where a service's files come from. */

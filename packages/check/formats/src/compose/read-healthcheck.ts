@@ -13,7 +13,7 @@ import {
 } from "@leaderlab/check-model";
 import { type FindScript, withScriptFile } from "@leaderlab/check-shell";
 import { parseGoDuration, toMs } from "@leaderlab/golang";
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import { dockerTimings, toStartPeriod } from "../dockerfile/docker-timings.ts";
 import { unknownField } from "../kubernetes/check-fields.ts";
 import type { ComposeInterpolator } from "./compose-texts.ts";

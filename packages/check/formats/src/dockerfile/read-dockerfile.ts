@@ -15,7 +15,7 @@ import {
 } from "@leaderlab/check-model";
 import { type ParsedCommand, readSiblingScript, withScriptFile } from "@leaderlab/check-shell";
 import { parseGoDuration, toMs } from "@leaderlab/golang";
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import type { Healthcheck } from "dockerfile-ast";
 import { dockerTimings, toStartPeriod } from "./docker-timings.ts";
 import { parseExecForm, readFinalStage, type Stage, toOffsets } from "./final-stage.ts";

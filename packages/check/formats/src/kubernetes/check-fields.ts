@@ -6,7 +6,7 @@ import {
   type YamlMap,
   type YamlNode,
 } from "@leaderlab/check-model";
-import { nearest } from "@leaderlab/options";
+import { nearest } from "@leaderlab/text";
 import { type FieldKind, knownFields } from "./known-fields.ts";
 
 const maxInteger = 2 ** 31 - 1;

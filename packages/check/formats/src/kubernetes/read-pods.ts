@@ -10,7 +10,7 @@ import {
   textAt,
   type YamlNode,
 } from "@leaderlab/check-model";
-import { nearest } from "@leaderlab/options";
+import { nearest } from "@leaderlab/text";
 import { checkFields, unknownField } from "./check-fields.ts";
 import { workloadFields } from "./known-fields.ts";
 

@@ -13,13 +13,8 @@ import type { RunSettings } from "@leaderlab/check-probes";
 import type { NodeAddresses } from "@leaderlab/check-proxies";
 import { createRealClock, createSystemRandom } from "@leaderlab/clock";
 import { maxEtcdLatencyMs } from "@leaderlab/lnd-timing";
-import {
-  checkOptions,
-  is,
-  type OptionTable,
-  quoteInput,
-  type WithDurations,
-} from "@leaderlab/options";
+import { checkOptions, is, type OptionTable, type WithDurations } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 
 /** Details of an already running proxy that its URL does not give. */
 export interface RunningProxySettings {

@@ -1,5 +1,5 @@
 import { type RuleId, ruleIds } from "@leaderlab/check-model";
-import { nearest } from "@leaderlab/options";
+import { nearest } from "@leaderlab/text";
 
 /** Looks up a rule id, ignoring case. Returns undefined if there is no such rule. */
 export function ruleIdOf(text: string): RuleId | undefined {

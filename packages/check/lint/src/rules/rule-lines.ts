@@ -1,5 +1,5 @@
 import type { RuleId } from "@leaderlab/check-model";
-import { wrapText } from "@leaderlab/options";
+import { wrapText } from "@leaderlab/text";
 import { ruleTable } from "./rule-table.ts";
 
 /** Formats a rule's documentation for a terminal. Text other than examples is wrapped at `width`. */

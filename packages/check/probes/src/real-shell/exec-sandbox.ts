@@ -13,7 +13,7 @@ import type { HeldNode, HeldPorts } from "@leaderlab/check-held-nodes";
 import { findProgram } from "@leaderlab/files/system";
 import { toNodeVariables } from "@leaderlab/lnd-node/real-files";
 import { createRunFolder } from "@leaderlab/lnd-node/run-folder";
-import { singleQuote } from "@leaderlab/options";
+import { singleQuote } from "@leaderlab/text";
 import type { RunSettings } from "../common/run-settings.ts";
 import { type LncliServer, startLncliServer } from "./lncli-server.ts";
 import { bashShim, type LncliServerAddress, nodeShim } from "./lncli-shim.ts";

@@ -1,4 +1,4 @@
-import { singleQuote } from "@leaderlab/options";
+import { singleQuote } from "@leaderlab/text";
 
 /** The port on which lncli calls are answered, and the token that authorizes them. */
 export interface LncliServerAddress {

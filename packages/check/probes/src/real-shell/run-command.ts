@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import type { ProbeRun } from "@leaderlab/check-model";
 import type { Clock } from "@leaderlab/clock";
-import { startWatchdog } from "@leaderlab/cluster-core/processes";
+import { startWatchdog } from "@leaderlab/processes";
 
 export interface BoundedCommand {
   readonly clock: Clock;

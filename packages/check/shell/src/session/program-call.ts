@@ -1,4 +1,4 @@
-import { singleQuote } from "@leaderlab/options";
+import { singleQuote } from "@leaderlab/text";
 import type { CommandContext } from "../machine/just-bash.ts";
 import type { Machine } from "../machine/machine.ts";
 import { type ProgramCall, programResult } from "../programs/program.ts";

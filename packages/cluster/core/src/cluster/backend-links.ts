@@ -1,9 +1,11 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import { createFaultBoard } from "../faults/fault-board.ts";
-import { createLinkShorthand } from "../faults/link-shorthand.ts";
+import {
+  createFaultBoard,
+  createLinkOnlyTargets,
+  createLinkShorthand,
+  LinkRegistry,
+} from "@leaderlab/cluster-faults";
 import { observeWindows } from "../invariants/windows.ts";
-import { LinkRegistry } from "../links/link-registry.ts";
-import { createLinkOnlyTargets } from "../links/standalone-link.ts";
 import { ProgramLinks } from "../runtimes/sockets/program-links.ts";
 import { createTimeline } from "../timeline/timeline.ts";
 import type { Cluster } from "./cluster-api.ts";

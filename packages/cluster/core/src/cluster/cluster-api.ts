@@ -1,10 +1,13 @@
 import type { Clock, Duration } from "@leaderlab/clock";
+import type {
+  ActiveFault,
+  ClusterLink,
+  FaultInput,
+  InjectOptions,
+} from "@leaderlab/cluster-faults";
 import type { LightningNetwork } from "@leaderlab/lnd-lightning";
 import type { Counterparty } from "@leaderlab/lnd-sim";
 import type { WithDurations } from "@leaderlab/options";
-import type { ActiveFault, InjectOptions } from "../faults/active-fault.ts";
-import type { FaultInput } from "../faults/fault-table.ts";
-import type { ClusterLink } from "../faults/link-shorthand.ts";
 import type { InvariantReport } from "../invariants/invariant-report.ts";
 import type { ConnectEtcd } from "../runtimes/cluster-runtime.ts";
 import type { ProgramLink } from "../runtimes/program-link.ts";

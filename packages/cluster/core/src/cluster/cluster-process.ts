@@ -1,4 +1,4 @@
-import { FaultError } from "../faults/fault-kind.ts";
+import { FaultError } from "@leaderlab/cluster-faults";
 import type { Timeline } from "../timeline/timeline.ts";
 
 /** A process that can be signalled and restarted: an lnd node, etcd, an etcd member or Postgres. */

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, type TestContext, test } from "node:test";
 import { createScaledClock, createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { createEtcd3Client } from "@leaderlab/election-core/etcd3";
+import { createEtcd3Client } from "@leaderlab/election-client/etcd3";
 import { awaitEvent } from "../timeline/await-event.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { startCluster } from "./cluster.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { createEtcd3Client } from "@leaderlab/election-core/etcd3";
+import { createEtcd3Client } from "@leaderlab/election-client/etcd3";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
 import { awaitEvent } from "../timeline/await-event.ts";

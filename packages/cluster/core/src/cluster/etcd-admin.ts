@@ -1,4 +1,4 @@
-import { FaultError } from "../faults/fault-kind.ts";
+import { FaultError } from "@leaderlab/cluster-faults";
 import { type EtcdAdminClient, labEtcdUser } from "../runtimes/etcd-admin-client.ts";
 import type { EtcdEndpoint } from "../runtimes/node-flags.ts";
 import type { AdminAction } from "./admin-action.ts";

@@ -1,4 +1,4 @@
-import { FaultError } from "../faults/fault-kind.ts";
+import { FaultError } from "@leaderlab/cluster-faults";
 import type { ManagedEtcd, ManagedMember } from "../runtimes/cluster-runtime.ts";
 import type { EtcdReplica } from "../runtimes/etcd-replica.ts";
 import type { EtcdStore } from "../runtimes/etcd-store.ts";

@@ -1,4 +1,4 @@
-import { FaultError } from "../faults/fault-kind.ts";
+import { FaultError } from "@leaderlab/cluster-faults";
 import type { ManagedEtcd } from "../runtimes/cluster-runtime.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { Server } from "./cluster-process.ts";

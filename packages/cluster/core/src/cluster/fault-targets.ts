@@ -1,4 +1,4 @@
-import { FaultError, type FaultTargets } from "../faults/fault-kind.ts";
+import { FaultError, type FaultTargets } from "@leaderlab/cluster-faults";
 import type { ClusterRuntime, ManagedEtcd } from "../runtimes/cluster-runtime.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { EtcdProcess } from "./etcd-process.ts";

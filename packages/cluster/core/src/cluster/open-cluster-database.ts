@@ -1,5 +1,5 @@
+import { FaultError } from "@leaderlab/cluster-faults";
 import type { StartedDatabase } from "../database/start-database.ts";
-import { FaultError } from "../faults/fault-kind.ts";
 import type { ClusterRuntime } from "../runtimes/cluster-runtime.ts";
 import type { ManagedPostgres } from "../runtimes/managed-postgres.ts";
 import { withoutPassword } from "../runtimes/node-flags.ts";

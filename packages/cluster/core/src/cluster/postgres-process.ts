@@ -1,4 +1,4 @@
-import { FaultError, type Undo } from "../faults/fault-kind.ts";
+import { FaultError, type Undo } from "@leaderlab/cluster-faults";
 import type { ManagedPostgres } from "../runtimes/managed-postgres.ts";
 import { withoutPassword } from "../runtimes/node-flags.ts";
 import type { Timeline } from "../timeline/timeline.ts";

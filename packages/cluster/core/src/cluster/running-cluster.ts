@@ -1,12 +1,18 @@
 import type { Clock, Duration } from "@leaderlab/clock";
+import {
+  type ActiveFault,
+  type ClusterLink,
+  createFaultBoard,
+  createLinkShorthand,
+  type FaultBoard,
+  FaultError,
+  type FaultInput,
+  type InjectOptions,
+} from "@leaderlab/cluster-faults";
 import type { LightningNetwork } from "@leaderlab/lnd-lightning";
 import { type Counterparty, clusterName } from "@leaderlab/lnd-sim";
-import { formatInput, is, type WithDurations, wrongType } from "@leaderlab/options";
-import type { ActiveFault, InjectOptions } from "../faults/active-fault.ts";
-import { createFaultBoard, type FaultBoard } from "../faults/fault-board.ts";
-import { FaultError } from "../faults/fault-kind.ts";
-import type { FaultInput } from "../faults/fault-table.ts";
-import { type ClusterLink, createLinkShorthand } from "../faults/link-shorthand.ts";
+import { is, type WithDurations, wrongType } from "@leaderlab/options";
+import { formatInput } from "@leaderlab/text";
 import { type InvariantReport, trackInvariants } from "../invariants/invariant-report.ts";
 import { observeWindows } from "../invariants/windows.ts";
 import type { ClusterRuntime, ConnectEtcd, ManagedEtcd } from "../runtimes/cluster-runtime.ts";

@@ -1,6 +1,5 @@
+import { type ActiveFault, describeFault, type FaultSpec } from "@leaderlab/cluster-faults";
 import type { OverrideSettings, WalletState } from "@leaderlab/lnd-node";
-import type { ActiveFault } from "../faults/active-fault.ts";
-import { describeFault, type FaultSpec } from "../faults/fault-table.ts";
 import type { ManagedMember } from "../runtimes/cluster-runtime.ts";
 import type { TimeControl, TimeMode } from "../time/time-control.ts";
 import type { NodeStatus } from "../timeline/node-status.ts";

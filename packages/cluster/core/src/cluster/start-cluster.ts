@@ -1,5 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
+import { selectsEtcdLink } from "@leaderlab/cluster-faults";
 import type { Etcd } from "@leaderlab/etcd-core";
 import {
   createChainNetwork,
@@ -16,7 +17,6 @@ import {
 } from "@leaderlab/lnd-timing";
 import type { HistoryLimits } from "@leaderlab/rpc";
 import type { StartedDatabase } from "../database/start-database.ts";
-import { selectsEtcdLink } from "../faults/link-name.ts";
 import { type CheckInvariantsOptions, checkInvariants } from "../invariants/check-invariants.ts";
 import type { PlantedBug } from "../invariants/planted-bug.ts";
 import type {

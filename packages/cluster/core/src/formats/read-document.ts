@@ -1,4 +1,4 @@
-import { formatInput, nearest } from "@leaderlab/options";
+import { formatInput, nearest } from "@leaderlab/text";
 import { type CST, type Document, isMap, isNode, LineCounter, Parser, parseDocument } from "yaml";
 import * as z from "zod";
 

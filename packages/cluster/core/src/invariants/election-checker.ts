@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { longestReconnectMs } from "@leaderlab/election-core";
+import { longestReconnectMs } from "@leaderlab/election-client";
 import type { InvariantName } from "../timeline/invariant-table.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";

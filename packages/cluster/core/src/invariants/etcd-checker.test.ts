@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import { longestReconnectMs } from "@leaderlab/election-core";
+import { longestReconnectMs } from "@leaderlab/election-client";
 import { createEtcd, type Etcd, type Outbox, type WatchResponse } from "@leaderlab/etcd-core";
 import { createTimeline } from "../timeline/timeline.ts";
 import type { EventBody } from "../timeline/timeline-event.ts";

@@ -1,4 +1,4 @@
-import { program } from "@leaderlab/options";
+import { program } from "@leaderlab/text";
 import {
   type InvariantChecks,
   type InvariantName,

@@ -5,9 +5,9 @@ import {
   clusterName,
   type LabNetwork,
 } from "@leaderlab/lnd-sim";
-import { formatInput } from "@leaderlab/options";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
+import { formatInput } from "@leaderlab/text";
 import type { Cluster } from "../cluster/cluster-api.ts";
 import { NodeStateError } from "../cluster/node-state-error.ts";
 import { awaitEvent } from "../timeline/await-event.ts";

@@ -1,10 +1,10 @@
 import type { Clock, HostClock } from "@leaderlab/clock";
+import type { AppliedToxic, RpcFault, Undo } from "@leaderlab/cluster-faults";
 import type { EtcdClient, WatchEvent } from "@leaderlab/election-core";
 import type { Etcd } from "@leaderlab/etcd-core";
 import type { HostEnvironment, KeyValueStore, LndConfig } from "@leaderlab/lnd-node";
 import type { NodeMonitor } from "@leaderlab/lnd-sim";
 import type { RpcClient } from "@leaderlab/rpc/client";
-import type { AppliedToxic, RpcFault, Undo } from "../faults/fault-kind.ts";
 import type { TimeControl } from "../time/time-control.ts";
 import type { EtcdAdminClient } from "./etcd-admin-client.ts";
 import type { EtcdReplica } from "./etcd-replica.ts";

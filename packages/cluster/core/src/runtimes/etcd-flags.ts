@@ -1,4 +1,4 @@
-import { FaultError } from "../faults/fault-kind.ts";
+import { FaultError } from "@leaderlab/cluster-faults";
 
 /** The settings of the built-in etcd that flags can change. */
 export interface EtcdSettings {

@@ -1,4 +1,4 @@
-import { maskMessage } from "@leaderlab/options";
+import { maskMessage } from "@leaderlab/text";
 
 /** lnd refused the flags of a node or a peer. The message is the last line that it printed. */
 export class FlagsError extends Error {

@@ -1,4 +1,4 @@
-import type { Undo } from "../faults/fault-kind.ts";
+import type { Undo } from "@leaderlab/cluster-faults";
 
 /**
  * A Postgres whose life cycle the cluster manages. The cluster calls one method at a time, only in a

@@ -1,5 +1,4 @@
-import type { RpcFault, Undo } from "../faults/fault-kind.ts";
-import type { Direction, Toxic } from "../faults/toxic.ts";
+import type { Direction, RpcFault, Toxic, Undo } from "@leaderlab/cluster-faults";
 
 /** Dedicated etcd endpoints for one external program, so that faults can target it alone. */
 export interface ProgramLink {

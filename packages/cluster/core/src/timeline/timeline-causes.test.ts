@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import type { FaultSpec } from "../faults/fault-table.ts";
+import type { FaultSpec } from "@leaderlab/cluster-faults";
 import { createTimeline } from "./timeline.ts";
 import { causesOf } from "./timeline-causes.ts";
 import type { EventBody } from "./timeline-event.ts";

@@ -1,6 +1,6 @@
+import type { FaultSpec } from "@leaderlab/cluster-faults";
 import type { StatusCode } from "@leaderlab/election-core";
 import type { OverrideSettings, WalletState } from "@leaderlab/lnd-node";
-import type { FaultSpec } from "../faults/fault-table.ts";
 import type { InvariantName } from "./invariant-table.ts";
 import type { LedgerTimelineEvent } from "./state/ledger-events.ts";
 import type { ClosedWindow, WindowName } from "./window-table.ts";

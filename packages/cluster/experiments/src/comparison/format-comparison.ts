@@ -1,4 +1,4 @@
-import { formatTable, wrapText } from "@leaderlab/options";
+import { formatTable, wrapText } from "@leaderlab/text";
 import type { Comparison } from "./compare-runs.ts";
 import {
   describeFirstDifference,

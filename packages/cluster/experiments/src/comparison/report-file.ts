@@ -1,6 +1,6 @@
 import { eventWords, type TimelineEvent, TimelineFileError } from "@leaderlab/cluster-core/state";
-import { program } from "@leaderlab/options";
 import { isSecretName, maskSecrets } from "@leaderlab/secrets";
+import { program } from "@leaderlab/text";
 import * as z from "zod";
 import type { Comparison } from "./compare-runs.ts";
 

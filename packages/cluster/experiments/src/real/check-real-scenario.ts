@@ -1,6 +1,6 @@
 import { basename } from "node:path";
-import { faultKind, isPeerLink, parseLinkName } from "@leaderlab/cluster-core/faults";
 import { toNodeName } from "@leaderlab/cluster-core/memory";
+import { faultKind, isPeerLink, parseLinkName } from "@leaderlab/cluster-faults";
 import {
   type EventPattern,
   type Expectation,

@@ -1,5 +1,5 @@
 import type { Clock, Timer } from "@leaderlab/clock";
-import { readThreadCpuWaitsMs } from "@leaderlab/cluster-core/processes";
+import { readThreadCpuWaitsMs } from "@leaderlab/processes";
 
 /** How much a run suffered from a busy machine. */
 export interface CpuStarvation {

@@ -1,12 +1,12 @@
 import { type Clock, withTimeout } from "@leaderlab/clock";
 import { createSerializer } from "@leaderlab/cluster-core/runtime";
+import { toKeyValue } from "@leaderlab/election-client/wire";
 import {
   contenderPrefix,
   type KeyValue,
   prefixEnd,
   type WatchEvent,
 } from "@leaderlab/election-core";
-import { toKeyValue } from "@leaderlab/election-core/wire";
 import * as etcd from "@leaderlab/proto/etcd";
 import { MemberClient } from "./member-client.ts";
 import { retryDelayMs } from "./wait.ts";

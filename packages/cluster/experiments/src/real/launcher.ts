@@ -1,6 +1,6 @@
 import { constants } from "node:os";
 import { type Clock, ignoreTimeout, poll, withTimeout } from "@leaderlab/clock";
-import { ProcessGroup, type ProcessGroupOptions } from "@leaderlab/cluster-core/processes";
+import { ProcessGroup, type ProcessGroupOptions } from "@leaderlab/processes";
 import { CpuMeter } from "./cpu-meter.ts";
 import { RealRunError } from "./real-run-error.ts";
 import { startTimeoutMs } from "./wait.ts";

@@ -2,8 +2,13 @@ import { once } from "node:events";
 import { rmSync } from "node:fs";
 import { connect, createServer, type Server } from "node:net";
 import { join } from "node:path";
-import { type AppliedToxic, isLinkMeant, type Undo } from "@leaderlab/cluster-core/faults";
-import { type Address, Link } from "@leaderlab/cluster-core/runtime";
+import {
+  type Address,
+  type AppliedToxic,
+  isLinkMeant,
+  Link,
+  type Undo,
+} from "@leaderlab/cluster-faults";
 import { withSocketAddress } from "@leaderlab/files/system";
 import { loopback, type RealDeps } from "./real-deps.ts";
 

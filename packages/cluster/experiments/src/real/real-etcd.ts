@@ -1,8 +1,8 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { EtcdEndpoint } from "@leaderlab/cluster-core";
-import { FaultError } from "@leaderlab/cluster-core/faults";
 import type { ManagedEtcd } from "@leaderlab/cluster-core/runtime";
+import { FaultError } from "@leaderlab/cluster-faults";
 import type { WatchEvent } from "@leaderlab/election-core";
 import { findFreePort } from "@leaderlab/rpc/ports";
 import type { Peer, PeerLinks } from "./peer-links.ts";

@@ -6,11 +6,11 @@ import {
   DiskHost,
   type Host,
   HostLinks,
-  type LinkRegistry,
   type NodeProcess,
   nodeFolder,
   type StartNodeOptions,
 } from "@leaderlab/cluster-core/runtime";
+import type { LinkRegistry } from "@leaderlab/cluster-faults";
 import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-node";
 import { findFreePort } from "@leaderlab/rpc/ports";
 import { loopback, type RealDeps } from "./real-deps.ts";

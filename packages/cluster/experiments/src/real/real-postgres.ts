@@ -1,13 +1,14 @@
 import { chmodSync, chownSync, existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ignoreTimeout, withTimeout } from "@leaderlab/clock";
-import { FaultError, type Undo } from "@leaderlab/cluster-core/faults";
+import type { ManagedPostgres } from "@leaderlab/cluster-core/runtime";
 import {
+  FaultError,
   Link,
   type LinkRegistry,
-  type ManagedPostgres,
   type Relay,
-} from "@leaderlab/cluster-core/runtime";
+  type Undo,
+} from "@leaderlab/cluster-faults";
 import { findFreePort } from "@leaderlab/rpc/ports";
 import type { PostgresPrograms } from "./find-programs.ts";
 import { type Environment, type LaunchOptions, type Program, toFailure } from "./launcher.ts";

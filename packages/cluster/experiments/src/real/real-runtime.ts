@@ -1,6 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
 import type { EtcdEndpoint } from "@leaderlab/cluster-core";
-import { type AppliedToxic, isPeerLink, type Undo } from "@leaderlab/cluster-core/faults";
 import {
   type ClientOptions,
   type ClosableEtcdClient,
@@ -9,7 +8,6 @@ import {
   describePeerLinks,
   type EtcdAdminClient,
   type Host,
-  LinkRegistry,
   type ManagedEtcd,
   type ManagedPostgres,
   type MembersOptions,
@@ -23,7 +21,8 @@ import {
   startSocketsProxy,
 } from "@leaderlab/cluster-core/runtime";
 import type { TimeControl } from "@leaderlab/cluster-core/time";
-import { createEtcd3Client } from "@leaderlab/election-core/etcd3";
+import { type AppliedToxic, isPeerLink, LinkRegistry, type Undo } from "@leaderlab/cluster-faults";
+import { createEtcd3Client } from "@leaderlab/election-client/etcd3";
 import { PeerLinks } from "./peer-links.ts";
 import type { RealDeps } from "./real-deps.ts";
 import { RealEtcd } from "./real-etcd.ts";

@@ -1,8 +1,8 @@
 import { adminActionSchema, nodeCallSchema } from "@leaderlab/cluster-core/memory";
 import { type EventBody, invariantNames, windowNames } from "@leaderlab/cluster-core/state";
 import type { WalletState } from "@leaderlab/lnd-node";
-import { nearest } from "@leaderlab/options";
 import { statusCodes } from "@leaderlab/rpc";
+import { nearest } from "@leaderlab/text";
 import type { EventPattern } from "./scenario.ts";
 
 type FieldType = "string" | "number" | "boolean" | "object";

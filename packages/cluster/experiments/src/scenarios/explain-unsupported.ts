@@ -1,5 +1,5 @@
-import { faultKind, parseLinkName, type RuntimeKind } from "@leaderlab/cluster-core/faults";
 import { parseEtcdFlags } from "@leaderlab/cluster-core/memory";
+import { faultKind, parseLinkName, type RuntimeKind } from "@leaderlab/cluster-faults";
 import { isClient, processVerbs } from "./find-mistakes.ts";
 import type { Scenario, ScenarioStep } from "./scenario.ts";
 

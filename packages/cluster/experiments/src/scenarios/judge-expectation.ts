@@ -1,5 +1,4 @@
 import { formatSeconds, parseDuration } from "@leaderlab/clock";
-import { resolveFaultAlias } from "@leaderlab/cluster-core/faults";
 import {
   type ClosedWindow,
   initialState,
@@ -7,6 +6,7 @@ import {
   nextState,
   type TimelineEvent,
 } from "@leaderlab/cluster-core/state";
+import { resolveFaultAlias } from "@leaderlab/cluster-faults";
 import { describeUnknownKind } from "./event-kinds.ts";
 import type { EventPattern, Expectation } from "./scenario.ts";
 import { explainUnmatchable } from "./vacuous-expectation.ts";

@@ -1,4 +1,3 @@
-import { type ActiveFault, describeFault } from "@leaderlab/cluster-core/faults";
 import { type Cluster, countChecks } from "@leaderlab/cluster-core/memory";
 import {
   decideVerdict,
@@ -6,6 +5,7 @@ import {
   type RunVerdict,
   type TimelineEvent,
 } from "@leaderlab/cluster-core/state";
+import { type ActiveFault, describeFault } from "@leaderlab/cluster-faults";
 import {
   type ExpectationResult,
   isUpperBound,

@@ -1,5 +1,4 @@
 import { formatSeconds, parseDuration } from "@leaderlab/clock";
-import type { ActiveFault, FaultSpec } from "@leaderlab/cluster-core/faults";
 import {
   type Cluster,
   type CommonClusterOptions,
@@ -11,6 +10,7 @@ import {
   withLeaderName,
 } from "@leaderlab/cluster-core/memory";
 import { awaitEvent, type TimelineEvent } from "@leaderlab/cluster-core/state";
+import type { ActiveFault, FaultSpec } from "@leaderlab/cluster-faults";
 import { createChainNetwork } from "@leaderlab/lnd-lightning";
 import { clusterName } from "@leaderlab/lnd-sim";
 import { explainAdminNoOp, explainNoOp } from "./explain-no-op.ts";

@@ -1,4 +1,3 @@
-import type { ActiveFault } from "@leaderlab/cluster-core/faults";
 import {
   type Cluster,
   EtcdPrograms,
@@ -11,6 +10,7 @@ import {
   Tracer,
 } from "@leaderlab/cluster-core/memory";
 import type { TimelineEvent } from "@leaderlab/cluster-core/state";
+import type { ActiveFault } from "@leaderlab/cluster-faults";
 import { type ExpectationResult, judgeExpectations, walletStates } from "./judge-expectation.ts";
 import { judgeScenario, type ScenarioOutcome, StepLog } from "./judge-scenario.ts";
 import { runSteps, scenarioCluster } from "./run-scenario.ts";

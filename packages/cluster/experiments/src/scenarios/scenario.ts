@@ -1,4 +1,3 @@
-import { type FaultSpec, faultSchema } from "@leaderlab/cluster-core/faults";
 import { channelSchema, peerNameSchema } from "@leaderlab/cluster-core/formats";
 import {
   adminActionSchema,
@@ -7,6 +6,7 @@ import {
 } from "@leaderlab/cluster-core/memory";
 import { windowNames } from "@leaderlab/cluster-core/state";
 import { durationRangeSchema, periodSchema, spanSchema } from "@leaderlab/cluster-core/time";
+import { type FaultSpec, faultSchema } from "@leaderlab/cluster-faults";
 import { parseLndRelease, versionChoices } from "@leaderlab/lnd-node/release";
 import * as z from "zod";
 

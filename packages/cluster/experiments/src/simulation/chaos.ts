@@ -1,6 +1,6 @@
 import type { Random } from "@leaderlab/clock";
-import type { FaultSpec } from "@leaderlab/cluster-core/faults";
 import { forkRandom } from "@leaderlab/cluster-core/memory";
+import type { FaultSpec } from "@leaderlab/cluster-faults";
 import type { FaultProfile } from "./fault-profiles.ts";
 import { generateMemberChaos } from "./member-chaos.ts";
 import { generateProxyChaos } from "./proxy-chaos.ts";

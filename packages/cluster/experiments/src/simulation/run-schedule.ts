@@ -1,6 +1,6 @@
 import type { Timer } from "@leaderlab/clock";
-import { type ActiveFault, FaultError, type FaultSpec } from "@leaderlab/cluster-core/faults";
 import { type Cluster, type ClusterNode, NodeStateError } from "@leaderlab/cluster-core/memory";
+import { type ActiveFault, FaultError, type FaultSpec } from "@leaderlab/cluster-faults";
 import { ListenError } from "@leaderlab/lnd-node";
 import { leaderPlaceholder, type ScheduledFault } from "./scheduled-fault.ts";
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { getSeeds, includesDefaultSeeds } from "@leaderlab/clock/testing";
-import type { FaultSpec } from "@leaderlab/cluster-core/faults";
+import type { FaultSpec } from "@leaderlab/cluster-faults";
 import { drawSchedule } from "./chaos.ts";
 import { generateMemberChaos } from "./member-chaos.ts";
 import { generateProxyChaos } from "./proxy-chaos.ts";

@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { type FaultSpec, faultSchema, resolveFaultAlias } from "@leaderlab/cluster-core/faults";
+import { type FaultSpec, faultSchema, resolveFaultAlias } from "@leaderlab/cluster-faults";
 import * as z from "zod";
 
 /** A placeholder for the node that is serving when the fault begins. */

@@ -1,7 +1,7 @@
 import { parseDuration } from "@leaderlab/clock";
-import { parseLinkName } from "@leaderlab/cluster-core/faults";
 import { ScenarioError } from "@leaderlab/cluster-core/formats";
 import type { TimelineEvent } from "@leaderlab/cluster-core/state";
+import { parseLinkName } from "@leaderlab/cluster-faults";
 import { isClient } from "../scenarios/find-mistakes.ts";
 import type { ScenarioOutcome } from "../scenarios/judge-scenario.ts";
 import { isDisruptive } from "../scenarios/run-scenario.ts";

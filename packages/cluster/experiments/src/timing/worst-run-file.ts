@@ -1,6 +1,6 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { preferredFaultName, resolveFaultName } from "@leaderlab/cluster-core/faults";
 import { measureService } from "@leaderlab/cluster-core/state";
+import { preferredFaultName, resolveFaultName } from "@leaderlab/cluster-faults";
 import { Document, isMap, isSeq } from "yaml";
 import { matches } from "../scenarios/judge-expectation.ts";
 import { stepsLimitMs } from "../scenarios/run-scenario.ts";

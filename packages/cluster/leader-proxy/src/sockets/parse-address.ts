@@ -1,4 +1,4 @@
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 
 /** The address of a TCP port. */
 export interface SocketAddress {

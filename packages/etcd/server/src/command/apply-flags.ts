@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { maskMessage } from "@leaderlab/options";
+import { maskMessage } from "@leaderlab/text";
 import { FlagError } from "../common/flag-error.ts";
 import { silentLog } from "../common/log.ts";
 import type { EtcdOptions } from "../server/etcd-options.ts";

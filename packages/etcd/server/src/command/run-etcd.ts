@@ -1,7 +1,7 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import { goTexts } from "@leaderlab/golang";
-import { nearest } from "@leaderlab/options";
 import { PortReservations } from "@leaderlab/rpc/ports";
+import { nearest } from "@leaderlab/text";
 import { configTexts } from "../common/config-texts.ts";
 import { FlagError } from "../common/flag-error.ts";
 import type { Log } from "../common/log.ts";

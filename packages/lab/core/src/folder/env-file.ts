@@ -1,6 +1,6 @@
 import { replaceFile, tryReadText } from "@leaderlab/files";
 import { toNodeVariables } from "@leaderlab/lnd-node/node-variables";
-import { formatEnvLine, needsEnvEscapes } from "@leaderlab/options";
+import { formatEnvLine, needsEnvEscapes } from "@leaderlab/text";
 import type { Spelling } from "../messages/lab-message.ts";
 import { addLabId } from "./lab-id.ts";
 import { type BitcoindInfo, getDefaultNode, type LabInfo } from "./lab-info.ts";

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { isLocked, realPathForWriting } from "@leaderlab/files";
-import { formatCommand } from "@leaderlab/options";
+import { formatCommand } from "@leaderlab/text";
 import { readJsonObject } from "./lab-manifest.ts";
 import { getLabPaths, LabFolderError, type LabPaths } from "./lab-paths.ts";
 

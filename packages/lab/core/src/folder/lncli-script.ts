@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { makeFolder, replaceFile, tryReadText } from "@leaderlab/files";
-import { quoteForShell } from "@leaderlab/options";
+import { quoteForShell } from "@leaderlab/text";
 import { generatedHeader } from "./env-file.ts";
 import { hasSignature, isPresent } from "./inspect-file.ts";
 

@@ -1,5 +1,5 @@
 import { CounterpartyError } from "@leaderlab/lnd-sim";
-import { formatInput } from "@leaderlab/options";
+import { formatInput } from "@leaderlab/text";
 import type { LabErrorCode } from "./lab-error.ts";
 import { formatMessage, type LabMessage, type Spelling, spellOption } from "./lab-message.ts";
 

@@ -1,5 +1,5 @@
 import { maxBlocks } from "@leaderlab/ledger";
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 
 /** From this height on, a lab takes about three times the memory of a new one. */
 const warningHeight = maxBlocks / 4;

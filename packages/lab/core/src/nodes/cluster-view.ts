@@ -1,7 +1,8 @@
 /** The parts of a cluster that the lab's waits read. Tests implement them without starting one. */
 
 import type { Clock } from "@leaderlab/clock";
-import type { ActiveFault, ClusterNode, TimelineEvent } from "@leaderlab/cluster-core";
+import type { ClusterNode, TimelineEvent } from "@leaderlab/cluster-core";
+import type { ActiveFault } from "@leaderlab/cluster-faults";
 
 export type NodeView = Pick<
   ClusterNode,

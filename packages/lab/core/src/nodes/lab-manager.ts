@@ -1,5 +1,5 @@
 import type { Channel, Ledger } from "@leaderlab/ledger";
-import { formatInput } from "@leaderlab/options";
+import { formatInput } from "@leaderlab/text";
 import pLimit from "p-limit";
 import type { NodeSettings } from "../folder/lab-manifest.ts";
 import { LabFolderError } from "../folder/lab-paths.ts";

@@ -3,7 +3,7 @@ import type { Clock } from "@leaderlab/clock";
 import { keysendOffText } from "@leaderlab/lnd-lightning";
 import { createTextLog, type Log } from "@leaderlab/lnd-node";
 import type { EndedCall, NodeMonitor } from "@leaderlab/lnd-sim";
-import { program, quoteForShell, visibleText } from "@leaderlab/options";
+import { program, quoteForShell, visibleText } from "@leaderlab/text";
 import type { Spelling } from "../messages/lab-message.ts";
 import { LogFile } from "./log-file.ts";
 

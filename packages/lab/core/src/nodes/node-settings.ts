@@ -1,6 +1,6 @@
 import { parseLndRelease, versionChoices } from "@leaderlab/lnd-node/release";
 import { clusterName } from "@leaderlab/lnd-sim";
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import type { NodeSettings } from "../folder/lab-manifest.ts";
 import { invalid } from "../messages/refusals.ts";
 import { peerNamePattern, toLndFlag } from "../options/lab-options.ts";

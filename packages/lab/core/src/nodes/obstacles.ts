@@ -4,7 +4,8 @@
  * text from here. A fault with a duration is not an obstacle, because it ends by itself.
  */
 
-import { awaitsPassword, findLeader, isServing, selectsLink } from "@leaderlab/cluster-core";
+import { awaitsPassword, findLeader, isServing } from "@leaderlab/cluster-core";
+import { selectsLink } from "@leaderlab/cluster-faults";
 import type { ClusterView, NodeView, ServerView } from "./cluster-view.ts";
 
 /** The connection that a wait requires: from the proxy to the node, or from the node to its database. */

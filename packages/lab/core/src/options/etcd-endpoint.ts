@@ -1,4 +1,4 @@
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import { OptionError } from "../messages/lab-error.ts";
 
 const maxPort = 65_535;

@@ -1,7 +1,7 @@
 import type { EtcdEndpoint } from "@leaderlab/cluster-core";
 import type { NetworkPlan } from "@leaderlab/cluster-core/formats";
 import { parseLndRelease, versionChoices } from "@leaderlab/lnd-node/release";
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import { defaultBitcoind } from "../folder/lab-info.ts";
 import { readLabDir } from "../folder/lab-paths.ts";
 import { OptionError } from "../messages/lab-error.ts";

@@ -1,5 +1,5 @@
 import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-node";
-import { maskMessage } from "@leaderlab/options";
+import { maskMessage } from "@leaderlab/text";
 import { OptionError } from "../messages/lab-error.ts";
 import type { LabSettings } from "./lab-settings.ts";
 

@@ -1,4 +1,4 @@
-import { formatInput } from "@leaderlab/options";
+import { formatInput } from "@leaderlab/text";
 import { OptionError } from "../messages/lab-error.ts";
 import type { LabOptions } from "./lab-options.ts";
 

@@ -3,7 +3,7 @@
 import { isIP } from "node:net";
 import { maxFolderBytes } from "@leaderlab/lnd-node/folder-limits";
 import { type ChannelOrder, parseChannelOrder } from "@leaderlab/lnd-sim/network-options";
-import { quoteInput } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import { OptionError } from "../messages/lab-error.ts";
 import { loopback, peerNamePattern } from "./lab-options.ts";
 

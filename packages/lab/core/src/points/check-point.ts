@@ -1,7 +1,7 @@
 import { listSimulatedMethods, stateReaders } from "@leaderlab/lnd-lightning";
 import { getRequiredPermissions } from "@leaderlab/lnd-node";
-import { nearest, quoteInput } from "@leaderlab/options";
 import type { MethodDefinition } from "@leaderlab/proto";
+import { nearest, quoteInput } from "@leaderlab/text";
 import { invalid } from "../messages/refusals.ts";
 import { type FaultKind, findRestriction } from "./faults/fault-kind.ts";
 import { isErrorCode, isWrite, type Point, parsePoint } from "./point-names.ts";

@@ -4,9 +4,9 @@
  */
 
 import { getRequiredPermissions } from "@leaderlab/lnd-node";
-import { quoteInput } from "@leaderlab/options";
 import type { MethodDefinition } from "@leaderlab/proto";
 import { statusCodes } from "@leaderlab/rpc";
+import { quoteInput } from "@leaderlab/text";
 import { invalid } from "../messages/refusals.ts";
 
 /** The parts of a point's name. */

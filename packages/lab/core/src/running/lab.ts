@@ -1,5 +1,6 @@
 import type { Duration } from "@leaderlab/clock";
-import type { ActiveFault, Cluster, ClusterNode } from "@leaderlab/cluster-core";
+import type { Cluster, ClusterNode } from "@leaderlab/cluster-core";
+import type { ActiveFault } from "@leaderlab/cluster-faults";
 import type { ChannelOrder, Counterparty } from "@leaderlab/lnd-sim";
 import type { ClosedChannel, CloseOptions, LabStatus, RemovedPeer } from "../nodes/lab-status.ts";
 import type { OpenChannelOptions } from "../nodes/open-channel.ts";

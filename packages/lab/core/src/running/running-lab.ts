@@ -13,7 +13,8 @@ import {
   type NetworkStatus,
   parseChannelOrder,
 } from "@leaderlab/lnd-sim";
-import { checkOptions, invalidType, is, type OptionTable, quoteInput } from "@leaderlab/options";
+import { checkOptions, invalidType, is, type OptionTable } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import { toEnvironment } from "../folder/env-file.ts";
 import type { BitcoindInfo, LabInfo } from "../folder/lab-info.ts";
 import { notFound, unknownNode } from "../messages/refusals.ts";

@@ -1,7 +1,7 @@
 import type { Clock } from "@leaderlab/clock";
 import type { EtcdEndpoint } from "@leaderlab/cluster-core";
+import { createEtcd3Client } from "@leaderlab/election-client/etcd3";
 import { withDeadline } from "@leaderlab/election-core";
-import { createEtcd3Client } from "@leaderlab/election-core/etcd3";
 import { channelOptionsFor } from "@leaderlab/rpc/client";
 import type { LabMessage, Spelling } from "../messages/lab-message.ts";
 

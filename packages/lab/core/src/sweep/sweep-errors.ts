@@ -1,6 +1,6 @@
 /** The errors with which a sweep fails or is inconclusive. */
 import { formatSeconds } from "@leaderlab/clock";
-import { pluralize, visibleText } from "@leaderlab/options";
+import { pluralize, visibleText } from "@leaderlab/text";
 import { LabError, type LabErrorCode, type SweepFailure } from "../messages/lab-error.ts";
 import { nameFault } from "../points/faults/fault-kind.ts";
 import type { FaultDescription } from "./describe-fault.ts";

@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { pluralize, visibleText } from "@leaderlab/options";
+import { pluralize, visibleText } from "@leaderlab/text";
 import { type Fault, nameFault } from "../points/faults/fault-kind.ts";
 import { isProof } from "./finding.ts";
 import { inconclusive } from "./sweep-errors.ts";

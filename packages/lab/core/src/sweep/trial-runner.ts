@@ -1,5 +1,5 @@
 import { poll } from "@leaderlab/clock";
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 import { type ArmedFault, type Fault, nameFault } from "../points/faults/fault-kind.ts";
 import type { Injection } from "../points/injection.ts";
 import { wasDisconnected } from "../points/traced-call.ts";

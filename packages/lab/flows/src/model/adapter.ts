@@ -1,5 +1,5 @@
 import type { Lab, LabOptions, SweepOptions } from "@leaderlab/lab-core";
-import { quoteValue } from "@leaderlab/options";
+import { quoteValue } from "@leaderlab/text";
 
 /** Connects the flows to your app. A module that exports these functions is an adapter. */
 export interface FlowAdapter {

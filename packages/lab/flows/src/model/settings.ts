@@ -1,4 +1,5 @@
-import { is, nearest, quoteInput } from "@leaderlab/options";
+import { is } from "@leaderlab/options";
+import { nearest, quoteInput } from "@leaderlab/text";
 import { AdapterError, type FlowSettings } from "./adapter.ts";
 
 export type Settings = ReturnType<typeof readSettings>;

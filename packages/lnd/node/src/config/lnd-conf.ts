@@ -5,7 +5,7 @@ import {
   readConfLines,
   unquoteIfPossible,
 } from "@leaderlab/lnd-timing";
-import { hasSecret } from "@leaderlab/options";
+import { hasSecret } from "@leaderlab/text";
 import { flagTexts, hiddenInput, showInput } from "../errors/flag-texts.ts";
 import { type FlagGroup, type FlagRow, flatten } from "./flag-row.ts";
 import { type FlagSettings, isValueError, setFlag } from "./flag-settings.ts";

@@ -1,5 +1,5 @@
 import { goJoinPath, goReadError } from "@leaderlab/golang";
-import { nearest } from "@leaderlab/options";
+import { nearest } from "@leaderlab/text";
 import { configTexts, simulationTexts } from "../errors/config-texts.ts";
 import { flagTexts } from "../errors/flag-texts.ts";
 import { subsystems } from "../log/debug-level.ts";

@@ -1,4 +1,4 @@
-import { hasSecret } from "@leaderlab/options";
+import { hasSecret } from "@leaderlab/text";
 
 /** Stands for input that lnd would print, but that may contain a password. pgx uses the same text. */
 export const hiddenInput = "xxxxx";

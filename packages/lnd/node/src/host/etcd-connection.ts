@@ -1,6 +1,6 @@
 import { type Clock, createSystemRandom } from "@leaderlab/clock";
-import { DialBackoff } from "@leaderlab/election-core";
-import { createEtcd3Client } from "@leaderlab/election-core/etcd3";
+import { DialBackoff } from "@leaderlab/election-client";
+import { createEtcd3Client } from "@leaderlab/election-client/etcd3";
 import { readFile } from "@leaderlab/files";
 import { goReadError } from "@leaderlab/golang";
 import type { ClientTls } from "@leaderlab/rpc/client";

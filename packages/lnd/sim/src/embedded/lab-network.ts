@@ -1,9 +1,9 @@
 import { workInTurns } from "@leaderlab/clock";
 import type { ChainBlock, Channel, Ledger } from "@leaderlab/ledger";
 import { addressToScript, networkParams, setupCallKey } from "@leaderlab/lnd-lightning";
-import { formatInput } from "@leaderlab/options";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { RpcClient } from "@leaderlab/rpc/client";
+import { formatInput } from "@leaderlab/text";
 
 /** A node in a lab that can be called over gRPC. */
 export interface CallableNode {

@@ -1,5 +1,6 @@
 import { parseLndRelease, versionChoices } from "@leaderlab/lnd-node";
-import { is, quoteInput, type Rule, wrongType } from "@leaderlab/options";
+import { is, type Rule, wrongType } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 
 const version: Rule<string> = (value, name) => {
   // The number 0.19 names a version, but 0.20 prints as 0.2 and is refused.

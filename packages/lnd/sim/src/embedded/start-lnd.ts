@@ -25,8 +25,9 @@ import {
   walletStates,
 } from "@leaderlab/lnd-node";
 import { createRunFolder } from "@leaderlab/lnd-node/run-folder";
-import { checkOptions, is, maskMessage, type OptionTable } from "@leaderlab/options";
+import { checkOptions, is, type OptionTable } from "@leaderlab/options";
 import { type HistoryLimits, toGrpcHost } from "@leaderlab/rpc";
+import { maskMessage } from "@leaderlab/text";
 import { createCallRecorder } from "./call-recorder.ts";
 import { clusterName } from "./cluster-name.ts";
 import type { Counterparty } from "./counterparty/counterparty.ts";

@@ -1,13 +1,7 @@
 import { requireRealNextTick } from "@leaderlab/clock";
 import { createChainNetwork, type FailureReason } from "@leaderlab/lnd-lightning";
-import {
-  checkOptions,
-  formatInput,
-  is,
-  type OptionTable,
-  outOfRange,
-  type Rule,
-} from "@leaderlab/options";
+import { checkOptions, is, type OptionTable, outOfRange, type Rule } from "@leaderlab/options";
+import { formatInput } from "@leaderlab/text";
 import { parseChannelOrder } from "./channel-notation.ts";
 import type { Counterparty } from "./counterparty/counterparty.ts";
 import { failNextPayment } from "./counterparty/create-counterparty.ts";

@@ -3,11 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { type TestContext, test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import {
-  findDetachedDescendants,
-  stillExists,
-  waitUntilGone,
-} from "@leaderlab/cluster-core/processes";
+import { findDetachedDescendants, stillExists, waitUntilGone } from "@leaderlab/processes";
 import { defaultMarkers } from "../model/work-lines.ts";
 import { startLiveHarness } from "./live-harness.ts";
 import type { ProgramCopy } from "./program-copy.ts";

@@ -1,12 +1,13 @@
 import type { Clock } from "@leaderlab/clock";
-import type { ActiveFault, ClusterLink, ProgramLink } from "@leaderlab/cluster-core";
+import type { ProgramLink } from "@leaderlab/cluster-core";
+import type { ActiveFault, ClusterLink } from "@leaderlab/cluster-faults";
 import {
   allocatePort,
   ProcessGroup,
   type ProcessInfo,
   SpawnError,
   stillExists,
-} from "@leaderlab/cluster-core/processes";
+} from "@leaderlab/processes";
 import type { CopyEvent, EtcdVersion } from "../model/copy-event.ts";
 import { RaceError } from "../model/race-error.ts";
 import { classifyLine, matches, type WorkMarkers } from "../model/work-lines.ts";

@@ -1,7 +1,7 @@
 import type { Clock } from "@leaderlab/clock";
 import { type RaceRecording, writeTimeline } from "@leaderlab/cluster-core";
-import { quoteForShell } from "@leaderlab/options";
 import type { SecretMasker } from "@leaderlab/secrets";
+import { quoteForShell } from "@leaderlab/text";
 import { followOnTimeline } from "../live/follow-on-timeline.ts";
 import type { LiveHarness } from "../live/live-harness.ts";
 import type { RacedProgram } from "../live/raced-program.ts";

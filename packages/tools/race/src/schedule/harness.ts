@@ -1,4 +1,4 @@
-import type { ExitStatus } from "@leaderlab/cluster-core/processes";
+import type { ExitStatus } from "@leaderlab/processes";
 import type { RaceRecord } from "./race-record.ts";
 
 export type { ExitStatus };

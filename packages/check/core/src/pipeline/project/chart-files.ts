@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { unknownKindMessage } from "@leaderlab/check-formats";
 import { type CheckReport, isSkipped } from "@leaderlab/check-model";
-import { program, quoteForShell, visibleText } from "@leaderlab/options";
+import { program, quoteForShell, visibleText } from "@leaderlab/text";
 import { basename, dirname, join } from "./host-path.ts";
 
 /** The role of a file or folder in a Helm chart. */

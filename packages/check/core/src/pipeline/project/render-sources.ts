@@ -1,6 +1,6 @@
 import type { CheckSettings } from "@leaderlab/check-lint";
 import { Redactor, type SourceText } from "@leaderlab/check-model";
-import { program, quoteForShell, visibleText } from "@leaderlab/options";
+import { program, quoteForShell, visibleText } from "@leaderlab/text";
 import { resolve } from "./host-path.ts";
 import { planCharts } from "./plan-charts.ts";
 import { planComposeProjects } from "./plan-compose.ts";

@@ -1,5 +1,5 @@
 import { formatList, type LinkDefect, type ResolvedLink } from "@leaderlab/check-model";
-import { inflect, pluralize } from "@leaderlab/options";
+import { inflect, pluralize } from "@leaderlab/text";
 import type { Reception } from "./arrivals.ts";
 import type { Topology } from "./topology.ts";
 

@@ -13,7 +13,7 @@ import {
   parseLndRelease,
 } from "@leaderlab/lnd-node";
 import { handoverOptions } from "@leaderlab/lnd-timing";
-import { nearest } from "@leaderlab/options";
+import { nearest } from "@leaderlab/text";
 import { atOption, type CheckRule, type RuleMatch } from "../rule.ts";
 
 const knownOptions = new Set(

@@ -1,5 +1,4 @@
-import { type AppliedToxic, FaultError } from "../../faults/fault-kind.ts";
-import { formatLinkName } from "../../faults/link-name.ts";
+import { type AppliedToxic, FaultError, formatLinkName } from "@leaderlab/cluster-faults";
 
 /**
  * Throws a FaultError unless the link joins two different members and the fault can apply to peer

@@ -1,6 +1,6 @@
 import { abortable } from "@leaderlab/clock";
+import { AuthToken, isStaleToken } from "@leaderlab/election-client/auth-token";
 import type { KeepAliveStream, KeyRange, LeaseId, WatchResult } from "@leaderlab/election-core";
-import { AuthToken, isStaleToken } from "@leaderlab/election-core/auth-token";
 import type { EtcdConnection } from "@leaderlab/lnd-node";
 import type { Credentials } from "./etcd-messages.ts";
 import { MemoryEtcdClient, type MemoryEtcdClientOptions } from "./memory-etcd-client.ts";

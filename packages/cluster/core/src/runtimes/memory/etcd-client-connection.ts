@@ -1,7 +1,7 @@
 import { type HostClock, nothingSettled } from "@leaderlab/clock";
+import type { ChunkContent } from "@leaderlab/cluster-faults";
 import { type Etcd, EtcdError, type WatchStream } from "@leaderlab/etcd-core";
 import type { RequestContext } from "@leaderlab/etcd-member";
-import type { ChunkContent } from "../../faults/toxic.ts";
 import {
   toCoreRange,
   toCoreRead,

@@ -1,6 +1,6 @@
 import { nothingSettled } from "@leaderlab/clock";
+import type { ChunkContent } from "@leaderlab/cluster-faults";
 import type { CallbackKeepAlive, StreamListener } from "@leaderlab/election-core";
-import type { ChunkContent } from "../../faults/toxic.ts";
 import { callFailures, type EtcdCalls, type RunningCall, toClientError } from "./etcd-calls.ts";
 import type { EtcdReply, EtcdRequest } from "./etcd-messages.ts";
 import type { ChannelCall, ConnectionFailure, WaitingCall } from "./memory-channel.ts";

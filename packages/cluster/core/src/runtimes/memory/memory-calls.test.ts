@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createHostClock, createVirtualClock } from "@leaderlab/clock";
+import type { Toxic } from "@leaderlab/cluster-faults";
 import type { Backend, LeaderTracker } from "@leaderlab/leader-proxy";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { Call, Router } from "@leaderlab/rpc";
-import type { Toxic } from "../../faults/toxic.ts";
 import { forkRandom } from "./fork-random.ts";
 import type { ConnectionEnd } from "./memory-connection.ts";
 import { MemoryNetwork } from "./memory-network.ts";

@@ -1,5 +1,5 @@
 import { nothingSettled, type Timer } from "@leaderlab/clock";
-import type { DialBackoff } from "@leaderlab/election-core";
+import type { DialBackoff } from "@leaderlab/election-client";
 import type { ConnectionTracer } from "../../trace/connection-tracer.ts";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
 import type { DialCallbacks } from "./memory-network.ts";

@@ -5,15 +5,15 @@ import {
   type Random,
   type Timer,
 } from "@leaderlab/clock";
-import type { LinkName } from "../../faults/link-name.ts";
 import {
   type ChunkContent,
   type Direction,
   type Judge,
+  type LinkName,
   strictest,
   type Toxic,
   type Verdict,
-} from "../../faults/toxic.ts";
+} from "@leaderlab/cluster-faults";
 
 /** A machine on the network. `clock` belongs to the process that currently runs on it. */
 export interface NetworkHost {

@@ -1,7 +1,8 @@
+import type { DialBackoff } from "@leaderlab/election-client";
+import { loginTimeoutMs } from "@leaderlab/election-client/auth-token";
 import type {
   CallbackKeepAlive,
   CallbackStream,
-  DialBackoff,
   KeepAlive,
   KeepAliveStream,
   KeyRange,
@@ -9,7 +10,6 @@ import type {
   StreamListener,
   WatchResult,
 } from "@leaderlab/election-core";
-import { loginTimeoutMs } from "@leaderlab/election-core/auth-token";
 import type { EtcdConnection } from "@leaderlab/lnd-node";
 import type { ConnectionTracer } from "../../trace/connection-tracer.ts";
 import { describeWrite } from "./describe-write.ts";

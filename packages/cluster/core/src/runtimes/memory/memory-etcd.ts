@@ -5,8 +5,8 @@ import {
   type Random,
   type Timer,
 } from "@leaderlab/clock";
+import type { RpcFault, Undo } from "@leaderlab/cluster-faults";
 import { createEtcd, type Etcd, promoteLeases, type ReplicatedEtcd } from "@leaderlab/etcd-core";
-import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
 import type { TracedEtcd } from "../../trace/traced-etcd.ts";
 import type { Tracer } from "../../trace/tracer.ts";
 import type { EtcdSettings } from "../etcd-flags.ts";

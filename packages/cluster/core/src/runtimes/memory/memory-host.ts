@@ -1,5 +1,5 @@
 import { type Clock, createHostClock, type HostClock, type Random } from "@leaderlab/clock";
-import { DialBackoff } from "@leaderlab/election-core";
+import { DialBackoff } from "@leaderlab/election-client";
 import {
   createFakeEnvironment,
   createMemoryFiles,

@@ -5,6 +5,7 @@ import {
   type Random,
   type Timer,
 } from "@leaderlab/clock";
+import type { RpcFault, Undo } from "@leaderlab/cluster-faults";
 import {
   type AdmittedRequest,
   createEtcd,
@@ -21,7 +22,6 @@ import {
   type Operation,
   type RequestContext,
 } from "@leaderlab/etcd-member";
-import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
 import type { Tracer } from "../../trace/tracer.ts";
 import type { EtcdSettings } from "../etcd-flags.ts";
 import {

@@ -1,7 +1,7 @@
 import type { Clock, Random } from "@leaderlab/clock";
+import type { RpcFault, Undo } from "@leaderlab/cluster-faults";
 import { createEtcd, type Etcd } from "@leaderlab/etcd-core";
 import { foundingDisk, transferLeadership } from "@leaderlab/etcd-member";
-import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
 import { leadingMember } from "../../timeline/state/member-state.ts";
 import type { TracedEtcd } from "../../trace/traced-etcd.ts";
 import type { Tracer } from "../../trace/tracer.ts";

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createHostClock, createVirtualClock } from "@leaderlab/clock";
+import type { Toxic } from "@leaderlab/cluster-faults";
 import fc from "fast-check";
-import type { Toxic } from "../../faults/toxic.ts";
 import type { ConnectionEnd } from "./memory-connection.ts";
 import { MemoryNetwork, type NetworkLatency } from "./memory-network.ts";
 

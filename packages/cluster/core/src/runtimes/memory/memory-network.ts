@@ -1,6 +1,10 @@
 import { type Clock, nothingSettled, type Random, type Timer } from "@leaderlab/clock";
-import type { AppliedToxic } from "../../faults/fault-kind.ts";
-import { isLinkMeant, isPeerLink, type LinkName } from "../../faults/link-name.ts";
+import {
+  type AppliedToxic,
+  isLinkMeant,
+  isPeerLink,
+  type LinkName,
+} from "@leaderlab/cluster-faults";
 import { forkRandom } from "./fork-random.ts";
 import {
   type ConnectionEnd,

@@ -1,10 +1,10 @@
 import { type Clock, createHostClock } from "@leaderlab/clock";
+import { FaultError, type Undo } from "@leaderlab/cluster-faults";
 import {
   adminShutdownError,
   type KeyValue,
   type PostgresStatement,
 } from "@leaderlab/lnd-node/postgres";
-import { FaultError, type Undo } from "../../faults/fault-kind.ts";
 import type { ManagedPostgres } from "../managed-postgres.ts";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
 import type { MemoryNetwork } from "./memory-network.ts";

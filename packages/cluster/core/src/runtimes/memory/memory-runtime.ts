@@ -1,8 +1,13 @@
 import { createHostClock, createVirtualClock, type VirtualClock } from "@leaderlab/clock";
+import {
+  type AppliedToxic,
+  FaultError,
+  formatLinkName,
+  isPeerLink,
+  type LinkName,
+} from "@leaderlab/cluster-faults";
 import type { Etcd } from "@leaderlab/etcd-core";
 import type { EtcdConnection } from "@leaderlab/lnd-node";
-import { type AppliedToxic, FaultError } from "../../faults/fault-kind.ts";
-import { formatLinkName, isPeerLink, type LinkName } from "../../faults/link-name.ts";
 import type { TimeControl } from "../../time/time-control.ts";
 import type { Tracer } from "../../trace/tracer.ts";
 import type {

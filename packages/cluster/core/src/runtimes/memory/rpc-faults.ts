@@ -1,6 +1,6 @@
 import type { Random } from "@leaderlab/clock";
+import type { RpcFault, Undo } from "@leaderlab/cluster-faults";
 import type { StatusCode } from "@leaderlab/election-core";
-import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
 
 /** The effect of the active faults on one request. */
 export interface RequestEffect {

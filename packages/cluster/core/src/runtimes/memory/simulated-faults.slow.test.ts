@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { FaultSpec } from "@leaderlab/cluster-faults";
 import { startCluster } from "../../cluster/cluster.ts";
 import type { Cluster } from "../../cluster/cluster-api.ts";
-import type { FaultSpec } from "../../faults/fault-table.ts";
 
 const second = 1000;
 

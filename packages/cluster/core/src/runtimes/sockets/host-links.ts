@@ -1,12 +1,14 @@
 import type { Clock, Random } from "@leaderlab/clock";
+import {
+  type Address,
+  faultKinds,
+  Link,
+  type LinkRegistry,
+  type Relay,
+  type Undo,
+} from "@leaderlab/cluster-faults";
 import type { Backend } from "@leaderlab/leader-proxy";
 import { ListenError, type LndConfig, type OpenPorts } from "@leaderlab/lnd-node";
-import type { Undo } from "../../faults/fault-kind.ts";
-import { faultKinds } from "../../faults/fault-table.ts";
-import { Link } from "../../links/link.ts";
-import type { LinkRegistry } from "../../links/link-registry.ts";
-import type { Relay } from "../../links/relay.ts";
-import type { Address } from "../../links/relayed-connection.ts";
 import { joinHostPort } from "../listen-address.ts";
 
 export interface HostLinksOptions {

@@ -1,11 +1,14 @@
 import type { Clock, Random } from "@leaderlab/clock";
+import {
+  FaultError,
+  formatLinkName,
+  Link,
+  type LinkRegistry,
+  parseLinkName,
+  type Relay,
+} from "@leaderlab/cluster-faults";
 import type { ClientUrlMapper } from "@leaderlab/etcd-server";
-import { quoteInput } from "@leaderlab/options";
-import { FaultError } from "../../faults/fault-kind.ts";
-import { formatLinkName, parseLinkName } from "../../faults/link-name.ts";
-import { Link } from "../../links/link.ts";
-import type { LinkRegistry } from "../../links/link-registry.ts";
-import type { Relay } from "../../links/relay.ts";
+import { quoteInput } from "@leaderlab/text";
 import type { EtcdEndpoint } from "../node-flags.ts";
 import type { ProgramLink } from "../program-link.ts";
 

@@ -1,6 +1,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import type { Clock, Random } from "@leaderlab/clock";
+import { FaultError, isFromForeignSite, type RpcFault, type Undo } from "@leaderlab/cluster-faults";
 import type { Etcd } from "@leaderlab/etcd-core";
 import {
   type ClientUrlMapper,
@@ -11,8 +12,6 @@ import {
 } from "@leaderlab/etcd-server";
 import { type PausableEtcd, startPausableEtcd } from "@leaderlab/etcd-server/pausable";
 import { PortReservations } from "@leaderlab/rpc/ports";
-import { FaultError, type RpcFault, type Undo } from "../../faults/fault-kind.ts";
-import { isFromForeignSite } from "../../links/foreign-site.ts";
 import type { ManagedEtcd } from "../cluster-runtime.ts";
 import type { EtcdSettings } from "../etcd-flags.ts";
 import type { EtcdStore } from "../etcd-store.ts";

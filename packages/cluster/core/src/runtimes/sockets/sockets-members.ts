@@ -1,4 +1,5 @@
 import type { Clock, Random } from "@leaderlab/clock";
+import { FaultError, type RpcFault, type Undo } from "@leaderlab/cluster-faults";
 import type { Etcd } from "@leaderlab/etcd-core";
 import {
   type ClientUrlMapper,
@@ -11,7 +12,6 @@ import {
   type MemberStartOptions,
   startEtcdCluster,
 } from "@leaderlab/etcd-server";
-import { FaultError, type RpcFault, type Undo } from "../../faults/fault-kind.ts";
 import type {
   ClosableEtcdClient,
   ManagedEtcd,

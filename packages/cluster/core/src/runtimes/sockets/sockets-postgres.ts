@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
+import { FaultError } from "@leaderlab/cluster-faults";
 import { adminShutdownError } from "@leaderlab/lnd-node/postgres";
 import { PortReservations } from "@leaderlab/rpc/ports";
-import { FaultError } from "../../faults/fault-kind.ts";
 import type { ManagedPostgres } from "../managed-postgres.ts";
 import { type EmbeddedPostgres, startEmbeddedPostgres } from "./embedded-postgres.ts";
 

@@ -2,14 +2,12 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Clock, createPromptClock, type Random } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { createEtcd3Client } from "@leaderlab/election-core/etcd3";
+import { type AppliedToxic, isPeerLink, LinkRegistry, type Undo } from "@leaderlab/cluster-faults";
+import { createEtcd3Client } from "@leaderlab/election-client/etcd3";
 import type { Etcd } from "@leaderlab/etcd-core";
 import type { ControllableEtcd } from "@leaderlab/etcd-server";
 import type { KeyValueStore } from "@leaderlab/lnd-node";
 import { channelOptionsFor } from "@leaderlab/rpc/client";
-import type { AppliedToxic, Undo } from "../../faults/fault-kind.ts";
-import { isPeerLink } from "../../faults/link-name.ts";
-import { LinkRegistry } from "../../links/link-registry.ts";
 import type {
   ClientOptions,
   ClosableEtcdClient,

@@ -1,11 +1,9 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import { createEtcd3Client } from "@leaderlab/election-core/etcd3";
+import { Link, type LinkRegistry, type Relay } from "@leaderlab/cluster-faults";
+import { createEtcd3Client } from "@leaderlab/election-client/etcd3";
 import { parseAddress, type SocketAddress, startLeaderProxy } from "@leaderlab/leader-proxy";
-import { quoteInput } from "@leaderlab/options";
 import { channelOptionsFor, createRpcClient } from "@leaderlab/rpc/client";
-import { Link } from "../../links/link.ts";
-import type { LinkRegistry } from "../../links/link-registry.ts";
-import type { Relay } from "../../links/relay.ts";
+import { quoteInput } from "@leaderlab/text";
 import { joinHostPort, toConnectAddress } from "../listen-address.ts";
 import type { EtcdEndpoint } from "../node-flags.ts";
 import type { RuntimeProxy, RuntimeProxyOptions } from "../runtime-proxy.ts";

@@ -1,5 +1,5 @@
+import type { FaultSpec } from "@leaderlab/cluster-faults";
 import type { WalletState } from "@leaderlab/lnd-node";
-import type { FaultSpec } from "../../faults/fault-table.ts";
 import type { NodeStatus } from "../node-status.ts";
 import type { TimelineEvent } from "../timeline-event.ts";
 import type { WindowName } from "../window-table.ts";

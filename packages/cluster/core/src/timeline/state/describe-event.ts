@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import type { FaultSpec } from "../../faults/fault-table.ts";
+import type { FaultSpec } from "@leaderlab/cluster-faults";
 import type { TimelineEvent } from "../timeline-event.ts";
 import type { WindowName } from "../window-table.ts";
 import { describeAdminAction } from "./describe-admin-action.ts";

@@ -1,5 +1,4 @@
-import type { FaultSpec } from "../../faults/fault-table.ts";
-import { isPartition } from "../../faults/is-partition.ts";
+import { type FaultSpec, isPartition } from "@leaderlab/cluster-faults";
 import type { ClusterState } from "./cluster-state.ts";
 
 /** Returns the fault that partitions two members, if there is one. */

@@ -5,9 +5,6 @@
  * const state = new StateHistory(parseTimeline(text, "run.jsonl").events).at(30_000);
  */
 
-export type { FaultSpec } from "../../faults/fault-table.ts";
-export { isPartition } from "../../faults/is-partition.ts";
-export { selectsEtcdLink } from "../../faults/link-name.ts";
 export { awaitEvent } from "../await-event.ts";
 export { type InvariantChecks, type InvariantName, invariantNames } from "../invariant-table.ts";
 export type { RaceRecording } from "../race-recording.ts";

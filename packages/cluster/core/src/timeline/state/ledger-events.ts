@@ -1,4 +1,4 @@
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 /**
  * A channel's state at one moment. `from` and `to` are peer names, or `lnd` for the cluster.
  * Amounts are in satoshis.

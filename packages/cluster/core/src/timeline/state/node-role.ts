@@ -1,6 +1,5 @@
 /** Names a node's state, in the same words for the playground, the lessons and `leaderlab status`. */
-import { isPartition } from "../../faults/is-partition.ts";
-import { selectsEtcdLink } from "../../faults/link-name.ts";
+import { isPartition, selectsEtcdLink } from "@leaderlab/cluster-faults";
 import { type ClusterState, type NodeState, placeOf } from "./cluster-state.ts";
 import { viewMembers } from "./member-view.ts";
 

@@ -1,11 +1,5 @@
 import { AsyncQueue, LinkedAbortController } from "@leaderlab/clock";
 import {
-  type EtcdClient,
-  EtcdClientError,
-  type KeepAlive,
-  type KeyValue,
-} from "@leaderlab/election-core";
-import {
   deleteRangeMessage,
   rangeMessage,
   toDeleteRangeResult,
@@ -18,7 +12,13 @@ import {
   type WireTxn,
   type WireWatch,
   watchCreateMessage,
-} from "@leaderlab/election-core/wire";
+} from "@leaderlab/election-client/wire";
+import {
+  type EtcdClient,
+  EtcdClientError,
+  type KeepAlive,
+  type KeyValue,
+} from "@leaderlab/election-core";
 import type { MethodDefinition } from "@leaderlab/proto";
 import * as etcd from "@leaderlab/proto/etcd";
 import {

@@ -1,8 +1,9 @@
-import { FaultError, NodeStateError, TimeError } from "@leaderlab/cluster-core";
+import { NodeStateError, TimeError } from "@leaderlab/cluster-core";
+import { FaultError } from "@leaderlab/cluster-faults";
 import { OverrideError } from "@leaderlab/lnd-node";
 import { CounterpartyError, PaymentError } from "@leaderlab/lnd-sim";
-import { visibleLines } from "@leaderlab/options";
 import { createCommandMasker } from "@leaderlab/secrets";
+import { visibleLines } from "@leaderlab/text";
 import type { ErrorRequestHandler } from "express";
 import { canDescribe } from "../../messages/lab-error.ts";
 import { spellFlag } from "../../messages/lab-message.ts";

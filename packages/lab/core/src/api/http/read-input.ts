@@ -1,4 +1,5 @@
-import { checkOptions, quoteValue, visibleText } from "@leaderlab/options";
+import { checkOptions } from "@leaderlab/options";
+import { quoteValue, visibleText } from "@leaderlab/text";
 import type { Request } from "express";
 import * as z from "zod";
 import { invalid } from "../../messages/refusals.ts";

@@ -1,4 +1,4 @@
-import { visibleText } from "@leaderlab/options";
+import { visibleText } from "@leaderlab/text";
 import type { RequestHandler } from "express";
 import { splitLabId } from "../../folder/lab-id.ts";
 

@@ -1,4 +1,4 @@
-import { faultJsonSchema } from "@leaderlab/cluster-core/faults";
+import { faultJsonSchema } from "@leaderlab/cluster-faults";
 import * as z from "zod";
 import { routes } from "../routes/api.ts";
 import type { Route } from "../routes/route.ts";

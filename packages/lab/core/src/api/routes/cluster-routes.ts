@@ -1,6 +1,6 @@
 import { type Cluster, type ClusterNode, writeTimeline } from "@leaderlab/cluster-core";
 import { parseOverrides } from "@leaderlab/lnd-node";
-import { formatInput } from "@leaderlab/options";
+import { formatInput } from "@leaderlab/text";
 import * as z from "zod";
 import { conflict, notFound } from "../../messages/refusals.ts";
 import {

@@ -1,11 +1,5 @@
-import {
-  describeActive,
-  faultKinds,
-  faultNames,
-  fieldsOfFault,
-  parseFaultSpec,
-  withLeaderName,
-} from "@leaderlab/cluster-core";
+import { describeActive, withLeaderName } from "@leaderlab/cluster-core";
+import { faultKinds, faultNames, fieldsOfFault, parseFaultSpec } from "@leaderlab/cluster-faults";
 import * as z from "zod";
 import { notFound } from "../../messages/refusals.ts";
 import { listOf } from "../schemas/json-schema.ts";

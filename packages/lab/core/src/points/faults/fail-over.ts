@@ -1,5 +1,6 @@
 import { ignoreTimeout, withTimeout } from "@leaderlab/clock";
-import { type ClusterNode, FaultError } from "@leaderlab/cluster-core";
+import type { ClusterNode } from "@leaderlab/cluster-core";
+import { FaultError } from "@leaderlab/cluster-faults";
 import { controlProcess } from "../../nodes/control-node.ts";
 import type { LabLifecycle } from "../../nodes/lab-lifecycle.ts";
 import { flushResponses } from "../injection.ts";

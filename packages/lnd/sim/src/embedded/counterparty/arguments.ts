@@ -1,7 +1,7 @@
 /** Validates the counterparty's arguments, which may come from JSON or from untyped code. */
 
 import type { InjectedFailure } from "@leaderlab/lnd-lightning";
-import { quoteValue } from "@leaderlab/options";
+import { quoteValue } from "@leaderlab/text";
 import { CounterpartyError } from "./errors.ts";
 
 /** All the satoshis that will ever exist. */

@@ -1,4 +1,4 @@
-import { visibleLines } from "@leaderlab/options";
+import { visibleLines } from "@leaderlab/text";
 
 const codesByKind = {
   invalid: "LAB_INVALID_ARGUMENT",

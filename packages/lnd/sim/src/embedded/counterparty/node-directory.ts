@@ -1,9 +1,9 @@
 import type { Clock } from "@leaderlab/clock";
 import { type LightningNetwork, setupCallKey } from "@leaderlab/lnd-lightning";
 import type { Network } from "@leaderlab/lnd-node";
-import { formatInput } from "@leaderlab/options";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { CallSettings, RpcClient } from "@leaderlab/rpc/client";
+import { formatInput } from "@leaderlab/text";
 import type { LabCall } from "../call-log.ts";
 import type { CallableNode, LabNetwork } from "../lab-network.ts";
 import { requireString } from "./arguments.ts";

@@ -1,5 +1,5 @@
 import type { DeliveryReport } from "@leaderlab/lnd-lightning";
-import { visibleText } from "@leaderlab/options";
+import { visibleText } from "@leaderlab/text";
 
 /** Makes the sentences of a report safe to print. They quote memos and errors, which can be any text. */
 export function escapeReport(report: DeliveryReport): DeliveryReport {

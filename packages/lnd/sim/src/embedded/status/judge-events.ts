@@ -1,5 +1,5 @@
 import type { DeliveryReport } from "@leaderlab/lnd-lightning";
-import { pluralize } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/text";
 
 /** Whether an app was sent every change of its invoices and payments. */
 export interface EventVerdict {

@@ -1,0 +1,28 @@
+import { statusCodes } from "@leaderlab/rpc";
+import * as z from "zod";
+import { allRuntimes, type FaultKind } from "../common/fault-kind.ts";
+import { rpcFields } from "../common/fields.ts";
+
+type Code = Exclude<keyof typeof statusCodes, "OK">;
+
+const codes = Object.keys(statusCodes).filter((code): code is Code => code !== "OK");
+
+const schema = z.strictObject({
+  kind: z.literal("rpcError"),
+  method: rpcFields.method,
+  code: z.enum(codes).describe("the gRPC status code, such as UNAVAILABLE"),
+  message: z.string().max(1000).exactOptional(),
+  rate: rpcFields.rate,
+  count: rpcFields.count,
+});
+
+/** Makes etcd reject the requests of a method without executing them. */
+export const rpcError: FaultKind<typeof schema> = {
+  schema,
+  on: "etcd",
+  runtimes: allRuntimes,
+  summary: "etcd returns an error for a method",
+  describe: ({ method, code }) => `etcd returns ${code} for ${method}`,
+  start: ({ kind: _kind, message, ...fault }, targets) =>
+    targets.strikeRpc({ ...fault, ...(message !== undefined && { text: message }) }),
+};

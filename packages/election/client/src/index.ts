@@ -1,0 +1,1 @@
+export { DialBackoff, longestReconnectMs } from "./dial-backoff.ts";
