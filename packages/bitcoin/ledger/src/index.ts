@@ -20,7 +20,7 @@ export { LedgerError } from "./chain/ledger-error.ts";
 export { getVsize, maxChainLength } from "./chain/mempool-chains.ts";
 export type { FundedPsbt, PsbtParts } from "./chain/psbt.ts";
 export { isPushOnly } from "./chain/script/parse-script.ts";
-export { classifyScript, readWitnessProgram } from "./chain/script-types.ts";
+export { classifyScript, readWitnessProgram, type ScriptType } from "./chain/script-types.ts";
 export type { CoinLock, OwnCoin, Selection, SpendOrder } from "./chain/spend.ts";
 export { type Outpoint, pointText, type Transaction, type TxOutput } from "./chain/transaction.ts";
 export { findInputFailure } from "./chain/verify.ts";

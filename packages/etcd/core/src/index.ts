@@ -4,6 +4,7 @@ export type { Auth } from "./auth/auth.ts";
 export type { AuthState } from "./auth/auth-records.ts";
 export type { Caller, KnownCaller } from "./auth/caller.ts";
 export type { Permission } from "./auth/permission.ts";
+export type { KvHash } from "./backend/kv-hash.ts";
 export { RecordEncoder, type StoredRecord, storedValueBytes } from "./backend/stored-record.ts";
 export type { Member } from "./cluster/member.ts";
 export { EtcdError, type EtcdErrorName, watchRefusals } from "./common/errors.ts";
@@ -24,6 +25,7 @@ export type {
 export type {
   DeleteRangeResponse,
   KeyValue,
+  LeaseGrantResponse,
   LeaseTimeToLiveResponse,
   PutResponse,
   RangeResponse,

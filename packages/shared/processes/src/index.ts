@@ -1,5 +1,4 @@
 export { SpawnError } from "./explain-spawn-error.ts";
-export { allocatePort } from "./ports.ts";
 export {
   type ExitStatus,
   killAllGroups,

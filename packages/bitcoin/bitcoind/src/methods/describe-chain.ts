@@ -6,6 +6,7 @@ import {
   disassemble,
   getMedianTime,
   type Ledger,
+  type ScriptType,
   scriptToAddress,
   type Transaction,
 } from "@leaderlab/ledger";
@@ -68,7 +69,8 @@ export function describeBlock(ledger: Ledger, block: ChainBlock, verbosity: numb
 
 /** Mirrors: Bitcoin Core ScriptToUniv. */
 export function describeScript(hex: string) {
-  return { asm: disassemble(hex), hex, address: scriptToAddress(hex), type: classifyScript(hex) };
+  const type: ScriptType = classifyScript(hex);
+  return { asm: disassemble(hex), hex, address: scriptToAddress(hex), type };
 }
 
 /** Mirrors: Bitcoin Core TxToUniv. */

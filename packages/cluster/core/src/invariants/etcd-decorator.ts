@@ -3,6 +3,8 @@ import type {
   DeleteRangeRequest,
   Etcd,
   EtcdState,
+  KvHash,
+  LeaseGrantResponse,
   LeaseId,
   Outbox,
   PutRequest,
@@ -33,11 +35,11 @@ export class EtcdDecorator implements Etcd {
     return this.core.proposals;
   }
 
-  get counts() {
+  get counts(): Etcd["counts"] {
     return this.core.counts;
   }
 
-  get totals() {
+  get totals(): Etcd["totals"] {
     return this.core.totals;
   }
 
@@ -57,11 +59,11 @@ export class EtcdDecorator implements Etcd {
     return this.core.alarms;
   }
 
-  get members() {
+  get members(): Etcd["members"] {
     return this.core.members;
   }
 
-  get clusterVersion() {
+  get clusterVersion(): Etcd["clusterVersion"] {
     return this.core.clusterVersion;
   }
 
@@ -93,7 +95,7 @@ export class EtcdDecorator implements Etcd {
     return this.core.compact(revision);
   }
 
-  leaseGrant(id: LeaseId, ttlSeconds: number) {
+  leaseGrant(id: LeaseId, ttlSeconds: number): LeaseGrantResponse {
     return this.core.leaseGrant(id, ttlSeconds);
   }
 
@@ -121,7 +123,7 @@ export class EtcdDecorator implements Etcd {
     return this.core.alarm(request);
   }
 
-  hashKv(revision: number) {
+  hashKv(revision: number): KvHash {
     return this.core.hashKv(revision);
   }
 

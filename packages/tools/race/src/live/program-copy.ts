@@ -1,13 +1,8 @@
 import type { Clock } from "@leaderlab/clock";
 import type { ProgramLink } from "@leaderlab/cluster-core";
 import type { ActiveFault, ClusterLink } from "@leaderlab/cluster-faults";
-import {
-  allocatePort,
-  ProcessGroup,
-  type ProcessInfo,
-  SpawnError,
-  stillExists,
-} from "@leaderlab/processes";
+import { ProcessGroup, type ProcessInfo, SpawnError, stillExists } from "@leaderlab/processes";
+import { findFreePort } from "@leaderlab/rpc/ports";
 import type { CopyEvent, EtcdVersion } from "../model/copy-event.ts";
 import { RaceError } from "../model/race-error.ts";
 import { classifyLine, matches, type WorkMarkers } from "../model/work-lines.ts";
@@ -227,7 +222,7 @@ export class ProgramCopy implements Copy {
     const { program, record, server, folder } = this.#options;
     this.stopRequested = false;
     for (const name of ["port", ...findExtraPorts(listTexts(program))])
-      this.#ports.set(name, await allocatePort(this.#ports.get(name)));
+      this.#ports.set(name, await findFreePort({ preferred: this.#ports.get(name) }));
     const values = this.#placeholderValues();
     const { command, env } = renderProgram(program, values, folder);
     // Lines that are read after the exit get the exit's timestamp, so that a dead copy never appears to work.
