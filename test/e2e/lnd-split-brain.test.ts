@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, test } from "node:test";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { startStandaloneLink } from "@leaderlab/cluster-faults";
+import { startStandaloneLink } from "@leaderlab/cluster-faults/links";
 import { createEtcd3Client } from "@leaderlab/election-client/etcd3";
 import type { TestProcess } from "../harness/child-process.ts";
 import { startEtcdProcess, targetName } from "../harness/etcd-target.ts";

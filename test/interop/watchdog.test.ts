@@ -5,7 +5,7 @@ import { monitorEventLoopDelay } from "node:perf_hooks";
 import { describe, type TestContext, test } from "node:test";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { startStandaloneLink } from "@leaderlab/cluster-faults";
+import { startStandaloneLink } from "@leaderlab/cluster-faults/links";
 import { runToEnd, TestProcess } from "../harness/child-process.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import {

@@ -1,11 +1,6 @@
 import { createSeededRandom } from "@leaderlab/clock";
-import {
-  type Address,
-  formatLinkName,
-  type LinkName,
-  parseLinkName,
-  startStandaloneLink,
-} from "@leaderlab/cluster-faults";
+import { formatLinkName, type LinkName, parseLinkName } from "@leaderlab/cluster-faults";
+import { type Address, startStandaloneLink } from "@leaderlab/cluster-faults/links";
 import { CommandError, UsageError } from "@leaderlab/options";
 import { quoteInput, wrapText } from "@leaderlab/text";
 import { type CommandLine, defineCommand } from "../command-line/command-line.ts";

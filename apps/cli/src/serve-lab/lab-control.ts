@@ -1,7 +1,7 @@
 import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { HeldNodeSlot } from "@leaderlab/check-held-nodes";
-import { isFromForeignSite } from "@leaderlab/cluster-faults";
+import { isFromForeignSite } from "@leaderlab/cluster-faults/links";
 import { parseJson, UsageError } from "@leaderlab/options";
 import { describeNode, type NamedHeldNode } from "./describe-node.ts";
 import { parseState } from "./serve-lab-options.ts";

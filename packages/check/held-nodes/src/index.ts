@@ -7,6 +7,11 @@ export {
   startHeldLab,
 } from "./held-lab.ts";
 export type { HeldNode, HeldNodeSlot, HeldPorts } from "./held-node.ts";
+export {
+  type NetworkOutcome,
+  runNetworkProbe,
+  runNetworkProbeInAllStates,
+} from "./network-probe.ts";
 export { toNodeFlags } from "./node-flags.ts";
 export { createNodePool, getSharedNodePool } from "./node-pool.ts";
 export { listenOn } from "./silent-port.ts";

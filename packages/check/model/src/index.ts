@@ -355,6 +355,7 @@ export {
   type UnrunProxy,
 } from "./results/check-report.ts";
 export { getExpectedResult, getExpectedResults } from "./results/expectations.ts";
+export { proxyLimits } from "./results/proxy-limits.ts";
 export type { PoolFacts, Rejection, TransportFailure } from "./route/pool-facts.ts";
 export type {
   BaseLink,

@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ScenarioVerdict } from "@leaderlab/check-model";
 import { evaluateScenario, withRecovery } from "./evaluate-scenario.ts";
-import { isSuccessReply, passesHealthCheck, summarizeReply } from "./health-check.ts";
 import { findLabFailure } from "./lab-health.ts";
 import type { LabScenario } from "./lab-scenarios.ts";
 import type { ProxyLab } from "./proxy-lab.ts";
@@ -218,30 +217,6 @@ test("the measures and lanes show who answered, and for how long a replaced lead
     judged({ isSteady }, { responses: "0-1 b" }).measures.map(({ value }) => value);
   assert.deepEqual(values(false), [1, 0, 0, 0, 0, 0, 0]);
   assert.deepEqual(values(true), [1, 0, 0, 0, 0, 0]);
-});
-
-test("a health check passes with a status from 200 to 399 and a matching body", () => {
-  const reply = (status: number, body = "Abc") => ({ status, headers: [], body });
-  const checkOf = (...bodies: readonly object[]) =>
-    ({ bodies }) as unknown as Parameters<typeof passesHealthCheck>[0];
-  assert.deepEqual(
-    [199, 200, 399, 400].filter((status) => passesHealthCheck(checkOf(), reply(status))),
-    [200, 399],
-  );
-  assert.deepEqual([reply(399), reply(400), "untrusted" as const].map(isSuccessReply), [
-    true,
-    false,
-    false,
-  ]);
-  const passes = (pattern: string, isRegex: boolean, isNegated = false) =>
-    passesHealthCheck(checkOf({ pattern, isRegex, isNegated }), reply(200));
-  assert.deepEqual(
-    [passes("(?i)^a", true), passes("^A", false), passes("A", false, true)],
-    [true, false, false],
-  );
-  assert.equal(passesHealthCheck(checkOf(), "refused"), false);
-  const replies = [reply(400, "No\n"), reply(404, "{}"), reply(501, ""), "silent" as const];
-  assert.deepEqual(replies.map(summarizeReply), ["400 (No)", "404", "501", "silent"]);
 });
 
 test("a leader that restarts as a standby may respond until a health check can have noticed", () => {

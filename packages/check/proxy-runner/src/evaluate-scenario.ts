@@ -1,6 +1,7 @@
 import {
   type Measure,
   protocolNames,
+  proxyLimits,
   type Requirement,
   type ScenarioVerdict,
 } from "@leaderlab/check-model";
@@ -19,7 +20,6 @@ import {
   sortResponses,
 } from "./leader-terms.ts";
 import type { ProxyLab } from "./proxy-lab.ts";
-import { proxyLimits } from "./proxy-limits.ts";
 import type { RequestResult } from "./requests.ts";
 import { requirement, requireStreamsStarted } from "./requirement.ts";
 import type { TrafficRecorder } from "./traffic-recorder.ts";

@@ -5,15 +5,6 @@ export {
   type ProxyUnderTest,
 } from "./check-proxy.ts";
 export { findOutsideAccess } from "./find-outside-access.ts";
-export {
-  type CheckReply,
-  type CheckRequest,
-  explainUnsupportedPattern,
-  isSuccessReply,
-  passesHealthCheck,
-  sendCheck,
-  summarizeReply,
-} from "./health-check.ts";
 export { findLabFailure } from "./lab-health.ts";
 export {
   type LabScenarioName,
@@ -26,7 +17,6 @@ export { isInstalled } from "./program.ts";
 export { detectTls, type ProxyEndpoint, type ProxyEndpoints } from "./proxy-endpoints.ts";
 export { ProxyError, RejectedConfigError } from "./proxy-error.ts";
 export { writeText } from "./proxy-lab.ts";
-export { proxyLimits } from "./proxy-limits.ts";
 export { rewriteForLab } from "./rewrite-for-lab.ts";
 export {
   explainOnlyRead,

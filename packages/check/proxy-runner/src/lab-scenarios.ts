@@ -1,3 +1,4 @@
+import { proxyLimits } from "@leaderlab/check-model";
 import { ignoreTimeout, poll, withTimeout } from "@leaderlab/clock";
 import {
   awaitEvent,
@@ -9,7 +10,6 @@ import {
 import { addInvoices, makeAppCalls } from "./app-traffic.ts";
 import { ProxyError } from "./proxy-error.ts";
 import { getRestEndpoint, labTimings, type ProxyLab } from "./proxy-lab.ts";
-import { proxyLimits } from "./proxy-limits.ts";
 import { type RequestResult, requestTimeoutMs } from "./requests.ts";
 import type { TrafficRecorder } from "./traffic-recorder.ts";
 

@@ -42,10 +42,4 @@ export {
 } from "./fault-table.ts";
 export { isPartition } from "./is-partition.ts";
 export { type ClusterLink, createLinkShorthand, type LinkFaultName } from "./link-shorthand.ts";
-export { isFromForeignSite } from "./links/foreign-site.ts";
-export { Link } from "./links/link.ts";
-export { LinkRegistry } from "./links/link-registry.ts";
-export { type Relay, startRelay } from "./links/relay.ts";
-export type { Address } from "./links/relayed-connection.ts";
-export { createLinkOnlyTargets, startStandaloneLink } from "./links/standalone-link.ts";
 export { parseFaultSpec } from "./parse-fault.ts";

@@ -6,7 +6,7 @@ import type {
   ScenarioVerdict,
   TruthTable,
 } from "@leaderlab/check-model";
-import { probeOverTime } from "@leaderlab/check-probes";
+import { probeOverTime } from "@leaderlab/check-probes/over-time";
 import { emptyResult, type RunResults } from "./run-results.ts";
 
 /** The containers to run, and the results that linting already produced. */

@@ -12,7 +12,7 @@ import {
   type RestApi,
   type TransportFailure,
 } from "@leaderlab/check-model";
-import { isSuccessReply, sendCheck, summarizeReply } from "@leaderlab/check-proxy-runner";
+import { isSuccessReply, sendCheck, summarizeReply } from "./health-check.ts";
 import { listPassingStates, tryHealthCheck } from "./try-health-check.ts";
 import { findCheckTarget } from "./unknown-checks.ts";
 

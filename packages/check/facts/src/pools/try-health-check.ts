@@ -5,6 +5,7 @@ import {
   type Rejection,
   type TransportFailure,
 } from "@leaderlab/check-model";
+import { lndStates } from "@leaderlab/lnd-timing";
 import {
   type CheckReply,
   type CheckRequest,
@@ -12,8 +13,7 @@ import {
   passesHealthCheck,
   sendCheck,
   summarizeReply,
-} from "@leaderlab/check-proxy-runner";
-import { lndStates } from "@leaderlab/lnd-timing";
+} from "./health-check.ts";
 
 /** Why lnd may reject a health check, and the fix for each, in the order that lnd checks them. */
 const corrections: readonly (readonly [

@@ -8,7 +8,7 @@ import {
   type ProxiedPool,
   type Unjudged,
 } from "@leaderlab/check-model";
-import { explainUnsupportedPattern } from "@leaderlab/check-proxy-runner";
+import { explainUnsupportedPattern } from "./health-check.ts";
 
 /** The health endpoints of `leaderlab proxy`, for which the status code alone is enough. */
 const leaderProxyPaths = /^\/(leader|ready)$/;

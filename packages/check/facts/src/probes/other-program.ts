@@ -1,6 +1,5 @@
-import type { NodePool } from "@leaderlab/check-held-nodes";
+import { type NodePool, runNetworkProbe } from "@leaderlab/check-held-nodes";
 import type { ParsedProbe } from "@leaderlab/check-model";
-import { runNetworkProbe } from "@leaderlab/check-probes";
 
 /**
  * Returns whether an httpGet, tcpSocket or grpc probe is aimed at another program than lnd, such as

@@ -1,4 +1,9 @@
-import { getSharedNodePool, toNodeFlags } from "@leaderlab/check-held-nodes";
+import {
+  getSharedNodePool,
+  type NetworkOutcome,
+  runNetworkProbeInAllStates,
+  toNodeFlags,
+} from "@leaderlab/check-held-nodes";
 import { scriptStartsLnd } from "@leaderlab/check-launch";
 import {
   type Block,
@@ -14,7 +19,6 @@ import {
   type PortMismatch,
   type Position,
 } from "@leaderlab/check-model";
-import { type NetworkOutcome, runNetworkProbeInAllStates } from "@leaderlab/check-probes";
 import {
   type EvaluatedWait,
   evaluateWaits,

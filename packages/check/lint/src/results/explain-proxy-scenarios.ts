@@ -3,12 +3,12 @@ import {
   type Impact,
   isTimed,
   leadsToLeaderProxy,
+  proxyLimits,
   type Requirement,
   type RequirementId,
   type ScenarioVerdict,
 } from "@leaderlab/check-model";
 import { guessProtocol } from "@leaderlab/check-proxies";
-import { proxyLimits } from "@leaderlab/check-proxy-runner";
 import { explainsRequirement, isError, type NamedMatch } from "../rules/rule.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
 import { findProxyCause } from "./proxy-causes.ts";

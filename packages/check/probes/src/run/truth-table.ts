@@ -1,5 +1,10 @@
 import { setMaxListeners } from "node:events";
-import { getSharedNodePool, type HeldLab, type HeldNode } from "@leaderlab/check-held-nodes";
+import {
+  getSharedNodePool,
+  type HeldLab,
+  type HeldNode,
+  runNetworkProbeInAllStates,
+} from "@leaderlab/check-held-nodes";
 import {
   combineRuns,
   getExpectedResults,
@@ -19,7 +24,6 @@ import {
   runExec,
 } from "../real-shell/exec-probe.ts";
 import { ExecSandbox } from "../real-shell/exec-sandbox.ts";
-import { runNetworkProbeInAllStates } from "./network-probe.ts";
 import { TimeoutRetries } from "./timeout-retries.ts";
 
 /** In these states a probe mostly waits and uses no CPU, so they have a separate concurrency limit. */

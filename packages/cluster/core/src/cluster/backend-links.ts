@@ -1,10 +1,6 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import {
-  createFaultBoard,
-  createLinkOnlyTargets,
-  createLinkShorthand,
-  LinkRegistry,
-} from "@leaderlab/cluster-faults";
+import { createFaultBoard, createLinkShorthand } from "@leaderlab/cluster-faults";
+import { createLinkOnlyTargets, LinkRegistry } from "@leaderlab/cluster-faults/links";
 import { observeWindows } from "../invariants/windows.ts";
 import { ProgramLinks } from "../runtimes/sockets/program-links.ts";
 import { createTimeline } from "../timeline/timeline.ts";

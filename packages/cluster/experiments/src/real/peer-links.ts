@@ -2,13 +2,8 @@ import { once } from "node:events";
 import { rmSync } from "node:fs";
 import { connect, createServer, type Server } from "node:net";
 import { join } from "node:path";
-import {
-  type Address,
-  type AppliedToxic,
-  isLinkMeant,
-  Link,
-  type Undo,
-} from "@leaderlab/cluster-faults";
+import { type AppliedToxic, isLinkMeant, type Undo } from "@leaderlab/cluster-faults";
+import { type Address, Link } from "@leaderlab/cluster-faults/links";
 import { withSocketAddress } from "@leaderlab/files/system";
 import { loopback, type RealDeps } from "./real-deps.ts";
 

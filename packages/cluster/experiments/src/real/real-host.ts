@@ -10,7 +10,7 @@ import {
   nodeFolder,
   type StartNodeOptions,
 } from "@leaderlab/cluster-core/runtime";
-import type { LinkRegistry } from "@leaderlab/cluster-faults";
+import type { LinkRegistry } from "@leaderlab/cluster-faults/links";
 import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-node";
 import { findFreePort } from "@leaderlab/rpc/ports";
 import { loopback, type RealDeps } from "./real-deps.ts";

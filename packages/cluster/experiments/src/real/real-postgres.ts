@@ -2,13 +2,8 @@ import { chmodSync, chownSync, existsSync, mkdirSync, rmSync, writeFileSync } fr
 import { join } from "node:path";
 import { ignoreTimeout, withTimeout } from "@leaderlab/clock";
 import type { ManagedPostgres } from "@leaderlab/cluster-core/runtime";
-import {
-  FaultError,
-  Link,
-  type LinkRegistry,
-  type Relay,
-  type Undo,
-} from "@leaderlab/cluster-faults";
+import { FaultError, type Undo } from "@leaderlab/cluster-faults";
+import { Link, type LinkRegistry, type Relay } from "@leaderlab/cluster-faults/links";
 import { findFreePort } from "@leaderlab/rpc/ports";
 import type { PostgresPrograms } from "./find-programs.ts";
 import { type Environment, type LaunchOptions, type Program, toFailure } from "./launcher.ts";

@@ -21,7 +21,8 @@ import {
   startSocketsProxy,
 } from "@leaderlab/cluster-core/runtime";
 import type { TimeControl } from "@leaderlab/cluster-core/time";
-import { type AppliedToxic, isPeerLink, LinkRegistry, type Undo } from "@leaderlab/cluster-faults";
+import { type AppliedToxic, isPeerLink, type Undo } from "@leaderlab/cluster-faults";
+import { LinkRegistry } from "@leaderlab/cluster-faults/links";
 import { createEtcd3Client } from "@leaderlab/election-client/etcd3";
 import { PeerLinks } from "./peer-links.ts";
 import type { RealDeps } from "./real-deps.ts";

@@ -1,12 +1,6 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import {
-  type Address,
-  faultKinds,
-  Link,
-  type LinkRegistry,
-  type Relay,
-  type Undo,
-} from "@leaderlab/cluster-faults";
+import { faultKinds, type Undo } from "@leaderlab/cluster-faults";
+import { type Address, Link, type LinkRegistry, type Relay } from "@leaderlab/cluster-faults/links";
 import type { Backend } from "@leaderlab/leader-proxy";
 import { ListenError, type LndConfig, type OpenPorts } from "@leaderlab/lnd-node";
 import { joinHostPort } from "../listen-address.ts";

@@ -1,12 +1,6 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import {
-  FaultError,
-  formatLinkName,
-  Link,
-  type LinkRegistry,
-  parseLinkName,
-  type Relay,
-} from "@leaderlab/cluster-faults";
+import { FaultError, formatLinkName, parseLinkName } from "@leaderlab/cluster-faults";
+import { Link, type LinkRegistry, type Relay } from "@leaderlab/cluster-faults/links";
 import type { ClientUrlMapper } from "@leaderlab/etcd-server";
 import { quoteInput } from "@leaderlab/text";
 import type { EtcdEndpoint } from "../node-flags.ts";

@@ -1,7 +1,8 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import type { Clock, Random } from "@leaderlab/clock";
-import { FaultError, isFromForeignSite, type RpcFault, type Undo } from "@leaderlab/cluster-faults";
+import { FaultError, type RpcFault, type Undo } from "@leaderlab/cluster-faults";
+import { isFromForeignSite } from "@leaderlab/cluster-faults/links";
 import type { Etcd } from "@leaderlab/etcd-core";
 import {
   type ClientUrlMapper,

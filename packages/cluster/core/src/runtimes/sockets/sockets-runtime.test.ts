@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { createScaledClock, createSeededRandom, createVirtualClock } from "@leaderlab/clock";
-import { LinkRegistry } from "@leaderlab/cluster-faults";
+import { LinkRegistry } from "@leaderlab/cluster-faults/links";
 import { posixOnly } from "@leaderlab/files/testing";
 import type { CallableNode } from "@leaderlab/lnd-sim";
 import { createRecordingTimeControl } from "../../cluster/recorded-time-control.ts";

@@ -1,5 +1,5 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import { Link, type LinkRegistry, type Relay } from "@leaderlab/cluster-faults";
+import { Link, type LinkRegistry, type Relay } from "@leaderlab/cluster-faults/links";
 import { createEtcd3Client } from "@leaderlab/election-client/etcd3";
 import { parseAddress, type SocketAddress, startLeaderProxy } from "@leaderlab/leader-proxy";
 import { channelOptionsFor, createRpcClient } from "@leaderlab/rpc/client";

@@ -1,4 +1,4 @@
-import { isFromForeignSite } from "@leaderlab/cluster-faults";
+import { isFromForeignSite } from "@leaderlab/cluster-faults/links";
 import type { RequestHandler } from "express";
 
 /** Rejects cross-site browser requests. `host` is the address that the server listens on. */

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { createNodePool, type HttpRequest, type SimulatedNode } from "@leaderlab/check-held-nodes";
 import type { HeldState } from "@leaderlab/check-model";
 import { type NetworkAction, runNetworkProbe } from "./network-probe.ts";
+import { createNodePool } from "./node-pool.ts";
+import type { HttpRequest, SimulatedNode } from "./simulated-node.ts";
 
 const nodes = createNodePool();
 after(() => nodes.stop());

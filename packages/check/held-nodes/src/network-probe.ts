@@ -1,5 +1,5 @@
-import type { NodePool, SimulatedNode } from "@leaderlab/check-held-nodes";
 import { getUrlPort, type HeldState, heldStates, type ProbeAction } from "@leaderlab/check-model";
+import type { NodePool, SimulatedNode } from "./simulated-node.ts";
 
 /** A probe that the kubelet performs itself: httpGet, tcpSocket or grpc. */
 export type NetworkAction = Exclude<ProbeAction, { kind: "exec" }>;
