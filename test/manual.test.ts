@@ -47,7 +47,7 @@ test("links between the repository's folders lead to the site's pages", () => {
 test("a link to a file that the site lacks fails the build", () => {
   assert.throws(
     () => render({ "docs/a.md": "[raft](../packages/etcd/raft)" }),
-    /docs\/a\.md: \.\.\/packages\/raft/,
+    /docs\/a\.md: \.\.\/packages\/etcd\/raft/,
   );
 });
 

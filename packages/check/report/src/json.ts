@@ -5,7 +5,7 @@ import type { ReportFormat } from "./report-format.ts";
 import { listSilenced } from "./silenced.ts";
 
 /** Incremented when a field is removed or changes its meaning, but not when one is added. */
-export const jsonSchemaVersion = 1;
+const jsonSchemaVersion = 1;
 
 /** Maps outcomes to the `status` values that all leaderlab commands share. */
 const statuses = { holds: "pass", broken: "fail", "could-not-run": "inconclusive" } as const;
@@ -16,7 +16,6 @@ export const formatJson: ReportFormat = (reports, { version }) => {
   const document = {
     version: jsonSchemaVersion,
     status: statuses[outcome],
-    schemaVersion: jsonSchemaVersion,
     tool: { name: "leaderlab", version },
     outcome,
     exitCode: exitCodes[outcome],

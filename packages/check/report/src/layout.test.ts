@@ -4,25 +4,14 @@ import { ruleTable } from "@leaderlab/check-lint";
 import { onLine } from "@leaderlab/check-lint/testing";
 import {
   type CheckReport,
-  combineRuns,
   type Finding,
-  formatAction,
-  formatExitCodes,
   kubernetesTimings,
-  type ProbeRun,
   type ScenarioVerdict,
 } from "@leaderlab/check-model";
-import { assertRows } from "@leaderlab/check-model/testing";
-import { visibleText } from "@leaderlab/text";
-import { conclusionOf, overallOutcome } from "./conclusion.ts";
 import { formatReports, type ReportFormatName } from "./format-reports.ts";
 import { casesOf } from "./report-case.ts";
-import { shortText } from "./short-text.ts";
+import { finding, late, passed, placeless, reportOf } from "./testing/report-parts.ts";
 
-const reportOf = (parts: Partial<CheckReport>): CheckReport => ({
-  ...{ target: "a.yaml", contract: "serving", probes: [], findings: [], notices: [] },
-  ...{ tables: [], scenarios: [], problems: [], ...parts },
-});
 const sourceOf = () => "a\tb \x1b c\n";
 const written = (format: ReportFormatName, ...parts: readonly Partial<CheckReport>[]) =>
   formatReports(parts.map(reportOf), format, { sourceOf });
@@ -31,28 +20,6 @@ const linesOf = (format: ReportFormatName, ...parts: readonly Partial<CheckRepor
     .split("\n")
     .filter((line) => line !== "");
 
-const placeless: Finding = {
-  rule: "PROBE001",
-  severity: "error",
-  message: "M",
-  subject: "S",
-  advice: "A",
-};
-const finding: Finding = { ...placeless, position: onLine(1, 5, 8) };
-const passed: ProbeRun = {
-  variant: "",
-  outcome: "success",
-  exitCode: 0,
-  durationMs: 2,
-  output: "",
-};
-const late: ProbeRun = {
-  variant: "dash",
-  outcome: "timeout",
-  exitCode: null,
-  durationMs: 1500,
-  output: "O",
-};
 const tables: CheckReport["tables"] = [
   {
     ...{ probe: "P", role: "liveness" },
@@ -358,47 +325,4 @@ test("the page marks a finding's text, and shows what each run printed", () => {
     '<line class="grid" x1="390" x2="390" y1="0" y2="64"/><text class="tick" x="390" y="80">200 ms',
   ])
     assert.ok(chart.includes(part), part);
-});
-
-test("texts for people are cut, quoted and escaped where they need to be", async () => {
-  const warning = { ...finding, severity: "warning" } as const;
-  const edits = [{ position: onLine(1), text: "" }];
-  await assertRows(
-    (parts: Partial<CheckReport>) => conclusionOf(reportOf(parts)),
-    [
-      [{ isEmpty: true }, "Nothing to judge."],
-      [{ isEmpty: true, problems: ["x".repeat(10_001)] }, `Not judged: ${"x".repeat(9999)}…`],
-      [
-        { findings: [warning, warning] },
-        "No errors, but 2 warnings: no other rule is broken. Not checked: the real images, secrets, servers and network. To test a running cluster, use leaderlab drill.",
-      ],
-      [
-        { target: "-", findings: [{ ...finding, edits, position: onLine(1, 1, 1, "-") }] },
-        "Broken: PROBE001. Next: npx --no leaderlab explain PROBE001",
-      ],
-      [
-        { target: "b.yaml", findings: [{ ...finding, edits }] },
-        "Broken: PROBE001. Next: npx --no leaderlab explain PROBE001",
-      ],
-    ],
-  );
-  assert.deepEqual([overallOutcome([]), shortText("abc", 3)], ["could-not-run", "abc"]);
-  assert.equal(visibleText("\x01\u061c"), "\\x01\\u061c");
-  assert.deepEqual([[passed], [late], [passed, late]].map(combineRuns), ["yes", "no", "mixed"]);
-  assert.deepEqual(
-    [formatExitCodes([]), formatExitCodes([{ ...passed, exitCode: null }])],
-    ["–", "–"],
-  );
-  const services = ["", "a"].map((service) => formatAction({ kind: "grpc", port: 1, service }));
-  assert.deepEqual(services, ["grpc.health.v1 at port 1", "grpc.health.v1 at port 1, service a"]);
-});
-
-test("a suggested command has the whole path, with its control characters escaped", () => {
-  const folder = "my deployments/".repeat(20);
-  const target = `${folder}\x1b[2J.yaml`;
-  const findings = [{ ...finding, edits: [], position: onLine(1, 1, 1, target) }];
-  assert.equal(
-    conclusionOf(reportOf({ target, findings })),
-    `Broken: PROBE001. Next: npx --no leaderlab fix '${folder}\\x1b[2J.yaml'`,
-  );
 });

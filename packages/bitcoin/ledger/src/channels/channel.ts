@@ -33,8 +33,6 @@ export interface Htlc {
 /** A channel is `pending` until its funding confirms, and `closing` until its close is final. */
 export type ChannelStatus = "pending" | "open" | "closing" | "closed";
 
-/** The default commitment fee rate, in satoshis per 1000 weight units. */
-export const feePerKw: 500n = defaultCommitmentSatPerKw;
 /** Mirrors: lnd input.HTLCWeight, and BOLT 3 for the second-level transactions. */
 const weights = {
   htlc: 172n,
@@ -46,7 +44,7 @@ const weights = {
   keyHashSaving: 48n,
 } as const;
 /** The minimum number of confirmations for a close to be final. */
-export const finalAfter = 3;
+const finalAfter = 3;
 
 /** One side's view of a channel. */
 export interface ChannelView {
@@ -153,7 +151,7 @@ export class Channel {
 
   /** The commitment fee rate, in satoshis per 1000 weight units. */
   get feePerKw(): bigint {
-    return this.terms.feePerKw ?? feePerKw;
+    return this.terms.feePerKw ?? defaultCommitmentSatPerKw;
   }
 
   /** The satoshis in each anchor output, or 0 if there are none. */

@@ -91,12 +91,6 @@ export interface FailedHtlc {
   readonly isIntercepted?: boolean;
 }
 
-/** An `ArrivedHtlc` in which only the `HtlcKey` fields are required. */
-export type Arrived = HtlcKey & Partial<ArrivedHtlc>;
-
-/** A `FailedHtlc` in which only `direction` and `sourceIndex` are required. */
-export type Stopped = Pick<FailedHtlc, "direction" | "sourceIndex"> & Partial<FailedHtlc>;
-
 /** The state of an attempt. */
 export type HtlcProgress =
   | HeldForward

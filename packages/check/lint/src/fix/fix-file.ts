@@ -138,7 +138,7 @@ export async function proposeFixes(
 }
 
 /** Returns alternative ways to write each probe of a file. Rejects with a SourceError when it cannot be parsed. */
-export async function proposeRewrites(
+async function proposeRewrites(
   source: SourceText,
   settings: LintFileSettings,
 ): Promise<readonly Rewrite[]> {

@@ -14,7 +14,7 @@ import type { Command, ProgramCommands } from "./find-programs.ts";
 import { RealRunError } from "./real-run-error.ts";
 
 /** The kinds of event that cannot be seen from outside the programs. */
-export const unobservableKinds: readonly string[] = ["deposedWrite", "knobsTurned", "stoodStill"];
+const unobservableKinds: readonly string[] = ["deposedWrite", "knobsTurned", "stoodStill"];
 
 /** Each real node needs about 100 MB. */
 const maxNodes = 20;

@@ -9,6 +9,8 @@ import { runInNewContext } from "node:vm";
 import { getHostProcess } from "./host-process.ts";
 import { nodeTimers } from "./node-timers.ts";
 
+export { loadWithNodeTimers } from "./node-timers.ts";
+
 export const { setTimeout, setInterval, setImmediate } = nodeTimers;
 export const { clearTimeout, clearInterval, clearImmediate } = nodeTimers;
 
