@@ -31,19 +31,19 @@ const helpers = [
   },
   {
     home: "packages/shared/text/src/quote-for-shell.ts",
-    use: "quoteForShell from @leaderlab/options",
+    use: "quoteForShell from @leaderlab/text",
     sign: /'\\+''|'\\?"'\\?"'|(?:function|const) (?:shellQuote|quoteForShell)\b/,
   },
   {
     home: "packages/shared/text/src/pluralize.ts",
-    use: "pluralize from @leaderlab/options",
+    use: "pluralize from @leaderlab/text",
     sign: /(?:function|const) plural(?:ize)?\b|1 \? (?:"(\w*)" : "\1s"|"s" : "")/,
     // The ledger imports no other package.
     exempt: ["packages/bitcoin/ledger/"],
   },
   {
     home: "packages/shared/text/src/near-names.ts",
-    use: "nearest from @leaderlab/options",
+    use: "nearest from @leaderlab/text",
     sign: /(?:function|const) (?:editDistance|levenshtein\w*)\b/,
   },
   {
@@ -82,7 +82,7 @@ const plumbing = [
   },
   {
     what: "measures wide characters",
-    use: "displayWidth from @leaderlab/options",
+    use: "displayWidth from @leaderlab/text",
     sign: /Emoji_Presentation|\\uac00-/i,
   },
   {

@@ -1,14 +1,21 @@
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { allowedImports, importsOf, targetOf } from "./imports.ts";
-import { findWorkspace, listWorkspaces, root, typeScriptFiles } from "./source-files.ts";
+import {
+  findWorkspace,
+  listWorkspaces,
+  projectFiles,
+  root,
+  typeScriptFiles,
+} from "./source-files.ts";
 
 function readManifest(folder: string) {
   const {
     name,
     dependencies = {},
     devDependencies = {},
+    exports = {},
   } = JSON.parse(readFileSync(`${root}/${folder}/package.json`, "utf8"));
   const forSource = Object.keys(dependencies);
   // A dependency on `@types/x` also allows importing types from `x`.
@@ -16,7 +23,7 @@ function readManifest(folder: string) {
     dependency,
     dependency.replace(/^@types\//, ""),
   ]);
-  return { name: String(name), forSource, declared };
+  return { name: String(name), forSource, declared, entries: Object.entries<unknown>(exports) };
 }
 
 const manifests = new Map(listWorkspaces().map((folder) => [folder, readManifest(folder)]));
@@ -56,6 +63,28 @@ test("a workspace imports only what it declares", () => {
   assert.deepEqual(undeclared, []);
 });
 
+test("a package exports only what another workspace imports", () => {
+  const importers = new Map<string, string>();
+  for (const file of projectFiles().filter(({ path }) => /\.(tsx?|mjs)$/.test(path))) {
+    for (const { specifier } of importsOf(file))
+      importers.set(specifier, (importers.get(specifier) ?? "") + file.text);
+  }
+  const unused = packages.flatMap(({ folder, name, entries }) =>
+    entries.flatMap(([subpath, file]) => {
+      const specifier = name + subpath.slice(1);
+      const words = new Set(importers.get(specifier)?.match(/\w+/g));
+      if (words.size === 0) return [specifier];
+      const text =
+        typeof file === "string" ? readFileSync(`${root}/${folder}/${file}`, "utf8") : "";
+      return [...text.matchAll(/^export (?:type )?\{([^}]+)\} from/gm)]
+        .flatMap(([, list = ""]) => list.match(/\w+(?=,|\s*$)/g) ?? [])
+        .filter((exported) => !words.has(exported))
+        .map((exported) => `${specifier}: ${exported}`);
+    }),
+  );
+  assert.deepEqual(unused, []);
+});
+
 test("a group depends on exactly the groups that it may import", () => {
   const groups = new Map(packages.map(({ name, group }) => [name, group]));
   for (const group of new Set(groups.values())) {
@@ -74,4 +103,23 @@ test("the pure state machines import nothing from Node, and take no clock", () =
     .flatMap(importsOf)
     .filter(({ specifier }) => /^node:|^@leaderlab\/(?!golang$)/.test(specifier));
   assert.deepEqual(impure, []);
+});
+
+test("ARCHITECTURE.md names each group with what it may import", () => {
+  const text = readFileSync(`${root}/ARCHITECTURE.md`, "utf8");
+  const rows = [...text.matchAll(/^\| \[`(\w+)`\]\(packages\/\w+\) \|[^|]*\| ([^|]*) \|$/gm)];
+  const stated = rows.map(([, group, names = ""]) => [
+    group,
+    names === "–" ? [] : names.split(", "),
+  ]);
+  assert.deepEqual(Object.fromEntries(stated), allowedImports);
+});
+
+test("every package has a README", () => {
+  assert.deepEqual(
+    packages
+      .map(({ folder }) => folder)
+      .filter((folder) => !existsSync(`${root}/${folder}/README.md`)),
+    [],
+  );
 });
