@@ -111,6 +111,50 @@ for (const item of [
   });
 }
 
+const service = (lines: string) =>
+  `services:\n  lnd:\n    image: lightninglabs/lnd:v0.21.0-beta\n${lines}`;
+/** Projects whose file `part` has neither a name nor a content that shows what reads it. */
+const unrecognisable: Record<string, readonly [target: string, text: string, part: string]> = {
+  "lnd.conf": ["compose.yaml", service("    volumes: [./part:/root/.lnd/lnd.conf]\n"), "alias=a\n"],
+  script: [
+    "compose.yaml",
+    service("    volumes: [./part:/ready]\n    healthcheck: {test: [CMD, sh, /ready]}\n"),
+    "timeout 4 lncli state | grep -q SERVER_ACTIVE\n",
+  ],
+  include: [
+    "nginx.conf",
+    `events {}\nstream {\n  include part;\n${proxies["upstream.conf"]}  server { proxy_pass lnd; }\n}\n`,
+    "tcp_nodelay on;\n",
+  ],
+  EnvironmentFile: [
+    "lnd.service",
+    "[Service]\nEnvironmentFile=/etc/default/part\nExecStart=/usr/bin/lnd $FLAGS\n",
+    "FLAGS=--alias=a\n",
+  ],
+};
+
+for (const [role, [target, text, part]] of Object.entries(unrecognisable)) {
+  test(`check names the encoding of any file that is used as ${role}, and does not pass`, async () => {
+    for (const encode of unicodeEncodings) {
+      const { code, output } = await run(`check --lint-only ${target}`, {
+        [target]: text,
+        part: encode(part),
+      });
+      assert.match(output, /byte order mark/);
+      assert.doesNotMatch(output, /✓/);
+      assert.notEqual(code, 0);
+    }
+  });
+}
+
+test("check refuses a named script in UTF-16, although it has no shebang", async () => {
+  const { code, output } = await run("check --lint-only ready", {
+    ready: inUtf16("lncli state\n"),
+  });
+  assert.match(output, /ready is UTF-16/);
+  assert.equal(code, 2);
+});
+
 test("check refuses a .env in UTF-16, as Compose does", async () => {
   const { output } = await check([".env", "compose.yaml"], inUtf16);
   assert.match(output, /\.env is UTF-16.*save it as UTF-8/);

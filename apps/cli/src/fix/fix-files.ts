@@ -113,7 +113,7 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
   if (isBlank(source.text)) return reportError(describeEmptyInput(file));
   if (source.bom?.startsWith("utf-16"))
     return reportError(`${file} is UTF-16: save it as UTF-8 first`);
-  const encodingProblem = explainEncoding(source, options.settings);
+  const encodingProblem = explainEncoding(source, options.settings.kind);
   if (encodingProblem !== undefined) return reportError(encodingProblem);
   const settings = withSiblings(options, file);
   let fixed: FixedFile;

@@ -1,51 +1,63 @@
-import { type SourceText, tryParse } from "@leaderlab/check-model";
+import { decodeSource, SourceError, type SourceText, tryParse } from "@leaderlab/check-model";
 import { detectFileKind, readsYaml } from "./file-kinds.ts";
 import { hasShellShebang } from "./scripts/script-kind.ts";
 
-/** The programs that read a byte order mark as part of the first word, by the kind of their files. */
-const programsWithoutBom: { readonly [kind: string]: string } = {
-  "lnd.conf": "lnd",
-  script: "a shell",
-  nginx: "nginx",
-  haproxy: "HAProxy",
-  ".conf": "its program",
-};
+type ReadFile = (path: string) => string | undefined;
 
-export interface EncodingOptions {
-  /** The name of the file's kind. Default: it is detected. */
-  readonly kind?: string | undefined;
-  /** Whether another file mounts or includes it. It may then be a fragment, whose kind cannot be detected. */
-  readonly isReferenced?: boolean;
-}
+/** The kinds of file whose programs skip the byte order mark of UTF-8, apart from those that are YAML. */
+const kindsThatSkipBom = new Set(["caddy", "dockerfile", "systemd"]);
 
-/** Returns what is wrong and what to do, if the program that reads a file cannot read its encoding. */
-export function explainEncoding(
-  source: SourceText,
-  options: EncodingOptions = {},
-): string | undefined {
-  const { file, bom } = source;
-  const kind = bom === undefined ? undefined : findUtf8OnlyKind(source, options);
-  if (kind === undefined) return undefined;
-  if (bom !== "utf-8")
-    return `${file} is UTF-16, which no program reads as a ${kind} file: save it as UTF-8 without a byte order mark`;
-  const program = programsWithoutBom[kind];
-  if (program === undefined) return undefined;
-  return `${file} starts with a byte order mark, which ${program} reads as part of the first word: save it as UTF-8 without one`;
-}
+const describeUtf16 = (file: string) =>
+  `${file} is UTF-16, which its program cannot read: save it as UTF-8 without a byte order mark`;
+const describeBom = (file: string) =>
+  `${file} starts with a byte order mark, which its program may read as part of the first word: save it as UTF-8 without one`;
 
-/** Returns the file's kind or extension. Returns undefined for YAML, and if its reader is unknown. */
-function findUtf8OnlyKind(source: SourceText, options: EncodingOptions): string | undefined {
-  const { file, text } = source;
-  const kind = tryParse(() => detectFileKind(source, options.kind));
-  if (kind === undefined) {
-    const extensions = options.isReferenced === true ? [".env", ".conf"] : [".env"];
-    return extensions.find((extension) => file.endsWith(extension));
-  }
-  // Any text that mentions lncli is detected as a script, but PowerShell's may have a byte order mark.
+/**
+ * Returns what is wrong and what to do, if the program that reads a file cannot read its encoding.
+ * `kindName` defaults to the detected kind.
+ */
+export function explainEncoding(source: SourceText, kindName?: string): string | undefined {
+  const { file, text, bom, isInFolder } = source;
+  if (bom === undefined) return undefined;
+  const kind = tryParse(() => detectFileKind(source, kindName));
+  if (kind === undefined)
+    return isEnvFile(file) && bom !== "utf-8" ? describeUtf16(file) : undefined;
+  // Any text in a folder that mentions lncli is detected as a script, but it may be PowerShell's.
   const isGuessedScript =
+    isInFolder &&
     kind.name === "script" &&
-    options.kind === undefined &&
     !hasShellShebang(text) &&
     !/\.(?:ba|da|a)?sh$/.test(file);
-  return readsYaml(kind) || isGuessedScript ? undefined : kind.name;
+  if (readsYaml(kind) || isGuessedScript) return undefined;
+  if (bom !== "utf-8") return describeUtf16(file);
+  return kindsThatSkipBom.has(kind.name) ? undefined : describeBom(file);
 }
+
+/** Returns what to do about a file that another one refers to, if it is UTF-16 and not YAML. */
+export function explainReferencedUtf16({ file, bom }: SourceText): string | undefined {
+  return bom?.startsWith("utf-16") && !isYaml(file) ? describeUtf16(file) : undefined;
+}
+
+/**
+ * Wraps the reader of the files that a file of this kind refers to. Such a file may be a fragment
+ * under any name, so a byte order mark is a SourceError unless its program is known to skip it.
+ */
+export function refuseUnskippedBoms(readFile: ReadFile, kindName: string): ReadFile {
+  return (path) => {
+    const text = readFile(path);
+    if (text === undefined) return undefined;
+    const source = decodeSource(path, text);
+    if (source.bom === undefined) return text;
+    const kind = tryParse(() => detectFileKind(source));
+    const isSkipped =
+      isYaml(path) ||
+      kindName === "caddy" ||
+      (kindName === "compose" && isEnvFile(path)) ||
+      kindsThatSkipBom.has(kind?.name ?? "");
+    if (!isSkipped) throw new SourceError(describeBom(path));
+    return source.text;
+  };
+}
+
+const isYaml = (file: string) => /\.ya?ml$/.test(file);
+const isEnvFile = (file: string) => /\.env(\.[\w-]+)?$/.test(file);

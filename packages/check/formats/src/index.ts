@@ -4,7 +4,11 @@ export { explainUnsupportedFile } from "./common/kind-by-name.ts";
 export { mainNames, overrideNames } from "./compose/project-files.ts";
 export { composeKind, readCompose } from "./compose/read-compose.ts";
 export { readDockerfile } from "./dockerfile/read-dockerfile.ts";
-export { explainEncoding } from "./explain-encoding.ts";
+export {
+  explainEncoding,
+  explainReferencedUtf16,
+  refuseUnskippedBoms,
+} from "./explain-encoding.ts";
 export { detectFileKind, fileKinds, readsYaml, unknownKindMessage } from "./file-kinds.ts";
 export { type GeneratorName, generatorNames, generators } from "./generators.ts";
 export { keepalivedKind } from "./keepalived/read-keepalived.ts";

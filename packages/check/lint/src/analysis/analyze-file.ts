@@ -1,10 +1,17 @@
-import { detectFileKind, readsYaml } from "@leaderlab/check-formats";
+import {
+  detectFileKind,
+  explainEncoding,
+  readsYaml,
+  refuseUnskippedBoms,
+} from "@leaderlab/check-formats";
 import {
   assertSizeLimit,
+  decodeSource,
   type Finding,
   isSamePosition,
   maxPlainChars,
   type Notice,
+  SourceError,
   type SourceText,
 } from "@leaderlab/check-model";
 import { proxyFormats } from "@leaderlab/check-proxies";
@@ -28,10 +35,19 @@ export async function analyzeFile(
 ): Promise<AnalyzedFile> {
   const kind = detectFileKind(source, settings.kind);
   if (!readsYaml(kind)) assertSizeLimit(source, maxPlainChars);
+  const encodingProblem = explainEncoding(
+    { ...source, ...decodeSource(source.file, source.text) },
+    kind.name,
+  );
+  if (encodingProblem !== undefined) throw new SourceError(encodingProblem);
+  const readFile = settings.readFile && refuseUnskippedBoms(settings.readFile, kind.name);
   const hasRole =
     settings.role !== undefined &&
     (kind.name === "script" || (readsYaml(kind) && embedsScript(source)));
-  const outer = await analyzeDeployment(kind.read(source, settings), settings);
+  const outer = await analyzeDeployment(
+    kind.read(source, { ...settings, ...(readFile && { readFile }) }),
+    settings,
+  );
   const ownNotices = [...outer.notices, ...listHealthFlags(source)];
   const analyzed = { kind: kind.name, ...outer, notices: ownNotices, ...(hasRole && { hasRole }) };
   const ownProxies = listReadProxies(source, kind.name, outer.facts);

@@ -2,8 +2,12 @@ import { getBOMEncoding, legacyHookDecode } from "@exodus/bytes/encoding-lite.js
 import { SourceError } from "./source-error.ts";
 import type { SourceText } from "./source-text.ts";
 
-/** Decodes a file as UTF-8, or as UTF-16 if its byte order mark says so. */
-export function decodeSource(file: string, bytes: Uint8Array): SourceText {
+/**
+ * Decodes a file as UTF-8, or as UTF-16 if its byte order mark says so. Text is accepted too, because
+ * Node keeps the mark when it reads a file as UTF-8.
+ */
+export function decodeSource(file: string, content: Uint8Array | string): SourceText {
+  const bytes = typeof content === "string" ? new TextEncoder().encode(content) : content;
   const bom = getBOMEncoding(bytes);
   return { file, text: legacyHookDecode(bytes), ...(bom !== null && { bom }) };
 }

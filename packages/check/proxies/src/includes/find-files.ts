@@ -62,5 +62,6 @@ const globOptions = {
 function matchNames(glob: string, names: readonly string[]): readonly string[] {
   // picomatch has no option that keeps these characters from being a regular expression's.
   const isMatch = picomatch(glob.replace(/[()|+"]/g, "\\$&"), globOptions);
-  return names.filter((name) => isMatch(name));
+  // In glob(3), not even a bracket expression matches a leading dot.
+  return names.filter((name) => isMatch(name) && (glob.startsWith(".") || !name.startsWith(".")));
 }

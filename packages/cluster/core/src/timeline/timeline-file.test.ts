@@ -38,8 +38,8 @@ test("what is wrong with a timeline file is reported with its position", () => {
   }
 });
 
-test("a file that was saved by an editor is read: with CRLF and empty lines", () => {
-  const saved = `${written().replaceAll("\n", "\r\n")}\r\n`;
+test("a file that was saved by an editor is read: with a byte order mark, CRLF and empty lines", () => {
+  const saved = `\ufeff${written().replaceAll("\n", "\r\n")}\r\n`;
   assert.deepEqual(parseTimeline(saved, "run.jsonl"), parseTimeline(written(), "run.jsonl"));
 });
 

@@ -108,7 +108,7 @@ function readFirstLine(lines: Iterator<string>, name: string): Record<string, un
         `${name}:1:1: the file is empty. Record a timeline with the --timeline flag of sim, up or scenario run.`,
       );
     }
-    if (line.trim() !== "") return isFirst ? parseLine(line, 1, name) : {};
+    if (line.trim() !== "") return isFirst ? parseLine(line.trim(), 1, name) : {};
   }
 }
 

@@ -64,7 +64,7 @@ export async function loadPaths(
         });
         if (source === undefined || (isSql && !mayConcernFence(source.text))) continue;
         const depth = relative(path, file).split("/").length - 1;
-        const encodingProblem = explainEncoding(source, options);
+        const encodingProblem = explainEncoding({ ...source, isInFolder: isFolder }, options.kind);
         if (isBlank(source.text)) {
           if (isFolder) blank.push(file);
           // An empty file that was passed by name is usually the output of a failed command.

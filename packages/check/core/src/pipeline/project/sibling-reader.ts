@@ -1,10 +1,9 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
-import { explainEncoding } from "@leaderlab/check-formats";
+import { explainReferencedUtf16 } from "@leaderlab/check-formats";
 import {
   decodeSource,
   maxSourceBytes,
-  mayConcernLnd,
-  mentionsLnd,
+  restoreBom,
   SourceError,
   type SourceText,
 } from "@leaderlab/check-model";
@@ -16,8 +15,8 @@ export interface SiblingPolicy {
   /** The folders that are being checked. Default: the file's own folder. */
   readonly folders?: readonly string[] | undefined;
   /**
-   * Called for a link that leaves `folders`, whose file then counts as missing, and for a file in an
-   * encoding that its program cannot read. Default: throws a SourceError.
+   * Called for a link that leaves `folders`, and for a file in an encoding that its program cannot
+   * read. The file then counts as missing. Default: throws a SourceError.
    */
   onRefused?(message: string): void;
 }
@@ -25,7 +24,8 @@ export interface SiblingPolicy {
 /**
  * Returns a function that reads other files of a project by their path relative to `file`, such as
  * `.env`, a compose override file or a mounted lnd.conf. The function returns undefined for a path
- * that is missing, too large or not a regular file.
+ * that is missing, too large or not a regular file. It keeps a byte order mark, as the file's
+ * program would.
  */
 export function createSiblingReader(
   file: string,
@@ -35,10 +35,10 @@ export function createSiblingReader(
     const sibling = isAbsolute(path) ? undefined : locateSibling(file, path, policy);
     const source = sibling === undefined ? undefined : readLocalFile(sibling);
     if (source === undefined) return undefined;
-    const encodingProblem = explainEncoding(source, { isReferenced: true });
-    if (encodingProblem !== undefined && mayAffectLnd(path, source))
-      refuse(encodingProblem, policy);
-    return source.text;
+    const encodingProblem = explainReferencedUtf16(source);
+    if (encodingProblem === undefined) return restoreBom(source, source.text);
+    refuse(encodingProblem, policy);
+    return undefined;
   };
 }
 
@@ -67,11 +67,6 @@ function locateSibling(file: string, path: string, policy: SiblingPolicy) {
   if (linkError === undefined) return sibling;
   refuse(linkError, policy);
   return undefined;
-}
-
-/** A project's other services and its mounted folders also have files that do not matter here. */
-function mayAffectLnd(path: string, source: SourceText): boolean {
-  return path === ".env" || mayConcernLnd(source) || mentionsLnd(`${path} ${source.text}`);
 }
 
 function refuse(message: string, { onRefused }: SiblingPolicy): void {
