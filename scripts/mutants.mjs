@@ -6,13 +6,13 @@
 // temporary folder of their own, since a mutant can make clean-up code delete too much.
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { parseArgs } from "node:util";
 import { root } from "./install.mjs";
 import { findCoveredMutants } from "./mutants/covered-mutants.mjs";
 import { sampleMutants } from "./mutants/sample-mutants.mjs";
 import { compile, compileTests } from "./tests/compile-tests.mjs";
-import { filesIn, testFiles } from "./tests/find-files.mjs";
+import { filesIn, selectDisplacedTests, testFiles } from "./tests/find-files.mjs";
 import { describeFailures, hasFailed } from "./tests/print-run.mjs";
 import { createEmptyRun, runFile } from "./tests/run-file.mjs";
 
@@ -121,7 +121,9 @@ function readCommandLine() {
     values.tests ?? paths.map((path) => (path.endsWith(".ts") ? dirname(path) : path));
   const missing = [...paths, ...testPaths].find((path) => !existsSync(path));
   if (missing !== undefined) exitWithUsage(`${missing} does not exist`);
-  const tests = [...new Set(testPaths.flatMap(testFiles))];
+  const allTests = values.tests ? [] : testFiles(join(root, "packages"));
+  const displaced = paths.flatMap((path) => selectDisplacedTests(relative(root, path), allTests));
+  const tests = [...new Set([...testPaths.flatMap(testFiles), ...displaced])];
   if (tests.length === 0) exitWithUsage(`no tests in ${testPaths.join(", ")}; pass --tests`);
   /**
    * @param {"seed" | "count" | "minutes"} name

@@ -72,3 +72,16 @@ export function isRandomized(file) {
   const seedImport = /^(import .*|\}) from "(fast-check|@leaderlab\/clock\/testing)";$/m;
   return seedImport.test(readFileSync(join(root, file), "utf8"));
 }
+
+/**
+ * Selects the tests of a path's package that need a higher package, and so are in that one's
+ * `src/tests/NAME`.
+ * @param {string} path Relative to the root.
+ * @param {string[]} tests
+ */
+export function selectDisplacedTests(path, tests) {
+  const [, group, name] = path.split("/");
+  return tests.filter(
+    (test) => test.startsWith(`packages/${group}/`) && test.includes(`/src/tests/${name}/`),
+  );
+}

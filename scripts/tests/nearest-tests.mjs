@@ -3,7 +3,7 @@
 import { mkdirSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import { root } from "../install.mjs";
-import { filesIn, isSlow } from "./find-files.mjs";
+import { filesIn, isSlow, selectDisplacedTests } from "./find-files.mjs";
 
 /** A source file counts as edited if it is newer than this file. */
 const stampFile = join(root, ".cache", "nearest-tests.stamp");
@@ -45,7 +45,10 @@ export function selectNearestTests(edited, files) {
   };
   const nearest = edited.slice(0, maxFiles).flatMap((file) => {
     const ownTest = file.replace(/(\.test)?\.tsx?$/, ".test.ts");
-    return tests.includes(ownTest) ? [ownTest] : findClosest(posix.dirname(file));
+    if (tests.includes(ownTest)) return [ownTest];
+    const elsewhere = selectDisplacedTests(file, tests);
+    const sameName = elsewhere.filter((test) => posix.basename(test) === posix.basename(ownTest));
+    return sameName.length > 0 ? sameName : [...findClosest(posix.dirname(file)), ...elsewhere];
   });
   return [...new Set(nearest)].slice(0, maxFiles);
 }

@@ -28,7 +28,7 @@ export function importsInFolderCycles(files: readonly SourceFile[]): string[] {
     .map(({ path, target }) => `${path} imports ${target}`);
 }
 
-/** Maps `packages/shared/rpc/src/grpc/http2/frame.ts` to `packages/shared/rpc/src/grpc`. */
+/** Maps `packages/lab/core/src/api/routes/api.ts` to `packages/lab/core/src/api`. */
 function topFolder(path: string): string {
   return /^.*?\/(src|web)(\/[^/]+(?=\/))?/.exec(path)?.[0] ?? path;
 }

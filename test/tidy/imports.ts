@@ -44,6 +44,8 @@ export const allowedImports: { readonly [group: string]: readonly string[] } = {
 export const npmHomes: { readonly [name: string]: RegExp } = {
   "@grpc/proto-loader": /^packages\/shared\/proto\//,
   "@grpc/grpc-js": /^packages\/shared\/rpc\/|\/channel-factories\.ts$/,
+  "@scure/btc-signer": /^packages\/bitcoin\/ledger\/|^test\//,
+  // rpc also declares this package's peers, because Yarn builds a git dependency without installing peers.
   "@peculiar/x509": /\/rpc\/src\/certificate\.ts$/,
   ws: /\/(web-socket-gateway|app-client)\.ts$|\.test\.ts$|^test\//,
   yaml: /\/(read-yaml|read-document|worst-run-file|yaml-document|judge-probe|scenario-schema\.test)\.ts$|^test\//,

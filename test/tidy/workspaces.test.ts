@@ -96,6 +96,35 @@ test("a group depends on exactly the groups that it may import", () => {
   }
 });
 
+test("no package depends on itself, even through others or for its tests", () => {
+  const dependencies = new Map(packages.map(({ name, declared }) => [name, declared]));
+  const cyclic = packages.filter(({ name, declared }) => {
+    const reached = new Set(declared);
+    for (const other of reached)
+      for (const next of dependencies.get(other) ?? []) reached.add(next);
+    return reached.has(name);
+  });
+  assert.deepEqual(
+    cyclic.map(({ name }) => name),
+    [],
+  );
+});
+
+test("each package of check imports only those above it in its README", () => {
+  const text = readFileSync(`${root}/packages/check/README.md`, "utf8");
+  const order = [...text.matchAll(/^\| \[`([\w-]+)`\]/gm)].map(
+    ([, leaf]) => `@leaderlab/check-${leaf}`,
+  );
+  for (const { name, declared } of packages.filter(({ group }) => group === "check")) {
+    assert.ok(order.includes(name), `${name} is not listed`);
+    assert.deepEqual(
+      declared.filter((other) => order.indexOf(other) > order.indexOf(name)),
+      [],
+      name,
+    );
+  }
+});
+
 test("the pure state machines import nothing from Node, and take no clock", () => {
   const impure = typeScriptFiles()
     .filter(({ path }) => /^packages\/(etcd\/(core|raft)|bitcoin\/ledger)\//.test(path))

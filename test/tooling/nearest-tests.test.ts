@@ -28,3 +28,11 @@ test("a large edit does not delay the first verdict", () => {
   const many = Array.from({ length: 50 }, (_, index) => `packages/group/a/src/${index}.test.ts`);
   assert.deepEqual(selectNearestTests(["packages/group/a/src/index.ts"], many), many.slice(0, 8));
 });
+
+test("a test that needs a higher package is found in that package", () => {
+  const own = "packages/group/top/src/tests/b/parse.test.ts";
+  const other = "packages/group/top/src/tests/b/other.test.ts";
+  const all = [...files, own, other];
+  assert.deepEqual(selectNearestTests(["packages/group/b/src/parse.ts"], all), [own]);
+  assert.deepEqual(selectNearestTests(["packages/group/b/src/print.ts"], all), [own, other]);
+});

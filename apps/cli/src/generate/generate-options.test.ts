@@ -89,20 +89,17 @@ test("an invalid request is refused with the valid values", () => {
 test("the peer ports can be chosen, and every target says what to announce", () => {
   const flags = ["--node=a=127.0.0.1:1:2:3", "--node=b=127.0.0.1:4:5:6", "--listen=7:8:9"];
   const unrouted = /externalip=<public address of a>:3\n.*of b>:6\n/;
-  const expected = {
+  const routed: Partial<Record<string, RegExp>> = {
     haproxy: /externalip=<[^>]+>:9\n.*bind :9\n.*server b 127.0.0.1:6 track lnd_grpc\/b/s,
     envoy:
       /externalip=<[^>]+>:9\n.*port_value: 9 .*port_value: 6 }\s+health_check_config: { port_value: 5 /s,
     kubernetes:
       /port: 3, targetPort: peer.*--listen=:3\n.*externalip=<[^>]+>:3\n.*peer, containerPort: 3 /s,
-    nginx: unrouted,
-    caddy: unrouted,
-    traefik: unrouted,
   };
   for (const target of generatorNames) {
     const { text, warnings } = generate(target, ...flags);
-    assert.match(text, expected[target]);
-    assert.equal(/peer port in --listen/.test(warnings.join()), expected[target] === unrouted);
+    assert.match(text, routed[target] ?? unrouted);
+    assert.equal(/peer port in --listen/.test(warnings.join()), !(target in routed));
   }
 });
 

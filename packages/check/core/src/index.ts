@@ -1,5 +1,5 @@
 /**
- * Everything that `leaderlab/contract` exports: checks, contracts, rules and report formats.
+ * Checks of files, folders, commands and URLs, and the same as contracts for a test runner.
  *
  * @example
  * const probe = { command: "timeout 1 lncli state | grep -q SERVER_ACTIVE" };

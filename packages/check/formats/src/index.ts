@@ -1,6 +1,7 @@
 export { interpolate, listAssignedVariables, readEnvFile } from "./common/compose-variables.ts";
 export { type EmbeddedFile, embeddedFiles, maxEmbeddedFiles } from "./common/embedded-files.ts";
 export { explainUnsupportedFile } from "./common/kind-by-name.ts";
+export { deploysLnd, mayConcernLnd, mentionsElection } from "./common/relevance.ts";
 export { mainNames, overrideNames } from "./compose/project-files.ts";
 export { composeKind, readCompose } from "./compose/read-compose.ts";
 export { readDockerfile } from "./dockerfile/read-dockerfile.ts";

@@ -230,7 +230,6 @@ export { isBlank } from "./files/is-blank.ts";
 export { JoinedText } from "./files/joined-text.ts";
 export { mentionsLnd } from "./files/mentions-lnd.ts";
 export { readToml } from "./files/read-toml.ts";
-export { deploysLnd, mayConcernLnd, mentionsElection } from "./files/relevance.ts";
 export { type Replacement, replaceRanges } from "./files/replace-ranges.ts";
 export {
   ScriptText,

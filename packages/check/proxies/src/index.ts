@@ -40,6 +40,7 @@ export { readNginx } from "./nginx/read-nginx.ts";
 export { nginxEngine } from "./nginx/run-nginx.ts";
 export {
   allProxyFormats,
+  hasProxyFileName,
   type ProxyEngineName,
   proxyEngines,
   proxyFormats,

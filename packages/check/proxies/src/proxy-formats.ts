@@ -23,6 +23,11 @@ export type ProxyEngineName = {
 
 export const allProxyFormats: readonly ProxyFormat[] = Object.values(proxyFormats);
 
+/** Returns whether a file's name belongs to one of the proxies, whatever its content. */
+export function hasProxyFileName(file: string): boolean {
+  return allProxyFormats.some(({ fileNames }) => fileNames?.test(file));
+}
+
 /** The proxies that leaderlab can run, by name. */
 export const proxyEngines = Object.fromEntries(
   allProxyFormats.flatMap(({ name, engine }) => (engine === undefined ? [] : [[name, engine]])),

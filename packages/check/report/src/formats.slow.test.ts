@@ -57,7 +57,7 @@ test("the table shows the place, the line with carets, what was expected, and wh
 test("JSON has the whole report, its outcome and its cases", () => {
   const whole = JSON.parse(formatReports(both, "json", { version: "1.2.3" }));
   assert.deepEqual(
-    [whole.version, whole.tool, whole.outcome, whole.exitCode],
+    [whole.schemaVersion, whole.tool, whole.outcome, whole.exitCode],
     [1, { name: "leaderlab", version: "1.2.3" }, "broken", 1],
   );
   const { outcome, conclusion, cases, ...report } = whole.reports[0];

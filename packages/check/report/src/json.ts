@@ -16,6 +16,7 @@ export const formatJson: ReportFormat = (reports, { version }) => {
   const document = {
     version: jsonSchemaVersion,
     status: statuses[outcome],
+    schemaVersion: jsonSchemaVersion,
     tool: { name: "leaderlab", version },
     outcome,
     exitCode: exitCodes[outcome],

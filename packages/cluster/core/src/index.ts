@@ -1,5 +1,5 @@
 /**
- * A cluster on real sockets, with everything that the browser-safe entry points export.
+ * Clusters on real sockets or in memory. A browser imports `memory.ts` instead.
  * @module
  */
 

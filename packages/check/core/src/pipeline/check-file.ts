@@ -1,4 +1,4 @@
-import { detectFileKind } from "@leaderlab/check-formats";
+import { deploysLnd, detectFileKind, mayConcernLnd } from "@leaderlab/check-formats";
 import {
   type AnalyzedFile,
   analyzeFile,
@@ -20,11 +20,9 @@ import {
 } from "@leaderlab/check-lint";
 import {
   type CheckReport,
-  deploysLnd,
   formatPosition,
   isBlank,
   isSkipped,
-  mayConcernLnd,
   mentionsLnd,
   Redactor,
   SourceError,

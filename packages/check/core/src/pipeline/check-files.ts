@@ -1,13 +1,11 @@
 import { simulateJointDeployment } from "@leaderlab/check-facts";
-import { detectFileKind } from "@leaderlab/check-formats";
+import { detectFileKind, mayConcernLnd, mentionsElection } from "@leaderlab/check-formats";
 import { type CheckSettings, findIncludedSources, getContract } from "@leaderlab/check-lint";
 import {
   type CheckReport,
   type Deployment,
   type Finding,
   isSameFinding,
-  mayConcernLnd,
-  mentionsElection,
   outcomeOf,
   readFence,
   type SourceText,

@@ -1,5 +1,5 @@
 import { locateMountedFiles, locatePeerChecks } from "@leaderlab/check-facts";
-import { composeKind, detectFileKind } from "@leaderlab/check-formats";
+import { composeKind, detectFileKind, mayConcernLnd } from "@leaderlab/check-formats";
 import { resolveDeployment } from "@leaderlab/check-launch";
 import type { CheckSettings } from "@leaderlab/check-lint";
 import {
@@ -8,7 +8,6 @@ import {
   type ExpandedConfig,
   getFilePosition,
   type JointFacts,
-  mayConcernLnd,
   type Notice,
   noObjects,
   SourceError,

@@ -1,11 +1,10 @@
-import { detectFileKind } from "@leaderlab/check-formats";
+import { detectFileKind, mayConcernLnd } from "@leaderlab/check-formats";
 import { resolveDeployment } from "@leaderlab/check-launch";
 import {
   type DeclaredNode,
   findRestApi,
   hasLine,
   type LintSettings,
-  mayConcernLnd,
   type RestApi,
   type SourceText,
   tryParse,

@@ -73,11 +73,11 @@ export async function checkLoaded(
     (file) => createSiblingLister(file, getSiblingPolicy(file)),
   );
   for (const { message } of failures) fileByRefusal.delete(message);
-  const siblingFailures = [...fileByRefusal].map(([message, target]) => ({ target, message }));
-  const finished = silencer.apply(reports).map((report) => {
+  const traced = silencer.apply(reports).map((report) => {
     const inputs = sources.find(({ file }) => file === report.target)?.renderedFrom;
     return inputs === undefined ? report : traceValues(report, inputs, helm);
   });
+  const { finished, siblingFailures } = addRefusals(traced, fileByRefusal);
   const sql = sources.filter(isFenceSql);
   const results = finished.filter(({ target }) => !sql.some(({ file }) => file === target));
   // A deployment that could not be loaded may well use them.
@@ -99,6 +99,21 @@ export async function checkLoaded(
     })),
     ...referToCharts(results, new Set(named.map(({ file }) => file))),
   ];
+}
+
+/** Adds each refused file to the report of the file that refers to it, and returns those that have no such report. */
+function addRefusals(reports: readonly CheckReport[], fileByRefusal: ReadonlyMap<string, string>) {
+  const refusals = [...fileByRefusal].map(([message, target]) => ({ target, message }));
+  const judged = new Set(
+    reports.filter((report) => !isSkipped(report)).map(({ target }) => target),
+  );
+  return {
+    finished: reports.map((report) => {
+      const own = refusals.filter(({ target }) => target === report.target && judged.has(target));
+      return { ...report, problems: [...own.map(({ message }) => message), ...report.problems] };
+    }),
+    siblingFailures: refusals.filter(({ target }) => !judged.has(target)),
+  };
 }
 
 /**

@@ -1,5 +1,6 @@
 import { readdirSync, statSync } from "node:fs";
 import { anyOf } from "@leaderlab/check-model";
+import { hasProxyFileName } from "@leaderlab/check-proxies";
 import { goReadError } from "@leaderlab/golang";
 import { join } from "./host-path.ts";
 
@@ -10,7 +11,7 @@ const skippedNamePattern = /^(node_modules|vendor|\.(?!github$|circleci$|gitlab-
 const checkableNamePattern = anyOf(
   [
     /\.(ya?ml|json|toml|cfg|conf|sh|bash|dash|ash|service|sql)$/,
-    /(^|[.-])(docker|container|caddy)file([.-]|$)/,
+    /(^|[.-])(docker|container)file([.-]|$)/,
     // A file without an extension may be a script.
     /^[^.]+$/,
   ],
@@ -28,7 +29,12 @@ const inactiveNamePattern =
 
 function isCheckable(path: string, name: string): boolean {
   const isInSitesFolder = sitesFolderPattern.test(path) && !inactiveNamePattern.test(name);
-  return checkableNamePattern.test(name) || domainPattern.test(name) || isInSitesFolder;
+  return (
+    checkableNamePattern.test(name) ||
+    hasProxyFileName(name) ||
+    domainPattern.test(name) ||
+    isInSitesFolder
+  );
 }
 
 /** The files that one command-line path expands to. */

@@ -1,10 +1,9 @@
 import { readFile, stat } from "node:fs/promises";
-import { explainEncoding } from "@leaderlab/check-formats";
+import { explainEncoding, mayConcernLnd } from "@leaderlab/check-formats";
 import {
   isBlank,
   maxSourceBytes,
   mayConcernFence,
-  mayConcernLnd,
   type ProjectSource,
   SourceError,
   type SourceText,

@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
-import { deploysLnd, type SourceText } from "@leaderlab/check-model";
+import { deploysLnd } from "@leaderlab/check-formats";
+import type { SourceText } from "@leaderlab/check-model";
 import { expandPath } from "./expand-path.ts";
 import { basename, dirname, join, relative } from "./host-path.ts";
 import { explainUnsafeLinkBelow, findRoot, isInside } from "./outward-links.ts";

@@ -1,10 +1,14 @@
-import { mainNames, overrideNames, readCompose } from "@leaderlab/check-formats";
+import {
+  deploysLnd,
+  mainNames,
+  mayConcernLnd,
+  overrideNames,
+  readCompose,
+} from "@leaderlab/check-formats";
 import {
   cleanPath,
-  deploysLnd,
   entriesAt,
   itemsAt,
-  mayConcernLnd,
   mentionsLnd,
   nodeAt,
   type SourceText,

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
+import { deploysLnd } from "@leaderlab/check-formats";
 import {
-  deploysLnd,
   entriesAt,
   mentionsLnd,
   type SourceText,

@@ -1,12 +1,6 @@
-import { detectFileKind } from "@leaderlab/check-formats";
+import { deploysLnd, detectFileKind } from "@leaderlab/check-formats";
 import { resolveDeployment } from "@leaderlab/check-launch";
-import {
-  deploysLnd,
-  findLastEntry,
-  type Guard,
-  type ProbeTimings,
-  SourceError,
-} from "@leaderlab/check-model";
+import { findLastEntry, type Guard, type ProbeTimings, SourceError } from "@leaderlab/check-model";
 import { leaderSettingFlags } from "@leaderlab/lnd-node";
 import { loadPaths } from "./load-paths.ts";
 import { createSiblingLister, createSiblingReader } from "./sibling-reader.ts";

@@ -1,5 +1,5 @@
-import { hasLine } from "./has-line.ts";
-import type { SourceText } from "./source-text.ts";
+import { hasLine, type SourceText } from "@leaderlab/check-model";
+import { hasProxyFileName } from "@leaderlab/check-proxies";
 
 /** Matches anything that hints at lnd. It is deliberately broad, since other files are skipped. */
 const lndHint =
@@ -20,7 +20,8 @@ export function mayConcernLnd({ file, text, renderedFrom }: SourceText): boolean
   if (isScript) return lndQueryHint.test(text);
   // Files without an extension, such as CHANGELOG and Makefile, are skipped unless their name or
   // their text shows a format that we read.
-  const lacksExtension = /(?:^|\/)(?!(?:docker|container|caddy)file)[^./]+$/i.test(file);
+  const lacksExtension =
+    /(?:^|\/)(?!(?:docker|container)file)[^./]+$/i.test(file) && !hasProxyFileName(file);
   const nginxBlock = /^\s*(?:server|upstream)\b.*\{/m;
   return !lacksExtension || nginxBlock.test(text);
 }
