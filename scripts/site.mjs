@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { bypassBarrels } from "./bundle/bypass-barrels.mjs";
 import { collectLicenses } from "./collect-licenses.mjs";
 import { root } from "./install.mjs";
 import { replaceFiles } from "./replace-files.mjs";
@@ -42,7 +43,7 @@ export async function buildSite({
     platform: "browser",
     target: "es2023",
     legalComments: "none",
-    plugins: [stubNodeModules],
+    plugins: [stubNodeModules, importPastBarrels],
     logLevel: "warning",
   };
   // The page is bundled into one file, because a run that is saved as HTML embeds it.
@@ -181,5 +182,19 @@ const stubNodeModules = {
         ? { path: join(page, "web", `${path.replace(":", "-")}.ts`) }
         : { path, external: true, sideEffects: false },
     );
+  },
+};
+
+/**
+ * Keeps the parts of `check` that the simulation loads on demand small.
+ * @type {Plugin}
+ */
+const importPastBarrels = {
+  name: "import-past-barrels",
+  setup({ onLoad }) {
+    onLoad({ filter: /[\\/]packages[\\/]check[\\/].*\.ts$/ }, ({ path }) => ({
+      contents: bypassBarrels(readFileSync(path, "utf8"), path),
+      loader: "ts",
+    }));
   },
 };

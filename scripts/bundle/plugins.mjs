@@ -3,10 +3,12 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, relative, sep } from "node:path";
 import { root } from "../install.mjs";
+import { bypassBarrels } from "./bypass-barrels.mjs";
 
 /**
- * Rewrites three things in the workspace's sources:
+ * Rewrites four things in the workspace's sources:
  *
+ * - An import from a large package bypasses its barrel.
  * - A package that is loaded on first use with `createRequire` is bundled unless it is external.
  * - `import.meta.url` becomes the module's source path. Code that reads a neighbouring file (a
  *   scenario, the page) then still finds it, because the package ships it at its workspace path.
@@ -18,7 +20,7 @@ export const rewriteSources = {
   setup({ onLoad }) {
     onLoad({ filter: /[\\/](packages|apps)[\\/].*\.ts$/ }, ({ path }) => {
       const sourcePath = JSON.stringify(`../${relative(root, path).replaceAll(sep, "/")}`);
-      const contents = readFileSync(path, "utf8")
+      const contents = bypassBarrels(readFileSync(path, "utf8"), path)
         .replaceAll(/createRequire\(import\.meta\.url\)(?=\("[^"]+"\))/g, "require")
         .replaceAll("import.meta.url", `new URL(${sourcePath},import.meta.url).href`)
         .replaceAll(/(?<=\binstanceof )(Error|Promise|Uint8Array)\b/g, "anyRealm.$1");

@@ -87,6 +87,19 @@ test("a check that runs in memory loads no gRPC client", async () => {
   }
 });
 
+test("explain and generate load no parser of manifests and no cluster", async () => {
+  for (const args of [
+    ["explain", "PROBE001"],
+    ["generate", "haproxy"],
+  ]) {
+    const { packages } = await measureLoad(...args);
+    assert.deepEqual(
+      ["dockerfile-ast", "zod"].filter((name) => packages.has(name)),
+      [],
+    );
+  }
+});
+
 test("lncli loads grpc-js, but not etcd3", async () => {
   const { packages } = await measureLoad("lncli", "--dir", dir, "getinfo");
   assert.deepEqual([packages.has("@grpc/grpc-js"), packages.has("etcd3")], [true, false]);
