@@ -212,9 +212,10 @@ describe("the watchdog", options, () => {
 
   test("kills although its log is blocked, and logs that afterwards", async (t) => {
     const { etcdctl, etcdPort } = await setUpGuardedNodes(t);
-    // `yes` stands in for lnd, and fills the pipe. Its reader resumes once `yes` has died.
+    // `yes` stands in for lnd, and fills the pipe. Its reader skips what the watchdog logs at its start,
+    // and resumes once `yes` has died.
     const pipeline = `bash "$0" sh -c 'echo $$; exec yes' 2>&1 |
-      { read -r pid; echo started; while kill -0 $pid; do sleep 0.1; done; grep watchdog:; }`;
+      { while read -r pid && [[ $pid = watchdog:* ]]; do :; done; echo started; while kill -0 $pid; do sleep 0.1; done; grep watchdog:; }`;
     await using node = new TestProcess(["bash", "-c", pipeline, watchdogScript], {
       env: { PATH: pathWithEtcdctl, WATCHDOG_ID: "a", ETCDCTL_ENDPOINTS: `127.0.0.1:${etcdPort}` },
       isGroup: true,

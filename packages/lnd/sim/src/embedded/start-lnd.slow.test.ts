@@ -111,9 +111,7 @@ test("a stopped node is not restarted, and a restart leaves stopped time stopped
   await Promise.all([node.restart(), node.restart()]);
   assert.equal(node.state, "SERVER_ACTIVE");
   await node.advance("1s");
-  const restarting = node.restart();
-  await node.stop();
-  await assert.rejects(restarting, /restart: the node was stopped/);
+  await Promise.all([assert.rejects(node.restart(), /restart: the node was stopped/), node.stop()]);
   assert.equal(existsSync(node.certPath), false);
 });
 
