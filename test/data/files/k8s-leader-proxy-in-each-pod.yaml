@@ -16,7 +16,7 @@ spec:
         readinessProbe: {exec: {command: [sh, -c, "timeout 4 lncli state >/dev/null"]}, timeoutSeconds: 5}
       - name: proxy
         image: leaderlab
-        args: [proxy, --backend, "lnd-0.lnd-nodes:10009", --backend, "lnd-1.lnd-nodes:10009", --grpc, "0.0.0.0:11009", --admin, "0.0.0.0:9110"]
+        args: [proxy, --node, "lnd-0.lnd-nodes:10009", --node, "lnd-1.lnd-nodes:10009", --grpc, "0.0.0.0:11009", --admin, "0.0.0.0:9110"]
         ports: [{name: leader, containerPort: 11009}]
 ---
 apiVersion: v1

@@ -32,7 +32,7 @@ spec:
       containers:
       - name: proxy
         image: leaderlab
-        args: [proxy, --backend, "lnd-0.lnd-nodes:10009", --backend, "lnd-1.lnd-nodes:10009", --backend, "lnd-2.lnd-nodes:10009", --grpc, "0.0.0.0:10009", --admin, "0.0.0.0:9110"]
+        args: [proxy, --node, "lnd-0.lnd-nodes:10009", --node, "lnd-1.lnd-nodes:10009", --node, "lnd-2.lnd-nodes:10009", --grpc, "0.0.0.0:10009", --admin, "0.0.0.0:9110"]
         readinessProbe: {httpGet: {path: /live, port: 9110}}
 ---
 apiVersion: v1

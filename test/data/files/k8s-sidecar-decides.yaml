@@ -19,7 +19,7 @@ spec:
       - name: gate
         image: leaderlab
         restartPolicy: Always
-        args: [proxy, "--backend=127.0.0.1:10009", "--admin=0.0.0.0:9110"]
+        args: [proxy, "--node=127.0.0.1:10009", "--admin=0.0.0.0:9110"]
         readinessProbe: {httpGet: {path: /ready, port: 9110}}
       containers:
       - name: lnd
