@@ -105,9 +105,9 @@ export function findUnescapedVariables(
 const quotedValue = `"[^"]*"|'[^']*'`;
 /** Matches up to the end of the line, or up to a `#` that follows a blank. */
 const unquotedValue = String.raw`.*?(?=(?<=[ \t])#|$)`;
-/** Matches `NAME=value # comment` or `export NAME="value"`. */
+/** Matches `NAME=value # comment` or `export NAME="value"`. Compose skips a byte order mark. */
 const envLine = new RegExp(
-  String.raw`^[ \t]*(?:export\s+)?(${identifier})\s*=[ \t]*(${quotedValue}|${unquotedValue})`,
+  String.raw`^[ \t\uFEFF]*(?:export\s+)?(${identifier})\s*=[ \t]*(${quotedValue}|${unquotedValue})`,
   "gm",
 );
 

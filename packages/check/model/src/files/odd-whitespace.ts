@@ -6,7 +6,7 @@ import type { YamlScalar } from "./yaml-node.ts";
 const unicodeSpace = "[\\u00a0\\u2000-\\u200b\\u202f\\u205f\\u2060\\u3000\\ufeff]";
 /** Matches a tab or Unicode space in a line's indentation, or a Unicode space after its key. */
 const badIndentPattern = new RegExp(
-  `^(?: *(?:- +)*\\t(?=\\s*[^\\s#])|[ -]*${unicodeSpace}|[ -]*[\\w./"'-]+:${unicodeSpace})`,
+  `^(?!\\ufeff)(?: *(?:- +)*\\t(?=\\s*[^\\s#])|[ -]*${unicodeSpace}|[ -]*[\\w./"'-]+:${unicodeSpace})`,
 );
 /** Matches a Unicode space that was meant as a separator in a plain scalar, as after `-` or `key:`. */
 const badSeparatorPattern = new RegExp(

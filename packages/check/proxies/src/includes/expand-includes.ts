@@ -88,7 +88,8 @@ class Expander {
   }
 
   #parse(path: string, text: ScriptText): Fragment {
-    const range: Range = [0, text.text.length];
+    // Caddy skips a byte order mark. For other proxies, such a file has been refused.
+    const range: Range = [Number(text.text.startsWith("\ufeff")), text.text.length];
     const directives = this.#syntax.parse({
       text: text.text,
       at: (from, to) => text.position([from, to]),
