@@ -1,4 +1,5 @@
 // Copies the declarations that emit-declarations.mjs wrote into the npm package.
+// rollup-plugin-dts does the same, but takes 15 times as long, which every `npm test` after an edit would pay.
 import { readFileSync, realpathSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
 import { declarationsFolder } from "./emit-declarations.mjs";

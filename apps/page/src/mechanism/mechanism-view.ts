@@ -98,8 +98,6 @@ export interface WatchView {
   readonly state: "watching" | "fired" | "broken";
   /** When the watch entered this state. */
   readonly sinceMs: number;
-  /** When the watch last delivered an event. */
-  readonly notifiedMs?: number;
 }
 
 /** An lnd node or one of a scenario's etcd clients. */

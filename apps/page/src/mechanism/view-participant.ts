@@ -159,7 +159,7 @@ function viewWatches(
       watches.set(key, { ...watch, state: "watching" });
     } else if (change === "broken") watches.set(key, { ...watch, state: "broken" });
     else if (change !== "closed") {
-      watches.set(key, { ...watch, ...before, state: "watching", notifiedMs: sinceMs });
+      watches.set(key, { ...watch, ...before, state: "watching" });
     } else if (previous?.key === key && previous.change === "delete") {
       watches.set(key, { ...watch, state: "fired" });
     } else watches.delete(key);

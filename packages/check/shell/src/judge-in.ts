@@ -1,10 +1,9 @@
 /** Runs probes against in-memory nodes in the virtual shell, which is sandboxed and also works in browsers. */
 
 import { getSharedNodePool } from "@leaderlab/check-held-nodes";
-import { type Block, type HeldState, ShellSyntaxError } from "@leaderlab/check-model";
+import type { HeldState } from "@leaderlab/check-model";
 import { ScriptEvaluation } from "./script-evaluation.ts";
 import type { ProbeVerdict } from "./script-verdict.ts";
-import { IsolatedScript } from "./worker/isolated-script.ts";
 
 /** Options for `judgeIn`. */
 export interface CheckAtOptions {
@@ -51,16 +50,4 @@ export async function runProbeIn(state: HeldState, text: string): Promise<ProbeO
   const options = { nodes: getSharedNodePool(), isWaiter: false, text };
   const { run } = await (await ScriptEvaluation.read(["sh"], options)).at(state);
   return { output: run.stdout + run.stderr, exitCode: run.exitCode, durationMs: run.durationMs };
-}
-
-/** Parses a script. Returns its syntax tree, or the message and offset of its syntax error. */
-export async function tryReadScript(
-  text: string,
-): Promise<Block | { readonly message: string; readonly offset: number }> {
-  try {
-    return (await IsolatedScript.parse(text)).block;
-  } catch (error) {
-    if (!(error instanceof ShellSyntaxError)) throw error;
-    return { message: error.message, offset: error.offset };
-  }
 }

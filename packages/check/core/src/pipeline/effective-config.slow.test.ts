@@ -31,7 +31,7 @@ test("a file kind's read() reports mounts, settings and the declared election", 
     detectFileKind({ file, text }).read({ file, text }, {});
   const { kubernetes } = read("a.yaml", clusterManifest(mounted("Secret", conf)));
   const [workload] = kubernetes?.workloads ?? [];
-  assert.deepEqual([workload?.mounts, workload?.isConfigured], [["c"], true]);
+  assert.deepEqual(workload?.mounts, ["c"]);
   assert.equal(kubernetes?.settings.get("c")?.[1]?.name, "db.etcd.host");
   for (const [flags = "", election] of [
     [clusterFlags, "yes"],

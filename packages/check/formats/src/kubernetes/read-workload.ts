@@ -75,9 +75,6 @@ export function readWorkload(
       position: container.position,
       addProbe: (script) => writer.fields(container, { readinessProbe: buildProbe(script) }),
     },
-    isConfigured: ["command", "args", "volumeMounts"].some(
-      (field) => itemsAt(container, field).length > 0,
-    ),
     mounts: readMounts(podSpec),
     unmodelled: findUnmodelledDelays(pod, container),
     proxyPorts: proxies

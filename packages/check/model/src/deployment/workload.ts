@@ -81,8 +81,6 @@ export interface Workload extends KubernetesObject {
     readonly position: Position;
     addProbe(script: string): readonly Edit[];
   };
-  /** Whether the manifest shows how lnd is configured, through flags or a volume for its directory. */
-  readonly isConfigured: boolean;
   readonly mounts: readonly string[];
   /** The ports, by number and name, of a `leaderlab proxy` sidecar that has all nodes as backends. */
   readonly proxyPorts: readonly string[];

@@ -7,8 +7,6 @@ export interface NginxPass {
   readonly isTls: boolean;
   /** The name of an upstream, or `host:port`. */
   readonly target: string;
-  /** The offset in the file at which the target, or the variable that contains it, is written. */
-  readonly targetFrom?: number;
   /** The URL scheme, such as `https://`. Empty if there is none. */
   readonly scheme: string;
   /** Alternative targets, if a variable can have several values. */

@@ -47,7 +47,6 @@ function findPasses(file: NginxFile): readonly NginxPass[] {
     const [first, ...others] = withoutOtherPrograms(urls);
     // A target with an unknown variable is only usable if it ends in a literal port.
     if (first === undefined || /^$|\$(?!.*:\d+$)/.test(first.target)) return [];
-    const quoteAndScheme = /^["']?(?:\w+:\/\/)?/.exec(file.text.slice(url.from, url.to))?.[0] ?? "";
     // In `http`, the directive needs a location. A file that is included in `stream` lacks that block.
     const isStream = directive.parent?.name.text === "server" && first.scheme === "";
     return [
@@ -56,7 +55,6 @@ function findPasses(file: NginxFile): readonly NginxPass[] {
         kind: name === "grpc_pass" ? "grpc" : isStream ? "stream" : "http",
         isTls: isStream ? isOn(directive, "proxy_ssl") : first.scheme.endsWith("s://"),
         ...first,
-        targetFrom: url.from + quoteAndScheme.length,
         others: others.map(({ target }) => target),
         upstream: upstreams.find((item) => item.args[0]?.text === first.target),
       },

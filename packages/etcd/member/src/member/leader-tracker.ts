@@ -48,26 +48,6 @@ export class LeaderTracker {
     return true;
   }
 
-  /**
-   * Resolves within one tick of a leader becoming known. Rejects with `deadlineExceeded` at
-   * `deadlineMs`, or with `stopped` if the process exits.
-   */
-  async untilKnown(deadlineMs: number): Promise<void> {
-    const { clock, timeouts } = this.#deps;
-    if (this.#member.hasEnded) throw new EtcdError("stopped");
-    const wait = new AbortController();
-    this.#waits.add(wait);
-    try {
-      while (this.#member.leader === undefined) {
-        const remainingMs = deadlineMs - clock.now();
-        if (remainingMs <= 0) throw new EtcdError("deadlineExceeded");
-        await clock.sleep(Math.min(timeouts.tickMs, remainingMs), wait.signal);
-      }
-    } finally {
-      this.#waits.delete(wait);
-    }
-  }
-
   /** Returns the error for a proposal, started at `startMs`, that timed out. Mirrors: parseProposeCtxErr. */
   timeoutOf(startMs: number): EtcdError {
     const { timeouts, isConnected } = this.#deps;

@@ -112,15 +112,6 @@ export class LabNetwork {
     return this.#withClients((callNode) => this.#pay(to, amount, callNode, confirmed));
   }
 
-  /** Returns the hex public key of each reachable node, by name. */
-  readPubkeys(): Promise<ReadonlyMap<string, string>> {
-    return this.#withClients(async (callNode) => {
-      const read = async ({ name }: CallableNode) =>
-        [name, await readPubkey(name, callNode)] as const;
-      return new Map(await Promise.all(this.nodes.map(read)));
-    });
-  }
-
   /** Opens channels one after another, as `openChannel` does. */
   openChannels(orders: readonly ChannelOrder[]): Promise<readonly Channel[]> {
     return this.#withClients(async (callNode) => {
