@@ -55,7 +55,7 @@ export function refuseUnskippedBoms(readFile: ReadFile, kindName: string): ReadF
       (kindName === "compose" && isEnvFile(path)) ||
       kindsThatSkipBom.has(kind?.name ?? "");
     if (!isSkipped) throw new SourceError(describeBom(path));
-    return text;
+    return source.text;
   };
 }
 
