@@ -5,6 +5,7 @@ import { closeSync, openSync, readFileSync, statSync, writeFileSync } from "node
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { build } from "esbuild";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { Project, type RunNode, testUserJourney } from "./user-journey.ts";
@@ -55,8 +56,8 @@ testUserJourney(runNode, needed);
 test("a lab's database is compacted", options, async (t) => {
   const { folder } = new Project(t, runNode);
   const script = `
-    import { createRealClock } from "leaderlab/clock";
-    import { LabStore } from "leaderlab/lnd";
+    import { createRealClock } from "@leaderlab/clock/real";
+    import { LabStore } from "@leaderlab/lnd-sim";
     const clock = createRealClock();
     const store = await LabStore.open("lab.db", { clock, realClock: clock });
     for (let count = 0; count < 200; count++) {
@@ -64,7 +65,14 @@ test("a lab's database is compacted", options, async (t) => {
       await store.save();
     }
     await store.close();`;
-  writeFileSync(join(folder, "write.mjs"), script);
+  // The store is not public, so the script is bundled with its sources.
+  await build({
+    stdin: { contents: script, resolveDir: folder },
+    outfile: join(folder, "write.mjs"),
+    bundle: true,
+    format: "esm",
+    platform: "node",
+  });
   assert.deepEqual(await runNode(["write.mjs"], folder), { code: 0, signal: null, output: "" });
   assert.ok(statSync(join(folder, "lab.db")).size < 500_000);
 });
