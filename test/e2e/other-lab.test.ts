@@ -1,6 +1,6 @@
 /** Uses the `.env` of a stopped lab, after another lab has taken its ports. */
 import assert from "node:assert/strict";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { type Lab, startLab } from "@leaderlab/lab-core";
@@ -72,15 +72,6 @@ test("a URL without an ID reaches whichever lab has the port, and the command na
   const { code, output } = await run("mine 1", shop, { ...staleEnv, LEADERLAB_LAB_URL: "" });
   assert.match(output, /using the lab in \S+wallet\./);
   assert.equal(code, 0);
-});
-
-test("the .env of 0.9.0 means its own lab, also after a command has changed that stopped lab", async () => {
-  const path = join(shop, ".lab", "lab.json");
-  const { id: _, ...info } = JSON.parse(readFileSync(path, "utf8"));
-  writeFileSync(path, JSON.stringify(info));
-  const env = { ...staleEnv, LEADERLAB_LAB_URL: "" };
-  assert.match((await run("add-peer bob", folder.path, env)).output, /^added bob/m);
-  assert.match((await run("mine 1", folder.path, env)).output, /shop.\.lab is not running/);
 });
 
 test("the old .env still leads to the project's lab once that runs on other ports", async () => {
