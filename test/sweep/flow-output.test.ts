@@ -70,7 +70,7 @@ describe("the standard flows", () => {
     const { code, output } = await runFlows("deposit", {
       adapter: [only("kill unpaid"), sweepWith(throwsOnce)],
     });
-    assert.match(output, /a stray error.*deposit: +passed/s);
+    assert.match(output, /uncaught error: a stray error.*✖ deposit .*Error: a stray error/s);
     assert.deepEqual([code, count(output, "survived")], [1, 0], output);
   });
 

@@ -25,7 +25,7 @@ export class Session {
   hasVerifiedKill = false;
   /** Whether the app has ever credited a deposit. Until then, a failure to set up would hit every flow. */
   hasFunded = false;
-  /** An uncaught error fails the whole run, but does not stop the flow during which it occurs. */
+  /** An uncaught error fails the whole run, but not every test runner stops the flow in which it occurs. */
   hasUncaughtError = false;
   /** Labs start and stop one at a time, so that Ctrl-C can wait for one that is starting. */
   readonly #queue = pLimit(1);
