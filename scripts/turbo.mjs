@@ -13,10 +13,11 @@ import { root } from "./install.mjs";
  * 0 only if there were tasks, and all have finished. turbo's own exit code cannot tell, because it is 0 after SIGTERM.
  * @param {string[]} args
  * @param {(line: string) => void} onLine
+ * @param {NodeJS.ProcessEnv} taskEnv Variables that replace those of this process.
  * @returns {Promise<number>}
  */
-export async function runTurbo(args, onLine) {
-  const child = spawnTurbo(args, ["ignore", "pipe", "pipe"]);
+export async function runTurbo(args, onLine, taskEnv = {}) {
+  const child = spawnTurbo(args, ["ignore", "pipe", "pipe"], taskEnv);
   let isComplete = false;
   let isInterrupted = false;
   for (const input of [child.stdout, child.stderr]) {
@@ -45,8 +46,9 @@ export async function watchTask(task) {
 /**
  * @param {string[]} args
  * @param {import("node:child_process").StdioOptions} stdio
+ * @param {NodeJS.ProcessEnv} taskEnv
  */
-function spawnTurbo(args, stdio) {
+function spawnTurbo(args, stdio, taskEnv = {}) {
   const env = {
     // The TypeScript compiler is a Go program that runs for a second or two, so frequent garbage
     // collection is wasted work.
@@ -54,6 +56,7 @@ function spawnTurbo(args, stdio) {
     // Each task runs several processes, so on a large machine memory would run out before cores do.
     TURBO_CONCURRENCY: String(Math.min(8, Math.max(2, availableParallelism()))),
     ...process.env,
+    ...taskEnv,
     // Tasks run on the same Node as this script, and test results are cached per Node version.
     PATH: [dirname(process.execPath), process.env["PATH"]].join(delimiter),
     TURBO_NODE_VERSION: process.version,

@@ -20,7 +20,8 @@ export async function runTasks(args) {
   const turboMessages = [];
   const cachedIds = new Set();
   const flags = ["--continue=dependencies-successful", ...outputFlags];
-  const status = await runTurbo(["run", ...args, ...flags], (line) => {
+  /** @param {string} line */
+  const onLine = (line) => {
     const [, id, text = ""] = /^((?:@leaderlab|\/)\/\S+): ?(.*)/.exec(line) ?? [];
     const [, passed, failed] = /^(\d+) passed, (\d+) failed, \d+ skipped$/.exec(text) ?? [];
     if (id === undefined) turboMessages.push(line);
@@ -28,7 +29,10 @@ export async function runTasks(args) {
     else if (/^✖ \S+\.test\.ts /.test(text)) console.log(text);
     else if (passed && !cachedIds.has(id))
       printTask(id, passed !== "0" && failed === "0", text.replace(/, 0 \w+/g, ""));
-  });
+  };
+  // Extra CA certificates slow down the start of every Node process, and no quick test needs them.
+  const env = { NODE_EXTRA_CA_CERTS: undefined };
+  const status = await runTurbo(["run", ...args, ...flags], onLine, env);
   const results = readTaskResults();
   for (const { id, hasFailed, hasCounts, isCached } of results)
     if (!hasCounts && !isCached) printTask(id, !hasFailed);
