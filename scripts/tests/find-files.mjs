@@ -74,7 +74,7 @@ export function isRandomized(file) {
 }
 
 /**
- * Selects the tests of a path's package that need a higher package, and so are in that one's
+ * Selects the tests of a path's package that depend on a higher layer, and so live in that layer's
  * `src/tests/NAME`.
  * @param {string} path Relative to the root.
  * @param {string[]} tests

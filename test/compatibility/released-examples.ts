@@ -3,7 +3,7 @@ import { basename, dirname, join } from "node:path";
 import { type Example, findExamples } from "../embedding/documented-examples.ts";
 import { projectFiles, type SourceFile } from "../tidy/source-files.ts";
 
-/** Has the latest release's `examples/`, and the runnable code blocks of its manual. */
+/** The folder with the latest release's `examples/` and the runnable code blocks of its manual. */
 export const releasedFolder = "test/data/examples";
 
 /** Returns the files of the latest release's examples, with their paths in `examples/`. */
@@ -32,7 +32,7 @@ export function listChangedExamples(
   return findExamples(released).filter(({ code }) => !programs.has(serialize(code, released)));
 }
 
-/** Returns the files that some code names, directly or through each other. */
+/** Returns the example files that `code` refers to, directly or transitively. */
 export function findHelpers(code: string, files: readonly SourceFile[]): readonly SourceFile[] {
   const texts = [code];
   const helpers = new Set<SourceFile>();

@@ -199,7 +199,7 @@ async function assertIndexesContinue(lnd: RestClient, alice: RestClient): Promis
   assert.deepEqual(indexes, next);
 }
 
-/** Mines past the cooperative close, the force close's maturity and its sweep. */
+/** Mines enough blocks to confirm the cooperative close, and to mature and sweep the force close. */
 async function finishCloses(lnd: RestClient, lab: RunningLab): Promise<void> {
   for (const blocks of [6, 133, 1, 1, 1, 6]) await lab.post("chain/mine", { blocks });
   const readOutcome = async () => {

@@ -234,7 +234,7 @@ export function findCommand(name = ""): CommandEntry | undefined {
   return Object.hasOwn(commands, name) ? commands[name as keyof typeof commands] : undefined;
 }
 
-/** Returns all commands with their names. */
+/** Lists the entries of the command table in order, each with its name. */
 export function listCommands(): readonly (CommandEntry & { readonly name: string })[] {
   return Object.entries<CommandEntry>(commands).map(([name, entry]) => ({ name, ...entry }));
 }

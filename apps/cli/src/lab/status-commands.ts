@@ -173,7 +173,7 @@ function withVerdict(
   return { json: { version: 1, status, ...json }, text, code: verdictCodes[status] };
 }
 
-/** Returns the verdict on the app, and its lines. */
+/** Judges whether the app missed any events, and returns the verdict with the lines to print. */
 function describeEvents({ missedEvents, eventCounts }: LabStatus, hasWaited: boolean) {
   const { sent, pending, unresolved, spontaneous, foreign } = eventCounts;
   const { status, message } = judgeEvents({

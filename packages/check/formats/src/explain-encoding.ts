@@ -4,7 +4,7 @@ import { hasShellShebang } from "./scripts/script-kind.ts";
 
 type ReadFile = (path: string) => string | undefined;
 
-/** The kinds of file whose programs skip the byte order mark of UTF-8, apart from those that are YAML. */
+/** The non-YAML file kinds whose programs skip a UTF-8 byte order mark. */
 const kindsThatSkipBom = new Set(["caddy", "dockerfile", "systemd"]);
 
 const describeUtf16 = (file: string) =>
@@ -33,7 +33,7 @@ export function explainEncoding(source: SourceText, kindName?: string): string |
   return kindsThatSkipBom.has(kind.name) ? undefined : describeBom(file);
 }
 
-/** Returns what to do about a file that another one refers to, if it is UTF-16 and not YAML. */
+/** Returns an error message if a referenced file is UTF-16, which only YAML may be. */
 export function explainReferencedUtf16({ file, bom }: SourceText): string | undefined {
   return bom?.startsWith("utf-16") && !isYaml(file) ? describeUtf16(file) : undefined;
 }

@@ -74,9 +74,9 @@ export function isIpAddress(host: string): boolean {
   return /^[\d.]+$/.test(host) || /^[\da-f]*:[\da-f:.]*$/i.test(host);
 }
 
-/** What reports say about one kind of proxy. */
+/** The proxy-specific text of reports. */
 export interface ProxyTraits {
-  /** Its name in a sentence, such as `HAProxy`. */
+  /** The display name, such as `HAProxy`. */
   readonly title: string;
   /** Says how to make a backend use all `count` addresses of its DNS name. Omitted if it cannot. */
   adviseUsingAllAddresses?(server: PooledServer, count: number): string;

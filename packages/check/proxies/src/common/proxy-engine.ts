@@ -12,7 +12,7 @@ export interface ProxyEngine {
   /** A file beside the copy that loads the installed modules. It is written if the copy names it. */
   readonly modulesFile?: {
     readonly name: string;
-    /** Returns its text, given what the program prints for `-V`. */
+    /** Builds the file's text from the output of the proxy's `-V`. */
     createText(version: string): Promise<string>;
   };
   readonly runsPrograms?: RegExp;

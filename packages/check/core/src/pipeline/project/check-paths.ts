@@ -101,7 +101,7 @@ export async function checkLoaded(
   ];
 }
 
-/** Adds each refused file to the report of the file that refers to it, and returns those that have no such report. */
+/** Adds each refusal to the report of the referring file. Refusals without a report are returned as failures. */
 function addRefusals(reports: readonly CheckReport[], fileByRefusal: ReadonlyMap<string, string>) {
   const refusals = [...fileByRefusal].map(([message, target]) => ({ target, message }));
   const judged = new Set(
