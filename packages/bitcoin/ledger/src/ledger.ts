@@ -26,9 +26,10 @@ import { Processes } from "./network/processes.ts";
 import { type BuildRouteRequest, buildRoute } from "./routes/build-route.ts";
 import { type FoundRoute, findRoute, type RouteOrder } from "./routes/find-route.ts";
 import { type RecordChange, type SavedRecord, StateRecords } from "./state/state-records.ts";
-import { mapTable, TrackedMap, valueTable } from "./state/state-table.ts";
+import { TrackedMap, valueTable } from "./state/state-table.ts";
 
 const blockSeconds = 600;
+const noScripts: ReadonlySet<string> = new Set();
 
 /**
  * A lab's chain and Lightning network: blocks, coins, peers, channels and payments. It is
@@ -51,7 +52,7 @@ export class Ledger extends LedgerFunctions {
   readonly #processes: Processes;
   readonly #nodes = new Map<string, LedgerNode>();
   readonly #channels = new ChannelIndex();
-  readonly #watched = new Map<string, Set<string>>();
+  readonly #watched = new TrackedMap<Set<string>>();
   readonly #labels = new TrackedMap<string>();
   readonly #records: StateRecords;
 
@@ -126,8 +127,8 @@ export class Ledger extends LedgerFunctions {
         (rate) => this.fees.setRate(rate),
       ),
       nodes: nodeTable(this.#nodes),
-      sweeps: mapTable(this.sweeper.pending),
-      watchedScripts: mapTable(this.#watched),
+      ...this.sweeper.stateTables(),
+      watchedScripts: this.#watched,
       labels: this.#labels,
     });
     if (saved.length > 0) this.#records.restore(saved);
@@ -183,10 +184,12 @@ export class Ledger extends LedgerFunctions {
   }
 
   /** Returns the watch-only scripts that a node has imported. */
-  watchedBy(identity: string): Set<string> {
-    const scripts = this.#watched.get(identity) ?? new Set<string>();
-    this.#watched.set(identity, scripts);
-    return scripts;
+  watchedBy(identity: string): ReadonlySet<string> {
+    return this.#watched.get(identity) ?? noScripts;
+  }
+
+  watchScript(identity: string, script: string): void {
+    this.#watched.set(identity, (this.#watched.get(identity) ?? new Set<string>()).add(script));
   }
 
   /** Broadcasts a node announcement. */
@@ -312,15 +315,15 @@ export class Ledger extends LedgerFunctions {
 
   /** Makes a channel unusable, because its peer rejects the close that `by` keeps asking for. */
   stallClose(channel: Channel, by: string): void {
-    channel.hasStalledClose = true;
+    channel.edit().hasStalledClose = true;
     deactivateLink(channel, by, this.#emit);
   }
 
   /** Makes one side forget a channel without closing it. The other side sees it as inactive. */
   abandonChannel(channel: Channel, by: string): void {
     deactivateLink(channel, by, this.#emit);
-    channel.lostBy.add(by);
-    channel.abandonedAt.set(by, this.chain.tip.height);
+    channel.edit(channel.lostBy).add(by);
+    channel.edit(channel.abandonedAt).set(by, this.chain.tip.height);
     this.#channels.removeFromNode(channel, by);
     this.#processes.getOnline(by)?.onEvent({ kind: "channel", change: "CLOSED_CHANNEL", channel });
     this.#emit(by, { kind: "backup" });
@@ -328,8 +331,8 @@ export class Ledger extends LedgerFunctions {
 
   /** Makes the peer force close a channel that `side` lost. Returns false if it was not lost. */
   restoreChannel(channel: Channel, side: string): boolean {
-    if (!channel.lostBy.delete(side)) return false;
-    if (channel.abandonedAt.delete(side)) this.#channels.addToNode(channel, side);
+    if (!channel.edit(channel.lostBy).delete(side)) return false;
+    if (channel.edit(channel.abandonedAt).delete(side)) this.#channels.addToNode(channel, side);
     this.#closings.recover(channel, side);
     return true;
   }
@@ -343,12 +346,12 @@ export class Ledger extends LedgerFunctions {
 
   /** Records that a node has persisted a channel's state. */
   noteSaved(identity: string, channel: Channel, updates: number): void {
-    channel.saved.set(identity, Math.max(updates, channel.saved.get(identity) ?? 0));
+    channel.edit(channel.saved).set(identity, Math.max(updates, channel.saved.get(identity) ?? 0));
   }
 
   setPolicy(channel: Channel, from: string, policy: Omit<ChannelPolicy, "updatedAt">): void {
     const updatedAt = nextTimestamp(this.#unixNow(), channel.policies.get(from));
-    channel.policies.set(from, { ...policy, updatedAt });
+    channel.edit(channel.policies).set(from, { ...policy, updatedAt });
     this.#emitAll({ kind: "graph", change: { kind: "policy", channel, from } });
   }
 

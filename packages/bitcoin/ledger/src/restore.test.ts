@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
+import fc from "fast-check";
+import { LedgerError } from "./chain/ledger-error.ts";
 import { Channel } from "./channels/channel.ts";
 import type { ArrivedHtlc } from "./htlcs/htlc-progress.ts";
 import { Ledger } from "./ledger.ts";
@@ -87,7 +89,7 @@ const story: readonly ((network: TestNetwork) => unknown)[] = [
     ledger.payments.stuck.set("bob 5", { ...payment, state: "waiting" });
   },
   ({ ledger }) => ledger.mine(3, namedScript("miner")),
-  ({ ledger }) => ledger.watchedBy("alice").add(namedScript("cold")),
+  ({ ledger }) => ledger.watchScript("alice", namedScript("cold")),
   ({ ledger }) => ledger.disconnect("dave", "alice"),
   (network) => network.open("alice", "carol"),
   ({ ledger, nowMs }) => {
@@ -204,4 +206,119 @@ test("a restored ledger goes on as the original would, and saves only what chang
 test("a channel that an earlier release saved gets defaults for newer fields", () => {
   const { terms, fundeeMsat, nextIndex } = new TestNetwork().open("alice", "bob").save();
   assert.deepEqual(Channel.restore({ terms, fundeeMsat, nextIndex }).htlcs, []);
+});
+
+test("a save visits only the channels and attempts that changed", (t) => {
+  const [network, disk] = [new TestNetwork(...names), new Disk()];
+  for (const name of ["bob", "carol", "dave"]) network.open("alice", name);
+  network.ledger.mine(6);
+  for (const id of "12345") send(network, id, "alice", "bob");
+  disk.save(network.ledger);
+  const saveChannel = t.mock.method(Channel.prototype, "save");
+  assert.deepEqual([disk.save(network.ledger), saveChannel.mock.callCount()], [0, 0]);
+  send(network, "6", "alice", "carol");
+  const tables = network.ledger.takeChanges().map(([key]) => key.split("/")[0]);
+  assert.deepEqual(tables, ["channels", "attempts", "attemptProgress"]);
+  assert.equal(saveChannel.mock.callCount(), 1);
+});
+
+/** What a random operation acts on. */
+interface Target {
+  readonly network: TestNetwork;
+  readonly ledger: Ledger;
+  readonly channel: Channel;
+  readonly side: string;
+  readonly number: number;
+}
+
+function decide({ ledger: { payments }, channel, number }: Target, isSettled: boolean): void {
+  const htlc = channel.htlcs[number % channel.htlcs.length];
+  if (htlc === undefined) return;
+  const key = { node: channel.peerOf(htlc.from), channelId: channel.id, htlcIndex: htlc.index };
+  if (isSettled) payments.settle(key, "ab".repeat(32));
+  else payments.fail(key, "MPP_TIMEOUT");
+}
+
+function close({ ledger, channel, side }: Target, isForced: boolean): void {
+  if (channel.status !== "closed")
+    ledger.closeChannel({ channel, by: side, isForced, satPerVbyte: 1n });
+}
+
+function pay({ ledger, side, number }: Target): void {
+  const order = { from: side, to: names[number % names.length] ?? "", feeLimitMsat: 10_000n };
+  const finalExpiry = ledger.chain.tip.height + 20;
+  const route = ledger.findRoute({ ...order, amountMsat: 20_000_000n, finalExpiry });
+  const hash = number.toString(16).padStart(64, "0");
+  if (typeof route !== "string") ledger.payments.send({ id: hash, from: side, hash, route });
+}
+
+const operations: Readonly<Record<string, (target: Target) => unknown>> = {
+  pay,
+  payThree: (target) => [0, 1, 2].map((more) => pay({ ...target, number: target.number + more })),
+  settle: (target) => decide(target, true),
+  fail: (target) => decide(target, false),
+  split({ ledger: { payments }, side }) {
+    const [forward] = payments.splits.listForwarded(side);
+    if (forward !== undefined) payments.splits.split(forward);
+  },
+  open: ({ network, channel, side, number }) =>
+    network.open(side, channel.peerOf(side), { confirmations: number % 3 }),
+  close: (target) => close(target, false),
+  forceClose: (target) => close(target, true),
+  abandon: ({ ledger, channel, side }) => ledger.abandonChannel(channel, side),
+  restore: ({ ledger, channel, side }) => ledger.restoreChannel(channel, side),
+  stall: ({ ledger, channel, side }) => ledger.stallClose(channel, side),
+  setPolicy: ({ network, channel, side, number }) =>
+    channel.policies.has(side) && network.setPolicy(channel, side, { feeRate: BigInt(number) }),
+  noteSaved: ({ ledger, channel, side }) => ledger.noteSaved(side, channel, channel.updates),
+  mineOne: ({ ledger }) => ledger.mine(1),
+  mine: ({ ledger, number }) => ledger.mine(1 + (number % 25)),
+  deposit: ({ ledger, side }) => ledger.deposit(namedScript(side), 50_000n),
+  watch: ({ ledger, side, number }) => ledger.watchScript(side, namedScript(`${number}`)),
+  leave: ({ network, side }) => network.leave(side),
+  join: ({ network, side }) => network.join(side),
+  joinWithoutData: ({ network, side }) => network.join(side, { stored: new Map() }),
+};
+
+/** Returns the state that is changed in place. A restored link is always inactive. */
+function readMutableState(ledger: Ledger): unknown {
+  const channels = ledger.channels.map((channel) => {
+    const { closing } = channel;
+    const peerView = closing?.peerView === "active" ? "inactive" : closing?.peerView;
+    return { ...channel.save(), closing: closing && { ...closing, peerView } };
+  });
+  const nodes = names.map((name) => [
+    ledger.sweeper.list(name),
+    ledger.watchedBy(name),
+    new Set(ledger.payments.heldAt(name)),
+    new Set(ledger.payments.splits.listForwarded(name)),
+  ]);
+  return toComparable([channels, nodes, ledger.chain.mempool]);
+}
+
+test("a ledger that is restored after any random operation equals the running one", () => {
+  const step = fc.tuple(fc.constantFrom(...Object.keys(operations)), fc.nat(20), fc.nat(999));
+  const property = fc.property(
+    fc.array(step, { minLength: 30 }),
+    fc.boolean(),
+    (steps, isEager) => {
+      const [network, disk] = [new TestNetwork(...names), new Disk()];
+      const { ledger } = network;
+      for (const play of story.slice(0, 6)) play(network);
+      // Saves in the middle of an operation must not hide the rest of its changes.
+      if (isEager) ledger.onEvent = () => disk.save(ledger);
+      for (const [name, position, number] of steps) {
+        const channel = ledger.channels[position % ledger.channels.length] as Channel;
+        const side = number % 2 === 0 ? channel.terms.funder : channel.terms.fundee;
+        try {
+          operations[name]?.({ network, ledger, channel, side, number: number >> 1 });
+        } catch (error) {
+          if (!(error instanceof LedgerError)) throw error;
+        }
+        disk.save(ledger);
+        assert.deepEqual(readMutableState(disk.load(network)), readMutableState(ledger), name);
+      }
+    },
+  );
+  fc.assert(property, { numRuns: 10 });
 });

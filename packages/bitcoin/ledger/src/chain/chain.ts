@@ -1,5 +1,5 @@
 import {
-  comparedTable,
+  convertedTable,
   listTable,
   type StateTable,
   type StateTables,
@@ -60,7 +60,7 @@ export class Chain {
   readonly #blocks: ChainBlock[] = [genesis];
   readonly #byHash = new Map<string, ChainBlock>([[genesis.hash, genesis]]);
   readonly #transactions = new Map<string, ChainTransaction>();
-  readonly #mempool: string[] = [];
+  readonly #mempool = new TrackedMap<ChainTransaction>();
   readonly #coins = new Map<string, Coin>();
   readonly #coinsByScript = new Map<string, Set<string>>();
   readonly #spentBy = new Map<string, string>();
@@ -129,7 +129,7 @@ export class Chain {
 
   /** The unconfirmed transactions, oldest first. */
   get mempool(): readonly ChainTransaction[] {
-    return this.#mempool.map((txid) => this.#transactions.get(txid) as ChainTransaction);
+    return [...this.#mempool.values()];
   }
 
   /** Returns false for a coinbase output that has fewer than 100 confirmations. */
@@ -188,11 +188,10 @@ export class Chain {
    * confirmed or has a child.
    */
   evict(txid: string): boolean {
-    const position = this.#mempool.indexOf(txid);
-    if (position < 0) return false;
+    if (!this.#mempool.has(txid)) return false;
     const { inputs, outputs } = this.#transactions.get(txid) as ChainTransaction;
     if (outputs.some((_output, index) => this.spenderOf({ txid, index }))) return false;
-    this.#mempool.splice(position, 1);
+    this.#mempool.delete(txid);
     this.#transactions.delete(txid);
     for (const [index, { script }] of outputs.entries()) {
       this.#coins.delete(pointText({ txid, index }));
@@ -247,13 +246,12 @@ export class Chain {
   #takeFromMempool(): readonly ChainTransaction[] {
     const taken: ChainTransaction[] = [];
     let weight = 0;
-    for (const txid of this.#mempool.slice(0, maxTransactionsPerBlock)) {
-      const transaction = this.#transactions.get(txid) as ChainTransaction;
+    for (const transaction of this.mempool.slice(0, maxTransactionsPerBlock)) {
       weight += transaction.weight;
       if (weight > maxBlockWeight && taken.length > 0) break;
       taken.push(transaction);
     }
-    this.#mempool.splice(0, taken.length);
+    for (const { txid } of taken) this.#mempool.delete(txid);
     return taken;
   }
 
@@ -267,10 +265,9 @@ export class Chain {
           this.#accept({ ...spender, height, timestamp });
         this.#addBlock(block);
       }),
-      mempool: comparedTable<ChainTransaction>({
-        rows: () => this.#mempool.map((txid) => [txid, this.transaction(txid) as ChainTransaction]),
+      mempool: convertedTable(this.#mempool, {
+        toRow: (transaction) => transaction,
         restore: (transaction) => this.#addToMempool(transaction),
-        hasImmutableRows: true,
       }),
       bitcoind: this.bitcoindRecords,
     };
@@ -284,7 +281,7 @@ export class Chain {
   }
 
   #addToMempool(transaction: ChainTransaction): ChainTransaction {
-    this.#mempool.push(transaction.txid);
+    this.#mempool.set(transaction.txid, transaction);
     return this.#accept(transaction);
   }
 

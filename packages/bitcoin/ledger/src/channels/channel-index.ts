@@ -1,5 +1,5 @@
 import { pointText } from "../chain/transaction.ts";
-import { comparedTable, mapTable, type StateTables } from "../state/state-table.ts";
+import { convertedTable, mapTable, type StateTables, TrackedMap } from "../state/state-table.ts";
 import { Channel, type SavedChannel } from "./channel.ts";
 
 /** Mirrors: lnd aliasmgr.StartingAlias. */
@@ -11,6 +11,8 @@ export class ChannelIndex {
   readonly all: Channel[] = [];
   /** The channels that a new block may still affect. */
   readonly unsettled: Set<Channel> = new Set();
+  /** The same channels as `all`, by position. */
+  readonly #rows = new TrackedMap<Channel>();
   readonly #nextAlias = new Map<string, bigint>();
   readonly #byPoint = new Map<string, Channel>();
   readonly #byId = new Map<string, Channel>();
@@ -18,19 +20,16 @@ export class ChannelIndex {
   readonly #byTransaction = new Map<string, Channel[]>();
 
   add(channel: Channel): void {
-    const { point, funder, fundee, confirmations, hasAliases = true } = channel.terms;
-    this.all.push(channel);
-    this.unsettled.add(channel);
-    this.#byPoint.set(pointText(point), channel);
+    const { funder, fundee, confirmations, hasAliases = true } = channel.terms;
+    this.#register(channel);
     const sharedAlias = confirmations === 0 ? this.#findSharedAlias(funder, fundee) : undefined;
     for (const side of [funder, fundee]) {
       this.addToNode(channel, side);
       if (!hasAliases && confirmations > 0) continue;
       const alias = sharedAlias ?? this.#nextAlias.get(side) ?? firstAlias;
       this.#nextAlias.set(side, alias + 1n);
-      channel.aliases.set(side, String(alias));
+      channel.edit(channel.aliases).set(side, String(alias));
     }
-    append(this.#byTransaction, point.txid, channel);
   }
 
   /** Adds a channel to a node's list. */
@@ -81,20 +80,11 @@ export class ChannelIndex {
 
   /** Returns the state to save. The indexes are rebuilt from the channels. */
   stateTables(): StateTables {
-    // A lab keeps its closed channels forever, so they must not add to the cost of every save.
-    const finalRows = new WeakMap<Channel, SavedChannel>();
-    const toRow = (channel: Channel) => {
-      const isFinal = channel.status === "closed" && !this.unsettled.has(channel);
-      if (!isFinal || channel.lostBy.size > 0) finalRows.delete(channel);
-      else if (!finalRows.has(channel)) finalRows.set(channel, channel.save());
-      return finalRows.get(channel) ?? channel.save();
-    };
     return {
       nextAliases: mapTable(this.#nextAlias),
-      channels: comparedTable<SavedChannel>({
-        rows: () => this.all.map((channel, index) => [String(index), toRow(channel)]),
+      channels: convertedTable<Channel, SavedChannel>(this.#rows, {
+        toRow: (channel) => channel.save(),
         restore: (saved) => this.#restore(Channel.restore(saved)),
-        hasImmutableRows: true,
       }),
     };
   }
@@ -111,17 +101,25 @@ export class ChannelIndex {
     return alias;
   }
 
+  #register(channel: Channel): void {
+    const { point } = channel.terms;
+    const key = String(this.all.length);
+    this.all.push(channel);
+    this.#rows.set(key, channel);
+    channel.onEdit(() => this.#rows.touch(key));
+    this.unsettled.add(channel);
+    this.#byPoint.set(pointText(point), channel);
+    append(this.#byTransaction, point.txid, channel);
+  }
+
   #restore(channel: Channel): void {
     const { terms, id, confirmedId, closing, abandonedAt } = channel;
     // The link that outlived a force close has ended with its connection.
-    if (closing?.peerView === "active") closing.peerView = "inactive";
-    this.all.push(channel);
-    this.unsettled.add(channel);
-    this.#byPoint.set(pointText(terms.point), channel);
+    if (closing?.peerView === "active") channel.edit(closing).peerView = "inactive";
+    this.#register(channel);
     for (const side of [terms.funder, terms.fundee]) {
       if (!abandonedAt.has(side)) this.addToNode(channel, side);
     }
-    append(this.#byTransaction, terms.point.txid, channel);
     for (const known of [id, confirmedId]) if (known !== "0") this.indexById(channel, known);
     if (closing !== undefined) this.indexByClosingTx(channel, closing.txid);
     this.untrackIfSettled(channel);

@@ -149,7 +149,7 @@ test("a side can spend all but its reserve, and the funder keeps a fee buffer", 
   assert.equal(channel.spendableOf("bob"), 190_000_000n);
   offer(channel, "bob", 189_999_999n);
   assert.equal(channel.spendableOf("bob"), 1n);
-  channel.isDraining = true;
+  channel.edit().isDraining = true;
   assert.equal(channel.spendableOf("alice"), 0n);
   assert.equal(channelWith({ pushed: 0n }).spendableOf("bob"), 0n);
 });

@@ -1,5 +1,6 @@
 import { defaultCommitmentSatPerKw } from "../chain/fee-estimator.ts";
 import type { Transaction } from "../chain/transaction.ts";
+import type { Writable } from "../state/state-table.ts";
 import {
   type ChannelLimits,
   type ChannelTerms,
@@ -25,9 +26,9 @@ export interface Htlc {
   /** The incoming HTLC that this one forwards. Undefined if the offering side is the payer. */
   readonly origin: { readonly channelId: string; readonly index: number } | undefined;
   /** Set once the receiver has settled it in a force-closed channel. */
-  preimage?: string;
+  readonly preimage?: string;
   /** Whether the receiver has failed it in a force-closed channel. */
-  isCanceled?: boolean;
+  readonly isCanceled?: boolean;
 }
 
 /** A channel is `pending` until its funding confirms, and `closing` until its close is final. */
@@ -64,52 +65,53 @@ export interface SavedChannel extends Partial<Channel> {
 
 /**
  * A channel between two nodes. Its capacity always equals both balances plus pending HTLCs plus the
- * commitment fee.
+ * commitment fee. Its saved state is read-only, so that every change goes through `edit`.
  */
 export class Channel {
   readonly terms: ChannelTerms;
-  status: ChannelStatus = "pending";
+  readonly status: ChannelStatus = "pending";
   /** The short channel ID, or `0` before the funding is confirmed. */
-  confirmedId = "0";
+  readonly confirmedId: string = "0";
   /** The ID used in routes: the short channel ID, or the alias of a zero-conf channel. */
-  id = "0";
+  readonly id: string = "0";
   /** The height at which the funding transaction confirmed. */
-  fundingHeight: number | undefined;
+  readonly fundingHeight: number | undefined;
   /** Whether it has been announced to the network. */
-  isAnnounced = false;
+  readonly isAnnounced: boolean = false;
   /** Whether both sides are online and connected. */
   isActive = false;
-  readonly htlcs: Htlc[] = [];
-  readonly policies: Map<string, ChannelPolicy> = new Map();
+  readonly htlcs: readonly Htlc[] = [];
+  readonly policies: ReadonlyMap<string, ChannelPolicy> = new Map();
   /** Each side's alias for the short channel ID. */
-  readonly aliases: Map<string, string> = new Map();
+  readonly aliases: ReadonlyMap<string, string> = new Map();
   /** The sides whose database has lost the channel and that have not restored it from a backup. */
-  readonly lostBy: Set<string> = new Set();
+  readonly lostBy: ReadonlySet<string> = new Set();
   /** The height at which a side abandoned the channel, keyed by that side's identity. */
-  readonly abandonedAt: Map<string, number> = new Map();
+  readonly abandonedAt: ReadonlyMap<string, number> = new Map();
   /** Whether a side has asked for a close that its peer rejects. Only a force close ends this. */
-  hasStalledClose = false;
+  readonly hasStalledClose: boolean = false;
   /** Whether the channel rejects new HTLCs because it will close once the pending HTLCs resolve. */
-  isDraining = false;
+  readonly isDraining: boolean = false;
   /** The close that a draining channel is waiting for. */
-  deferredClose: DeferredClose | undefined;
+  readonly deferredClose: DeferredClose | undefined;
   /** A close whose negotiation broke off. The two sides start it again when they reconnect. */
-  interruptedClose: InterruptedClose | undefined;
+  readonly interruptedClose: InterruptedClose | undefined;
   /** The funding transaction, for as long as the mempool has refused it. */
-  refusedFunding: Transaction | undefined;
+  readonly refusedFunding: Transaction | undefined;
   /** Whether the funder keeps a fee buffer, as lnd does since 0.18. Its node sets this. */
-  hasFeeBuffer = true;
-  closing: Closing | undefined;
+  readonly hasFeeBuffer: boolean = true;
+  readonly closing: Closing | undefined;
   /** The number of commitment updates so far. */
-  updates = 0;
+  readonly updates: number = 0;
   /** The highest value of `updates` that each side has persisted. */
-  readonly saved: Map<string, number> = new Map();
+  readonly saved: ReadonlyMap<string, number> = new Map();
   /** When it opened, in Unix milliseconds. */
-  openedAt = 0;
+  readonly openedAt: number = 0;
   /** The total that each side has sent, in millisatoshis. */
-  readonly sentMsat: Map<string, bigint> = new Map();
+  readonly sentMsat: ReadonlyMap<string, bigint> = new Map();
   readonly #nextIndex = new Map<string, number>();
   #fundeeMsat: bigint;
+  #onEdit: (() => void) | undefined;
 
   constructor(terms: ChannelTerms) {
     this.terms = terms;
@@ -127,6 +129,24 @@ export class Channel {
   /** Returns the state to save. A restored channel is inactive until both sides are back. */
   save(): SavedChannel {
     return { ...this, isActive: false, fundeeMsat: this.#fundeeMsat, nextIndex: this.#nextIndex };
+  }
+
+  /**
+   * Marks the channel as unsaved, and returns it or one of its parts for writing. Write in the same
+   * statement, because a save in between would clear the mark.
+   *
+   * @example
+   * channel.edit().status = "open";
+   * channel.edit(channel.lostBy).add(side);
+   */
+  edit<Part extends object = Channel>(part?: Part): Writable<Part> {
+    this.#onEdit?.();
+    return (part ?? this) as Writable<Part>;
+  }
+
+  /** Sets the function that `edit` calls. */
+  onEdit(listener: () => void): void {
+    this.#onEdit = listener;
   }
 
   /** Returns a copy that keeps the current status, balances and HTLCs. */
@@ -324,12 +344,12 @@ export class Channel {
   /** Adds an HTLC, which locks its amount. After a force close it only gets an index. */
   addHtlc(htlc: Omit<Htlc, "index">): Htlc {
     const index = this.#nextIndex.get(htlc.from) ?? 0;
-    this.#nextIndex.set(htlc.from, index + 1);
+    this.edit(this.#nextIndex).set(htlc.from, index + 1);
     const added = { ...htlc, index };
     if (this.closing !== undefined) return added;
     if (htlc.from === this.terms.fundee) this.#fundeeMsat -= htlc.amountMsat;
-    this.htlcs.push(added);
-    this.updates += 1;
+    this.edit(this.htlcs).push(added);
+    this.edit().updates += 1;
     return added;
   }
 
@@ -337,13 +357,13 @@ export class Channel {
   removeHtlc(htlc: Htlc, isSettled: boolean): void {
     const position = this.htlcs.indexOf(htlc);
     if (position < 0) return;
-    this.htlcs.splice(position, 1);
-    this.updates += 1;
+    this.edit(this.htlcs).splice(position, 1);
+    this.edit().updates += 1;
     const owner = isSettled ? this.peerOf(htlc.from) : htlc.from;
     if (owner === this.terms.fundee) this.#fundeeMsat += htlc.amountMsat;
     if (isSettled) {
       const sent = this.sentMsat.get(htlc.from) ?? 0n;
-      this.sentMsat.set(htlc.from, sent + htlc.amountMsat);
+      this.edit(this.sentMsat).set(htlc.from, sent + htlc.amountMsat);
     }
   }
 }

@@ -15,12 +15,12 @@ export interface Contract {
   /** The HTLC's position in `Channel.htlcs`. */
   readonly htlcPosition?: number;
   /** `contested` while an HTLC waits for its preimage or its expiry. */
-  state: "contested" | "sweeping" | "secondLevel" | "resolved";
+  readonly state: "contested" | "sweeping" | "secondLevel" | "resolved";
   /** The stage and the maturity height that PendingChannels reports. */
-  stage: 1 | 2;
-  maturity: number;
+  readonly stage: 1 | 2;
+  readonly maturity: number;
   /** Whether the owner has swept the funds. lnd counts every other output as in limbo. */
-  isRecovered: boolean;
+  readonly isRecovered: boolean;
 }
 
 /** What became of a contract, with lnd's names. */
@@ -56,13 +56,13 @@ export interface Closing {
   readonly confirmations?: number | undefined;
   readonly isForced: boolean;
   /** The height at which the closing transaction confirmed. */
-  height: number | undefined;
+  readonly height: number | undefined;
   /** What each side gets, in satoshis, by identity. HTLCs are not included. */
   readonly payouts: ReadonlyMap<string, bigint>;
   /** For a force close, the height at which the initiator can sweep its funds. */
-  maturity: number | undefined;
+  readonly maturity: number | undefined;
   /** Whether the initiator's funds have reached its wallet. */
-  isSwept: boolean;
+  readonly isSwept: boolean;
   /** The txid of each side's latest commitment, by identity. */
   readonly commitments?: ReadonlyMap<string, string>;
   /** For a cooperative close, the script that each side is paid to, by identity. */
@@ -73,12 +73,12 @@ export interface Closing {
    * How the initiator's peer still lists a force-closed channel. It learns of the close from the
    * chain, so this is set until the close is final.
    */
-  peerView?: "pending" | "active" | "inactive" | undefined;
+  readonly peerView?: "pending" | "active" | "inactive" | undefined;
   /** A side that force closed the channel as well, and whose commitment lost the race. */
-  contestedBy?: string;
+  readonly contestedBy?: string;
   /** The sides that still have contracts to resolve. */
-  readonly unresolved?: Set<string>;
+  readonly unresolved?: ReadonlySet<string>;
   /** Both sides' contracts. They are added when a force close is final. */
-  readonly contracts?: Contract[];
-  readonly resolutions?: Resolution[];
+  readonly contracts?: readonly Contract[];
+  readonly resolutions?: readonly Resolution[];
 }

@@ -106,7 +106,7 @@ export class Resolver {
     const spend = this.#findSpend(outpoint);
     if (spend !== undefined) this.#resolve(contract, "CLAIMED", outpoint, spend, true);
     if (contract.state !== "contested") return;
-    contract.state = "sweeping";
+    this.#channel.edit(contract).state = "sweeping";
     const coin = { ...outpoint, amount };
     if (type === "ANCHOR") {
       const anchorOf = pointText(this.#channel.terms.point);
@@ -134,7 +134,7 @@ export class Resolver {
       }
       onOutgoingResolved(htlc, preimage);
     } else if (contract.state === "contested" && chain.tip.height >= htlc.expiry - 1) {
-      if (!this.#isHolder) contract.stage = 2;
+      if (!this.#isHolder) this.#channel.edit(contract).stage = 2;
       this.#spendHtlc(contract, htlc, undefined);
     }
   }
@@ -154,7 +154,9 @@ export class Resolver {
       onIncomingResolved(htlc, true);
     } else if (contract.state === "contested" && htlc.preimage !== undefined) {
       // lnd reports the CSV delay here, although the field is a height.
-      contract.maturity = this.#isHolder ? this.#csvDelay : remoteDelay(this.#channel);
+      this.#channel.edit(contract).maturity = this.#isHolder
+        ? this.#csvDelay
+        : remoteDelay(this.#channel);
       this.#spendHtlc(contract, htlc, htlc.preimage);
     }
   }
@@ -181,13 +183,13 @@ export class Resolver {
         requiredOutput,
       });
     }
-    contract.state = "sweeping";
+    this.#channel.edit(contract).state = "sweeping";
   }
 
   #startSecondLevel(contract: Contract, spend: ConfirmedSpend): void {
-    contract.state = "secondLevel";
-    contract.stage = 2;
-    contract.maturity = spend.height + this.#csvDelay - 1;
+    this.#channel.edit(contract).state = "secondLevel";
+    this.#channel.edit(contract).stage = 2;
+    this.#channel.edit(contract).maturity = spend.height + this.#csvDelay - 1;
     const path = contract.type === "OUTGOING_HTLC" ? "afterTimeout" : "afterSuccess";
     const coin = { ...secondLevelOutpoint(contract, spend), amount: contract.amount };
     const lock = this.#scripts.toLocal();
@@ -253,8 +255,8 @@ export class Resolver {
     spend?: ConfirmedSpend,
     isRecovered = false,
   ): void {
-    contract.state = "resolved";
-    contract.isRecovered = isRecovered;
+    this.#channel.edit(contract).state = "resolved";
+    this.#channel.edit(contract).isRecovered = isRecovered;
     this.#record(contract, outcome, outpoint, spend?.txid, contract.amount);
   }
 
@@ -265,7 +267,8 @@ export class Resolver {
     sweepTxid: string | undefined,
     amount: bigint,
   ): void {
-    this.#closing.resolutions?.push({ owner, type, outcome, outpoint, amount, sweepTxid });
+    const { resolutions = [] } = this.#closing;
+    this.#channel.edit(resolutions).push({ owner, type, outcome, outpoint, amount, sweepTxid });
   }
 }
 

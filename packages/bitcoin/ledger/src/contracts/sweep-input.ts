@@ -36,16 +36,18 @@ export interface SweepRequest extends Outpoint, TxOutput, SweepParams {
 /** An output whose sweep has not confirmed yet. */
 export interface PendingSweep extends SweepRequest {
   readonly deadline: number;
-  attempts: number;
+  readonly attempts: number;
   /**
    * The height at which an anchor proved too small to pay for its own sweep. lnd retries it at
    * every block, with the same result, so those attempts are only counted.
    */
-  stalledAt?: number | undefined;
+  readonly stalledAt?: number | undefined;
   /** The latest sweep transaction, with its fee in satoshis and its rate in sat/kw. */
-  published?: { readonly txid: string; readonly fee: bigint; readonly rate: bigint } | undefined;
+  readonly published?:
+    | { readonly txid: string; readonly fee: bigint; readonly rate: bigint }
+    | undefined;
   /** Whether the parameters have changed since `published`, so that it must be replaced. */
-  isBumped: boolean;
+  readonly isBumped: boolean;
 }
 
 /** Returns the height at which an output unlocks. Mirrors: lnd sweep.SweeperInput.isMature. */

@@ -3,6 +3,7 @@ import type { FeeEstimator } from "../chain/fee-estimator.ts";
 import { buildSigned, type SignableInput, unlockCoin } from "../chain/sign-inputs.ts";
 import type { OwnCoin } from "../chain/spend.ts";
 import { type Outpoint, pointText, type Transaction, type TxOutput } from "../chain/transaction.ts";
+import { type StateTables, TrackedMap, type Writable } from "../state/state-table.ts";
 import { isAffordable, planSweep, selectFeeCoins } from "./plan-sweep.ts";
 import { isMature, maturityHeight, type PendingSweep, type SweepRequest } from "./sweep-input.ts";
 
@@ -38,18 +39,22 @@ const maxInputs = 100;
 export class Sweeper {
   readonly #deps: SweeperDeps;
   /** The pending sweeps of each node, by identity and then by outpoint. */
-  readonly pending: Map<string, Map<string, PendingSweep>> = new Map();
+  readonly #pending = new TrackedMap<Map<string, PendingSweep>>();
 
   constructor(deps: SweeperDeps) {
     this.#deps = deps;
   }
 
+  stateTables(): StateTables {
+    return { sweeps: this.#pending };
+  }
+
   list(owner: string): readonly PendingSweep[] {
-    return [...(this.pending.get(owner)?.values() ?? [])];
+    return [...(this.#pending.get(owner)?.values() ?? [])];
   }
 
   find(owner: string, outpoint: Outpoint): PendingSweep | undefined {
-    return this.pending.get(owner)?.get(pointText(outpoint));
+    return this.#pending.get(owner)?.get(pointText(outpoint));
   }
 
   /** Returns the height at which a pending sweep unlocks. */
@@ -77,24 +82,35 @@ export class Sweeper {
       published: existing?.published,
       isBumped: existing !== undefined,
     };
-    const sweeps = this.pending.get(owner) ?? new Map<string, PendingSweep>();
-    this.pending.set(owner, sweeps.set(pointText(request), sweep));
+    const sweeps = this.#pending.get(owner) ?? new Map<string, PendingSweep>();
+    this.#pending.set(owner, sweeps.set(pointText(request), sweep));
     if (request.isImmediate) this.#sweep(owner);
   }
 
   /** Stops sweeping the outputs that match. */
   drop(owner: string, matches: (sweep: PendingSweep) => boolean): void {
     for (const sweep of this.list(owner)) {
-      if (matches(sweep)) this.pending.get(owner)?.delete(pointText(sweep));
+      if (matches(sweep)) this.#remove(owner, sweep);
     }
   }
 
   /** Forgets the sweeps that a new block has confirmed, and publishes those that are due. */
   onBlock(): void {
-    for (const owner of this.pending.keys()) {
+    for (const owner of this.#pending.keys()) {
       this.drop(owner, (sweep) => this.#deps.chain.spenderOf(sweep)?.height !== undefined);
       this.#sweep(owner);
     }
+  }
+
+  /** Marks a node's sweeps as unsaved, and returns one of them for writing. */
+  #edit(owner: string, sweep: PendingSweep): Writable<PendingSweep> {
+    this.#pending.touch(owner);
+    return sweep;
+  }
+
+  #remove(owner: string, sweep: PendingSweep): void {
+    this.#pending.get(owner)?.delete(pointText(sweep));
+    this.#pending.touch(owner);
   }
 
   /** Publishes one transaction for each batch of outputs that share a deadline and a locktime. */
@@ -104,12 +120,12 @@ export class Sweeper {
     const batches = new Map<string, PendingSweep[]>();
     for (const sweep of this.list(owner)) {
       const isInMempool = chain.transaction(sweep.published?.txid ?? "") !== undefined;
-      if (!isInMempool) sweep.published = undefined;
+      if (!isInMempool && sweep.published) this.#edit(owner, sweep).published = undefined;
       if ((isInMempool && !sweep.isBumped) || sweep.stalledAt !== undefined) continue;
       if (!isMature(sweep, chain.tip.height) || !isAffordable(sweep, fees.relaySatPerKw)) continue;
       // The anchor of a commitment that was never broadcast is kept until it has a budget to use.
       if (chain.outputOf(sweep) === undefined && !isUneconomicAnchor(sweep)) {
-        this.pending.get(owner)?.delete(pointText(sweep));
+        this.#remove(owner, sweep);
         continue;
       }
       const key = sweep.anchorOf ? pointText(sweep) : `${sweep.deadline} ${sweep.lockTime}`;
@@ -130,11 +146,11 @@ export class Sweeper {
     if (node === undefined || first === undefined) return;
     const coins = selectFeeCoins(sweeps, () => node.wallet?.listSpendable() ?? []);
     if (coins.length === 0 && sweeps.every(({ requiredOutput }) => requiredOutput)) return;
-    for (const sweep of sweeps) sweep.attempts += 1;
+    for (const sweep of sweeps) this.#edit(owner, sweep).attempts += 1;
     const target = first.deadline - chain.tip.height;
     const plan = planSweep({ sweeps, coins, script: node.payoutScript, target }, fees);
     if (plan === undefined) {
-      if (isUneconomicAnchor(first)) first.stalledAt = chain.tip.height;
+      if (isUneconomicAnchor(first)) this.#edit(owner, first).stalledAt = chain.tip.height;
       return;
     }
     const inputs = sweeps.flatMap((sweep): SignableInput | readonly [] => {
@@ -148,8 +164,12 @@ export class Sweeper {
     const transaction = buildSigned([...inputs, ...feeInputs], plan.outputs, lockTime);
     if (chain.limits.findExceededLimit(transaction) !== undefined) return;
     for (const sweep of sweeps) {
-      sweep.published = { txid: transaction.txid, fee: plan.fee, rate: plan.rate };
-      sweep.isBumped = false;
+      this.#edit(owner, sweep).published = {
+        txid: transaction.txid,
+        fee: plan.fee,
+        rate: plan.rate,
+      };
+      this.#edit(owner, sweep).isBumped = false;
     }
     this.#deps.setLabel(owner, transaction.txid, "0:sweep");
     this.#deps.broadcast(transaction);

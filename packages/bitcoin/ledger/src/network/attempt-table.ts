@@ -2,7 +2,7 @@ import type { Channel, Htlc } from "../channels/channel.ts";
 import type { HtlcProgress, SentPayment } from "../htlcs/htlc-progress.ts";
 import type { CustomRecords } from "../routes/route.ts";
 import type { ChannelLookup } from "../routes/route-graph.ts";
-import { comparedTable, type StateTable } from "../state/state-table.ts";
+import { convertedTable, type StateTable, type TrackedMap } from "../state/state-table.ts";
 
 /** One HTLC of an attempt, with the channel that carries it. */
 export interface Leg {
@@ -28,14 +28,13 @@ interface SavedAttempt extends Omit<Attempt, "legs" | "watchers"> {
   readonly legs: readonly (Omit<Leg, "channel"> & { readonly channelId: string })[];
 }
 
-/** Creates the table that saves the attempts in flight. */
-export function attemptTable(attempts: Map<string, Attempt>, channels: ChannelLookup): StateTable {
-  return comparedTable<SavedAttempt>({
-    rows: () =>
-      Array.from(attempts, ([key, { legs, watchers: _watchers, ...sent }]) => [
-        key,
-        { ...sent, legs: legs.map(({ channel, ...leg }) => ({ ...leg, channelId: channel.id })) },
-      ]),
+/** Creates the table that saves the attempts in flight. One changes only while it is out of the map. */
+export function attemptTable(attempts: TrackedMap<Attempt>, channels: ChannelLookup): StateTable {
+  return convertedTable<Attempt, SavedAttempt>(attempts, {
+    toRow: ({ legs, watchers: _watchers, ...sent }) => ({
+      ...sent,
+      legs: legs.map(({ channel, ...leg }) => ({ ...leg, channelId: channel.id })),
+    }),
     restore(saved, key) {
       const legs = saved.legs.map(({ channelId, ...leg }) => {
         const channel = channels.channelOf(channelId) as Channel;

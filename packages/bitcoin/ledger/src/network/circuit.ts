@@ -96,6 +96,7 @@ export function isBlocked(leg: Leg, isFrozen?: (identity: string) => boolean): b
 }
 
 /** Notes on a blocked HTLC how its receiver has decided, in case it must be resolved on chain. */
-export function recordDecision({ htlc }: Leg, preimage: string | undefined): void {
-  Object.assign(htlc, preimage === undefined ? { isCanceled: true } : { preimage });
+export function recordDecision({ channel, htlc }: Leg, preimage: string | undefined): void {
+  if (preimage === undefined) channel.edit(htlc).isCanceled = true;
+  else channel.edit(htlc).preimage = preimage;
 }

@@ -309,10 +309,10 @@ test("a replaced process that joins again keeps a channel that its successor has
   const first = network.join("alice", { stored });
   ledger.noteSaved("alice", channel, 0);
   network.join("alice");
-  channel.updates += 2;
+  channel.edit().updates += 2;
   const leave = ledger.join(first);
   assert.deepEqual([channel.status, channel.lostBy.size], ["open", 0]);
-  channel.updates += 1;
+  channel.edit().updates += 1;
   stored.set(channelPoint(channel), 1);
   leave();
   ledger.join(first);

@@ -105,7 +105,7 @@ export class Closings {
       contracts: [],
       resolutions: [],
     };
-    Object.assign(channel, { closing, isActive: false, status: "closing" });
+    Object.assign(channel.edit(), { closing, isActive: false, status: "closing" });
     if (wasActive) this.#notify(channel, "INACTIVE_CHANNEL", isPeerAware ? undefined : [by]);
     this.#deps.channels.indexByClosingTx(channel, transaction.txid);
     this.#deps.broadcast(transaction);
@@ -124,13 +124,16 @@ export class Closings {
     if (closing === undefined) return;
     if (closing.height === undefined) {
       if (!transactions.some(({ txid }) => txid === closing.txid)) return;
-      closing.height = height;
-      closing.maturity = closing.isForced ? height + channel.limitsOf(closing.by).delay : undefined;
+      channel.edit(closing).height = height;
+      channel.edit(closing).maturity = closing.isForced
+        ? height + channel.limitsOf(closing.by).delay
+        : undefined;
       const point = channel.terms.point;
       this.#deps.emitAll({ kind: "graph", change: { kind: "closed", point, channel, height } });
       if (!closing.isForced) this.#notifyClosed(channel);
     }
-    if (channel.status === "closing" && height - closing.height + 1 >= channel.closeConfirmations) {
+    const confirmations = height - (closing.height ?? height) + 1;
+    if (channel.status === "closing" && confirmations >= channel.closeConfirmations) {
       this.#finalize(channel, closing);
     }
     this.resolve(channel, true);
@@ -144,8 +147,8 @@ export class Closings {
       const canSweep = this.#deps.getOnlineNode(side) !== undefined && !lostBy.has(side);
       if (closing.isForced && !canSweep) continue;
       if (!this.#createResolver(channel, closing, side).advance(isDuringBlock)) continue;
-      if (!closing.unresolved?.delete(side)) continue;
-      if (side === closing.by) closing.isSwept = true;
+      if (!closing.unresolved || !channel.edit(closing.unresolved).delete(side)) continue;
+      if (side === closing.by) channel.edit(closing).isSwept = true;
       this.#notify(channel, "FULLY_RESOLVED_CHANNEL", [side]);
     }
   }
@@ -212,7 +215,7 @@ export class Closings {
     if (this.#findAffordableRetry(channel, { by, deliverTo }) === undefined) return;
     const wasActive = channel.isActive;
     const interruptedClose = { by, deliverTo, commitments: listCommitments(channel) };
-    Object.assign(channel, { interruptedClose, isActive: false, status: "closing" });
+    Object.assign(channel.edit(), { interruptedClose, isActive: false, status: "closing" });
     if (wasActive) this.#notify(channel, "INACTIVE_CHANNEL");
     this.#deps.hangUp(channel.terms.funder, channel.terms.fundee);
   }
@@ -244,8 +247,8 @@ export class Closings {
   #contest(channel: Channel, closing: Closing, by: string): Transaction {
     const { point, capacity } = channel.terms;
     if (closing.peerView === "active") this.#notify(channel, "INACTIVE_CHANNEL", [by]);
-    closing.peerView = undefined;
-    closing.contestedBy = by;
+    channel.edit(closing).peerView = undefined;
+    channel.edit(closing).contestedBy = by;
     this.#goOnChain(channel, closing, by);
     const { outputs } = buildCommitment(channel, by);
     return spendFunding(channelKeys(channel.terms), point, capacity, outputs);
@@ -266,8 +269,8 @@ export class Closings {
   /** Ends a channel whose closing transaction has enough confirmations. */
   #finalize(channel: Channel, closing: Closing): void {
     const wasActive = closing.peerView === "active";
-    channel.status = "closed";
-    closing.peerView = undefined;
+    channel.edit().status = "closed";
+    channel.edit(closing).peerView = undefined;
     const point = channelPoint(channel);
     for (const side of bothSides(channel)) {
       this.#deps.sweeper.drop(
@@ -276,7 +279,7 @@ export class Closings {
       );
     }
     if (!closing.isForced) return;
-    closing.contracts?.push(...listContracts(channel, closing));
+    if (closing.contracts) channel.edit(closing.contracts).push(...listContracts(channel, closing));
     if (wasActive) this.#notify(channel, "INACTIVE_CHANNEL", [channel.peerOf(closing.by)]);
     this.#notifyClosed(channel);
     for (const htlc of listDustHtlcs(channel, closing.by))

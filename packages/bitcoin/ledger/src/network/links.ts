@@ -14,7 +14,7 @@ export function activateLink(channel: Channel, emit: Emit): void {
 
 /** Makes a channel unusable because the side `by` has gone away. */
 export function deactivateLink(channel: Channel, by: string, emit: Emit): void {
-  if (channel.closing?.peerView === "active") channel.closing.peerView = "inactive";
+  if (channel.closing?.peerView === "active") channel.edit(channel.closing).peerView = "inactive";
   if (!channel.isActive) return;
   channel.isActive = false;
   for (const side of [by, channel.peerOf(by)]) {

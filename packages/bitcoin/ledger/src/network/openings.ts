@@ -78,9 +78,9 @@ export class Openings {
     const { point, confirmations } = channel.terms;
     const funding = this.#deps.chain.transaction(point.txid);
     if (funding?.height === undefined) return;
-    channel.fundingHeight = funding.height;
+    channel.edit().fundingHeight = funding.height;
     if (height - funding.height + 1 < confirmations) return;
-    channel.confirmedId = shortChannelId(this.#deps.chain, point, funding.height);
+    channel.edit().confirmedId = shortChannelId(this.#deps.chain, point, funding.height);
     this.#deps.channels.indexById(channel, channel.confirmedId);
     if (channel.status === "pending") this.#start(channel, channel.confirmedId);
   }
@@ -88,11 +88,12 @@ export class Openings {
   /** Makes a channel usable. */
   #start(channel: Channel, id: string): void {
     const { funder, fundee } = channel.terms;
-    channel.id = id;
+    channel.edit().id = id;
     this.#deps.channels.indexById(channel, id);
-    channel.status = "open";
-    channel.openedAt = this.#deps.unixNow();
-    for (const side of [funder, fundee]) channel.policies.set(side, initialPolicy(channel, side));
+    channel.edit().status = "open";
+    channel.edit().openedAt = this.#deps.unixNow();
+    for (const side of [funder, fundee])
+      channel.edit(channel.policies).set(side, initialPolicy(channel, side));
     for (const side of [fundee, funder]) {
       this.#deps.emit(side, { kind: "channel", change: "OPEN_CHANNEL", channel });
       this.#deps.emit(side, { kind: "backup" });
@@ -106,7 +107,7 @@ export class Openings {
   #announce(channel: Channel, { height }: Pick<ChainBlock, "height">): void {
     const { isPrivate, funder, fundee } = channel.terms;
     if (isPrivate || height - (channel.fundingHeight ?? height) + 1 < announceConfirmations) return;
-    channel.isAnnounced = true;
+    channel.edit().isAnnounced = true;
     for (const from of [funder, fundee]) {
       this.#deps.emitAll({ kind: "graph", change: { kind: "policy", channel, from } });
     }

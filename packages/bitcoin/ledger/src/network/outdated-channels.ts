@@ -14,7 +14,8 @@ export function findOutdatedChannels(
     // A node deletes a closed channel from its database, although it may still have to sweep it.
     if (channel.status === "closed") return false;
     const point = pointText(channel.terms.point);
-    if (stored?.has(point) === false && channel.saved.has(identity)) channel.lostBy.add(identity);
+    if (stored?.has(point) === false && channel.saved.has(identity))
+      channel.edit(channel.lostBy).add(identity);
     const isCurrent = (stored?.get(point) ?? 0) >= (channel.saved.get(identity) ?? 0);
     return !isCurrent && channel.status === "open";
   });

@@ -121,9 +121,9 @@ test("a payer keeps to the channel of its route, and a forwarding node to the sa
   network.open("bob", "dave", { confirmations: 0 });
   const abandoned = network.open("bob", "carol", { confirmations: 0 });
   ledger.abandonChannel(abandoned, "carol");
-  second.isDraining = true;
+  second.edit().isDraining = true;
   assert.equal(outcome(send()), "TEMPORARY_CHANNEL_FAILURE at 1");
-  first.isDraining = true;
+  first.edit().isDraining = true;
   assert.equal(outcome(send()), "TEMPORARY_CHANNEL_FAILURE at 0");
 });
 

@@ -60,7 +60,7 @@ export interface PaymentsDeps {
 export class Payments {
   readonly #deps: PaymentsDeps;
   /** Attempts in flight, keyed by the HTLC at which they are waiting. */
-  readonly #waiting = new Map<string, Attempt>();
+  readonly #waiting = new TrackedMap<Attempt>();
   /**
    * The state of each attempt by ID. Finished attempts are kept, because a new leader queries them
    * after a failover.

@@ -157,6 +157,6 @@ test("a new chain has 100 blocks, ten minutes apart, and grows a block a step", 
 
 test("each node has its own imported scripts", () => {
   const { ledger } = new TestNetwork();
-  ledger.watchedBy("alice").add("51");
+  ledger.watchScript("alice", "51");
   assert.deepEqual([[...ledger.watchedBy("alice")], [...ledger.watchedBy("bob")]], [["51"], []]);
 });

@@ -27,7 +27,7 @@ function graphOf(policies: Readonly<Record<string, Partial<ChannelPolicy>>>, sec
       pendingId: id,
       confirmations: 1,
     });
-    channel.policies.set(funder, policyWith(policy)).set(fundee, policyWith());
+    channel.edit(channel.policies).set(funder, policyWith(policy)).set(fundee, policyWith());
     return Object.assign(channel, {
       id,
       status: "open",

@@ -19,31 +19,25 @@ export interface ComparedTableOptions<Row> {
   /** Lists the current rows. */
   rows(): Iterable<readonly [key: string, row: Row]>;
   restore(row: Row, key: string): void;
-  /** Whether a row that `rows` lists again as the same object is known to be unchanged. */
-  readonly hasImmutableRows?: boolean;
 }
 
 /**
  * Creates a table that finds changes by comparing each row with its saved copy. Rows may be mutated
- * in place, but every save visits all of them, so it suits state that stays small.
+ * in place, but every save visits all of them, so it suits only state that has a row per
+ * node, and a few fields in it. All other state belongs in a `TrackedMap`.
  */
 export function comparedTable<Row>(options: ComparedTableOptions<Row>): StateTable {
-  const { rows, restore, hasImmutableRows = false } = options;
-  const saved = new Map<string, { readonly copy: unknown; row: Row }>();
-  const remember = (key: string, row: Row) => saved.set(key, { copy: copyData(row), row });
+  const { rows, restore } = options;
+  const saved = new Map<string, unknown>();
   return {
     takeChanges() {
       const changes: RowChange[] = [];
       const keys = new Set<string>();
       for (const [key, row] of rows()) {
         keys.add(key);
-        const before = saved.get(key);
-        if (hasImmutableRows && before?.row === row) continue;
-        if (before !== undefined && isSameData(row, before.copy)) before.row = row;
-        else {
-          remember(key, row);
-          changes.push([key, row]);
-        }
+        if (isSameData(row, saved.get(key))) continue;
+        saved.set(key, copyData(row));
+        changes.push([key, row]);
       }
       for (const key of saved.keys()) {
         if (!keys.has(key) && saved.delete(key)) changes.push([key, undefined]);
@@ -52,7 +46,7 @@ export function comparedTable<Row>(options: ComparedTableOptions<Row>): StateTab
     },
     restore(savedRows) {
       for (const [key, row] of savedRows as ReadonlyMap<string, Row>) {
-        remember(key, row);
+        saved.set(key, copyData(row));
         restore(row, key);
       }
     },
@@ -102,19 +96,26 @@ export function listTable<Item extends object>(
 
 /**
  * A map that records which keys were set or deleted, so that saving it takes time proportional to
- * the changes. Its values must not be mutated in place.
+ * the changes. After a value is mutated in place, `touch` must be called.
  */
 export class TrackedMap<Value> extends Map<string, Value> implements StateTable {
   /** Undefined until the map is first saved or restored, so that an unsaved ledger pays nothing. */
   #changedKeys: Set<string> | undefined;
 
   override set(key: string, value: Value): this {
-    this.#changedKeys?.add(key);
+    // New rows are saved in the map's order, even if their keys were deleted since the last save.
+    if (!this.has(key)) this.#changedKeys?.delete(key);
+    this.touch(key);
     return super.set(key, value);
   }
 
-  override delete(key: string): boolean {
+  /** Makes the next save include a key. */
+  touch(key: string): void {
     this.#changedKeys?.add(key);
+  }
+
+  override delete(key: string): boolean {
+    this.touch(key);
     return super.delete(key);
   }
 
@@ -133,3 +134,33 @@ export class TrackedMap<Value> extends Map<string, Value> implements StateTable 
     this.#changedKeys = new Set();
   }
 }
+
+/** Options of `convertedTable`. */
+export interface ConvertedTableOptions<Value, Row> {
+  toRow(value: Value): Row;
+  /** Adds a saved row to the map, and to whatever is derived from it. */
+  restore(row: Row, key: string): void;
+}
+
+/** Creates a table for a `TrackedMap` whose values are not plain data, or have indexes. */
+export function convertedTable<Value, Row>(
+  map: TrackedMap<Value>,
+  { toRow, restore }: ConvertedTableOptions<Value, Row>,
+): StateTable {
+  return {
+    takeChanges: () =>
+      Array.from(map.takeChanges(), ([key, value]) => [key, value && toRow(value as Value)]),
+    restore(rows) {
+      for (const [key, row] of rows) restore(row as Row, key);
+      map.takeChanges();
+    },
+  };
+}
+
+/** `T` without its outermost `readonly`. */
+export type Writable<T> =
+  T extends ReadonlyMap<infer Key, infer Value>
+    ? Map<Key, Value>
+    : T extends ReadonlySet<infer Item>
+      ? Set<Item>
+      : { -readonly [Key in keyof T]: T[Key] };

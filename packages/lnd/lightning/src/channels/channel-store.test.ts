@@ -21,7 +21,7 @@ function openChannel(index: number): Channel {
     pendingId: "ef".repeat(32),
     confirmations: 1,
   });
-  channel.status = "open";
+  channel.edit().status = "open";
   return channel;
 }
 
@@ -43,7 +43,7 @@ test("a store has the newest state of each open channel", async () => {
       [getChannelPoint(second), 0],
     ]),
   );
-  first.status = "closed";
+  first.edit().status = "closed";
   await store.save([first]);
   assert.deepEqual([...(await store.read()).keys()], [getChannelPoint(second)]);
 });

@@ -51,8 +51,8 @@ export async function closeWhenDrained(
   if (!(await until(deps.streams.channels, isReady, deps.stopping)))
     throw new LndError("peerOfflineClose");
   const order = channel.deferredClose;
-  channel.isDraining = false;
-  channel.deferredClose = undefined;
+  channel.edit().isDraining = false;
+  channel.edit().deferredClose = undefined;
   if (order === undefined || !channel.isActive) throw new LndError("peerOfflineClose");
   return negotiateClose(channel, order, deps);
 }
@@ -61,7 +61,7 @@ export async function closeWhenDrained(
 export function resumeDeferredCloses(deps: DrainDeps): void {
   for (const channel of deps.ledger.channelsOf(deps.identity)) {
     // Earlier releases did not store the request, so their channels go back into use.
-    if (channel.deferredClose === undefined) channel.isDraining = false;
+    if (channel.deferredClose === undefined) channel.edit().isDraining = false;
     else if (channel.deferredClose.by === deps.identity)
       closeWhenDrained(channel, deps).catch(() => {});
   }

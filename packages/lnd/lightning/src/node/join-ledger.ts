@@ -142,8 +142,9 @@ function applyEvent(event: LedgerEvent, persister: ChannelPersister, deps: JoinL
   if (event.kind === "channel") {
     persister.markChanged(event.channel);
     // Set on each event, so that a channel follows its funder to another version of lnd.
-    if (event.channel.terms.funder === deps.identity)
-      event.channel.hasFeeBuffer = deps.channelSettings.hasFeeBuffer ?? true;
+    const { hasFeeBuffer = true } = deps.channelSettings;
+    if (event.channel.terms.funder === deps.identity && event.channel.hasFeeBuffer !== hasFeeBuffer)
+      event.channel.edit().hasFeeBuffer = hasFeeBuffer;
     deps.forwarder.onChannelChange(event.change, event.channel);
   }
   if (event.kind === "htlc") deps.onHtlc(event.htlc);

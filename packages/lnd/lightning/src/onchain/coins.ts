@@ -93,14 +93,24 @@ export class Coins {
   readonly scripts: WalletScripts;
   readonly published: PublishedTransactions;
   readonly #queue = pLimit(1);
-  /** Watch-only scripts. */
-  readonly imported: Set<string>;
+  /** The watch-only scripts of a node that has no ledger. */
+  readonly #imported = new Set<string>();
 
   constructor(deps: CoinsDeps) {
     this.#deps = deps;
     this.scripts = new WalletScripts(deps.addresses, deps.ledger);
     this.published = new PublishedTransactions(deps.ledger, deps.identity);
-    this.imported = deps.ledger?.watchedBy(deps.identity) ?? new Set();
+  }
+
+  /** Watch-only scripts. */
+  get imported(): ReadonlySet<string> {
+    return this.#deps.ledger?.watchedBy(this.#deps.identity) ?? this.#imported;
+  }
+
+  importScript(script: string): void {
+    const { ledger, identity } = this.#deps;
+    if (ledger === undefined) this.#imported.add(script);
+    else ledger.watchScript(identity, script);
   }
 
   /** Picks up addresses that have been issued since the last call. */

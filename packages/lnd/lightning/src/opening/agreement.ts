@@ -43,7 +43,7 @@ export function fundChannel(
   if (isSent) coins.published.add(transaction.txid);
   const channel = ledger.openChannel({ ...terms, isWithheld: !isSent, fund: () => transaction });
   if (isSent) ledger.setLabel(terms.funder, transaction.txid, fundingLabel);
-  if (isRefused) channel.refusedFunding = transaction;
+  if (isRefused) channel.edit().refusedFunding = transaction;
   return channel;
 }
 
@@ -53,7 +53,7 @@ export function rebroadcastFundings({ ledger, coins }: FunderDeps, identity: str
     if (channel.refusedFunding === undefined || channel.terms.funder !== identity) continue;
     try {
       coins.publish(channel.refusedFunding, fundingLabel);
-      channel.refusedFunding = undefined;
+      channel.edit().refusedFunding = undefined;
     } catch (error) {
       if (!(error instanceof LndError)) throw error;
     }

@@ -38,8 +38,8 @@ async function observe(node: MemoryNode) {
 /** Does to a running lab what a restart is meant to do, and nothing else. */
 async function keepRunning(lab: RestartableLab): Promise<void> {
   // As in lnd, a peer that reconnects no longer takes a force-closed channel for active.
-  for (const { closing } of lab.ledger.channels) {
-    if (closing?.peerView === "active") closing.peerView = "inactive";
+  for (const channel of lab.ledger.channels) {
+    if (channel.closing?.peerView === "active") channel.edit(channel.closing).peerView = "inactive";
   }
   // Peers reconnect only if they have a channel.
   for (const { key } of lab.nodes) {

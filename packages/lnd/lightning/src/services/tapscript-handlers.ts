@@ -32,7 +32,7 @@ export function tapscriptHandlers({
       if (coins.watches(script)) throw new LndError("scriptImported", key);
       if (coins.imported.size >= maxImported)
         throw new LndError("notSimulated", `importing more than ${maxImported} scripts`);
-      coins.imported.add(script);
+      coins.importScript(script);
       return { p2tr_address: describeScript(script, network).address };
     },
   };

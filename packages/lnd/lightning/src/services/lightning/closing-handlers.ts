@@ -130,8 +130,8 @@ function cooperativeClose(
     deliverTo: deliveryScript,
   };
   if (htlcs.length === 0) return negotiateClose(channel, order, services);
-  channel.isDraining = true;
-  channel.deferredClose = order;
+  channel.edit().isDraining = true;
+  channel.edit().deferredClose = order;
   const closed = closeWhenDrained(channel, services);
   closed.catch(() => {});
   return closed;
