@@ -86,7 +86,8 @@ export const paymentDifferences: Differences = {
     "Mission control is rebuilt from the stored payments, so it forgets deleted ones.",
   "Mission control":
     "QueryMissionControl lists its pairs in a fixed order. By its source, lnd's order varies.",
-  Limits: "A payment has at most 1,100 attempts, and an invoice at most 2,000 HTLCs.",
+  Limits:
+    "A payment has at most 1,100 attempts, and an invoice at most 2,000 HTLCs. ForwardingHistory has the latest 100,000 forwards of the whole lab.",
 };
 
 /** Where channels differ from those between real nodes. */

@@ -3,7 +3,7 @@ import {
   type Cluster,
   type Timeline,
   timelineEventLine,
-  timelineHeaderLine,
+  writeTimeline,
 } from "@leaderlab/cluster-core";
 import { FileReplacement, GrowingFile, isStream, StreamWriter } from "@leaderlab/files";
 
@@ -56,10 +56,7 @@ export function recordTimeline(
       fail(error as Error);
     }
   };
-  const backlog = [
-    timelineHeaderLine(options && { options }),
-    ...timeline.events.map(timelineEventLine),
-  ].join("");
+  const backlog = writeTimeline(timeline.events, options && { options });
   if (isStream(path)) {
     const stream = new StreamWriter(path, clock, fail);
     stream.write(backlog);

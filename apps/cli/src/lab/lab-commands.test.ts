@@ -217,7 +217,7 @@ const emptyStatus = {
   channels: [],
   pendingCloses: [],
   missedEvents: [],
-  eventCounts: { sent: 0, pending: 0, unresolved: 0, spontaneous: 0, foreign: 0 },
+  eventCounts: { sent: 0, pending: 0, unresolved: 0, spontaneous: 0, foreign: 0, untracked: 0 },
 };
 
 test("a cluster's status is compact only on a terminal, and its JSON is never wrapped", async () => {

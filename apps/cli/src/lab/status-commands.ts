@@ -175,7 +175,7 @@ function withVerdict(
 
 /** Judges whether the app missed any events, and returns the verdict with the lines to print. */
 function describeEvents({ missedEvents, eventCounts }: LabStatus, hasWaited: boolean) {
-  const { sent, pending, unresolved, spontaneous, foreign } = eventCounts;
+  const { sent, pending, unresolved, spontaneous, foreign, untracked } = eventCounts;
   const { status, message } = judgeEvents({
     missed: missedEvents,
     sentCount: sent,
@@ -183,8 +183,10 @@ function describeEvents({ missedEvents, eventCounts }: LabStatus, hasWaited: boo
     unresolvedCount: unresolved,
     spontaneousCount: spontaneous,
     foreignCount: foreign,
+    untrackedCount: untracked,
   });
-  const isDecided = hasWaited || status === "fail" || (status === "pass" && pending === 0);
+  const isDecided =
+    hasWaited || untracked > 0 || status === "fail" || (status === "pass" && pending === 0);
   const lines = isDecided ? [message] : [];
   if (pending > 0) {
     lines.push(

@@ -226,6 +226,8 @@ function renderNotes({ result, backend }: FinishedRace): readonly string[] {
     const reason = cause === undefined ? "" : `; ${describeInjection(cause, backend)}`;
     return `Accepted: ${describeAccepted(overlap, backend)}${reason}.`;
   });
+  const unlisted = acceptedOverlaps.length - accepted.length;
+  if (unlisted > 0) accepted.push(`… and ${unlisted} more accepted. --json lists them all.`);
   const skipped = [...new Set(skippedFaults.map(({ reason }) => reason))].map((reason) => {
     const names = skippedFaults
       .filter((fault) => fault.reason === reason)

@@ -4,8 +4,10 @@ import { decodeText } from "@leaderlab/files";
 import { startRecordingPage } from "@leaderlab/lab-core/api";
 import { CommandError } from "@leaderlab/options";
 import { readInputFile } from "../files/read-file.ts";
+import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";
 import { isFileError } from "./is-file-error.ts";
+import { warnIfIncomplete } from "./warn-if-incomplete.ts";
 
 /** Size limit for the recording, which the browser has to hold in memory. */
 const maxBytes = 64 * 1024 * 1024;
@@ -24,9 +26,7 @@ export async function showRecording(
   const stopped = firstSignal(terminal);
   try {
     const text = decodeText(readInputFile(path, maxBytes));
-    const summary = isReport(text, path)
-      ? `${summarizeComparison(parseReport(text, path))} The report is`
-      : `${parseTimeline(text, path).events.length} events`;
+    const summary = summarize(text, path, terminal);
     await using page = await startRecordingPage(text, port);
     if (isJson) terminal.out(`${JSON.stringify({ kind: "ready", webUrl: page.url })}\n`);
     else terminal.out(`${summary} at ${page.url}\nPress Ctrl-C to stop.\n`);
@@ -38,4 +38,16 @@ export async function showRecording(
     const advice = isPortInUse ? "; choose another port with --port" : "";
     throw new CommandError(error.message + advice, isPortInUse ? 1 : 2);
   }
+}
+
+/** Describes a recording or a report, and says on standard error what it lacks. */
+function summarize(text: string, path: string, terminal: Terminal): string {
+  if (isReport(text, path)) {
+    const report = parseReport(text, path);
+    if (report.note !== undefined) terminal.err(`${escapeStrings(report.note)}\n`);
+    return `${summarizeComparison(report)} The report is`;
+  }
+  const file = parseTimeline(text, path);
+  warnIfIncomplete(file, terminal);
+  return `${file.events.length} events`;
 }

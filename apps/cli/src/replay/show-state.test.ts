@@ -49,3 +49,14 @@ test("an invalid moment and a file that is not a recording are refused", async (
   assert.deepEqual(noFile.ending, { code: 2 });
   assert.match(noFile.err, /none\.jsonl:1/);
 });
+
+test("a recording that lacks its first events says so, in its header and when it is shown", async () => {
+  await using cluster = await startCluster({ runtime: "memory", seed: 1, nodes: 2 });
+  await cluster.time.advance(5000);
+  const file = join(folder, "late.jsonl");
+  const text = writeTimeline(cluster.timeline.events.slice(3), { omitted: ["2 of 9 findings"] });
+  assert.match(text, /^.*"omitted":\["the events before number 4","2 of 9 findings"\]/);
+  writeFileSync(file, text);
+  const { err } = await replay("--at", "4s", file);
+  assert.match(err, /incomplete.* lacks the events before number 4; 2 of 9 findings\./);
+});

@@ -16,6 +16,7 @@ import { formatJsonReport } from "../terminal/json-report.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { wrapColumns } from "../terminal/wrap-columns.ts";
 import { isFileError } from "./is-file-error.ts";
+import { warnIfIncomplete } from "./warn-if-incomplete.ts";
 
 /** Size limit for the recording, which is loaded into memory. */
 const maxBytes = 256 * 1024 * 1024;
@@ -29,7 +30,9 @@ interface StateOptions {
 /** Prints the cluster's state at time `atMs` of a recording. */
 export function showState({ path, atMs, isJson }: StateOptions, terminal: Terminal): ExitStatus {
   try {
-    const { events } = parseTimeline(decodeText(readInputFile(path, maxBytes)), path);
+    const file = parseTimeline(decodeText(readInputFile(path, maxBytes)), path);
+    const { events } = file;
+    const omitted = warnIfIncomplete(file, terminal);
     const history = new StateHistory(events);
     const count = history.countUntil(atMs);
     const state = escapeStrings(history.after(count));
@@ -38,7 +41,11 @@ export function showState({ path, atMs, isJson }: StateOptions, terminal: Termin
     const text = `${[heading, ...describeState(state, atMs)].join("\n")}\n`;
     const { nodes, queue, isEtcdRunning, faults, windows } = history.after(count);
     const json = { atMs, events: count, nodes, queue, isEtcdRunning, faults, windows };
-    terminal.out(isJson ? formatJsonReport(json) : wrapColumns(text, terminal.columns));
+    terminal.out(
+      isJson
+        ? formatJsonReport({ ...json, ...(omitted.length > 0 && { omitted }) })
+        : wrapColumns(text, terminal.columns),
+    );
     return { code: 0 };
   } catch (error) {
     // The parser checks only the fields that all events share.

@@ -79,7 +79,8 @@ async function playWithLog(options: PlayRealOptions, terminal: Terminal) {
     onLog(node, text) {
       if (!node.startsWith("lnd-")) return;
       lines.push({ node, atMs: terminal.clock.unixNow(), text });
-      if (lines.length >= 2 * maxLogLines) lines.splice(0, maxLogLines);
+      // More than a report holds stay, so that it can tell that it lacks some.
+      if (lines.length > 2 * maxLogLines) lines.splice(0, maxLogLines);
     },
   });
   const [first] = run.events;

@@ -64,15 +64,20 @@ async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus>
     cluster = await start(options, folder, terminal);
     const { clock } = cluster;
     print.title();
-    for (const event of cluster.timeline.events) print.event(event, clock);
-    const unsubscribe = cluster.timeline.onEvent((event) => print.event(event, clock));
+    // The cluster's own timeline keeps only the latest events.
+    const events = [...cluster.timeline.events];
+    for (const event of events) print.event(event, clock);
+    const unsubscribe = cluster.timeline.onEvent((event) => {
+      events.push(event);
+      print.event(event, clock);
+    });
     const slackMs = runtime === "sockets" ? socketsSlackMs : 0;
     const outcome = await runScenario(scenario, cluster, { slackMs });
     unsubscribe();
-    print.outcome(outcome, cluster.timeline.events);
+    print.outcome(outcome, events);
     if (!isJson && scenario.version !== 2)
       terminal.err(wrapColumns(versionNote, getStderrColumns(terminal)));
-    const isSaved = (await saveTimeline?.(cluster)) ?? true;
+    const isSaved = (await saveTimeline?.(cluster, events)) ?? true;
     return { code: isSaved || outcome.verdict === "fail" ? verdictCodes[outcome.verdict] : 2 };
   } catch (error) {
     if (cluster !== undefined || !(error instanceof FlagsError)) throw error;

@@ -1,4 +1,4 @@
-import { type Cluster, writeTimeline } from "@leaderlab/cluster-core";
+import { type Cluster, type TimelineEvent, writeTimeline } from "@leaderlab/cluster-core";
 import { writeOutput } from "@leaderlab/files";
 import { InputError } from "@leaderlab/options";
 import { formatCommand } from "@leaderlab/text";
@@ -13,8 +13,8 @@ import type { Terminal } from "../terminal/terminal.ts";
 export function prepareTimelineFile(path: string, isJson: boolean, terminal: Terminal) {
   const problem = checkTimelineFile(path);
   if (problem !== undefined) throw new InputError(escapeStrings(problem));
-  return async (cluster: Cluster): Promise<boolean> => {
-    const text = writeTimeline(cluster.timeline.events, { options: getTimelineOptions(cluster) });
+  return async (cluster: Cluster, events: readonly TimelineEvent[]): Promise<boolean> => {
+    const text = writeTimeline(events, { options: getTimelineOptions(cluster) });
     try {
       await writeOutput(path, text, terminal.clock);
     } catch (error) {

@@ -325,3 +325,11 @@ test("--timeline is refused before the run if there is no single run or no file 
     assert.match(err, message);
   }
 });
+
+test("--timeline keeps every event of a run that has more than a cluster retains", async () => {
+  const path = join(folder, "long.jsonl");
+  const long = mine.replace("  - await: { kind: failover }", "  - kill: lnd-2\n  - after: 110s");
+  await run("run", file(`${long}invoices: 10ms\n`), "--timeline", path);
+  const { header, events } = parseTimeline(readFileSync(path, "utf8"), path);
+  assert.deepEqual([events[0]?.seq, events.length > 10_000, header.omitted], [1, true, undefined]);
+});

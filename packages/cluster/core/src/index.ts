@@ -77,6 +77,7 @@ export { eventWords } from "./timeline/state/describe-event.ts";
 export type { Timeline } from "./timeline/timeline.ts";
 export type { EventBody, TimelineEvent } from "./timeline/timeline-event.ts";
 export {
+  listOmissions,
   parseTimeline,
   readTimeline,
   type TimelineFile,

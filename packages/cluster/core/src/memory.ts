@@ -12,6 +12,7 @@ export { etcdRequestSchema } from "./clients/etcd-request.ts";
 export {
   type InvoiceWorkload,
   type InvoiceWorkloadParts,
+  maxInvoices,
   startInvoiceWorkload,
   toInvoiceEvent,
 } from "./clients/invoice-workload.ts";

@@ -5,7 +5,7 @@ import type { Observer } from "./observer.ts";
 
 /** How many of the latest invoices and payments are compared. */
 const latestCount = 20;
-/** How many are read to find them again, because older payments may have succeeded since. */
+/** How many are read at a time to find them again, because older payments may have succeeded since. */
 const maxPageSize = 200;
 
 /** An invoice or a payment. It never appears in a report. */
@@ -75,8 +75,15 @@ export async function findLostData(
   before: WalletData,
 ): Promise<string | undefined> {
   for (const [name, expected] of before) {
-    const above = Math.min(...expected.map(({ index }) => index)) - 1;
-    const entries = await lists[name](observer, endpoint, above);
+    const indexes = expected.map(({ index }) => index);
+    const entries: Entry[] = [];
+    for (let above = Math.min(...indexes) - 1; above < Math.max(...indexes); ) {
+      const page = await lists[name](observer, endpoint, above);
+      entries.push(...page);
+      const last = page.at(-1)?.index ?? above;
+      if (page.length < maxPageSize || last <= above) break;
+      above = last;
+    }
     const states = new Map(entries.map(({ hash, state }) => [hash, state]));
     const missing = expected.filter(({ hash }) => !states.has(hash));
     if (missing.length > 0) return pluralize(missing.length, name);

@@ -52,6 +52,8 @@ export interface FailedInvoice {
 export interface InvoiceWorkload {
   readonly acknowledged: readonly AcknowledgedInvoice[];
   readonly failed: readonly FailedInvoice[];
+  /** Whether the client has stopped by itself, which it does after 100,000 attempts. */
+  readonly isExhausted: boolean;
   /**
    * Returns the acknowledged invoices that `node` does not have. Rejects with an RpcError if the
    * node cannot be queried.
@@ -62,7 +64,7 @@ export interface InvoiceWorkload {
 }
 
 /** The client stops after recording this many invoices. */
-const maxInvoices = 100_000;
+export const maxInvoices = 100_000;
 
 /**
  * Starts a client that adds one invoice every `periodMs`, waiting for each response before sending
@@ -95,12 +97,16 @@ class PeriodicInvoices implements InvoiceWorkload {
     void this.#run();
   }
 
+  get isExhausted(): boolean {
+    return this.acknowledged.length + this.failed.length >= maxInvoices;
+  }
+
   /** Runs until `stop` is called. Never rejects. */
   async #run(): Promise<void> {
     const { clock, periodMs = 1000, timeoutMs = 5000, onResult } = this.#options;
     const { signal } = this.#stopController;
     let dueMs = clock.now();
-    while (!signal.aborted && this.acknowledged.length + this.failed.length < maxInvoices) {
+    while (!signal.aborted && !this.isExhausted) {
       const sentMs = clock.now();
       const result = await this.#attempt(timeoutMs);
       const tookMs = result.atMs - sentMs;

@@ -1,6 +1,7 @@
 import { getsTraffic } from "@leaderlab/lnd-timing";
 import { toGrpcHost } from "@leaderlab/rpc";
 import type { RpcClient } from "@leaderlab/rpc/client";
+import { createReporter } from "../invariants/check-invariants.ts";
 import type { ClusterRuntime } from "../runtimes/cluster-runtime.ts";
 import type { EtcdEndpoint } from "../runtimes/node-flags.ts";
 import type { ProxySettings, RuntimeProxy } from "../runtimes/runtime-proxy.ts";
@@ -32,9 +33,6 @@ export interface ProxySnapshot {
   readonly restAddress: string | null;
   readonly adminAddress: string | null;
 }
-
-/** The maximum number of violations that one proxy reports. */
-const maxViolations = 100;
 
 /**
  * A leader-aware proxy in front of a cluster's nodes. It records routing changes on the timeline,
@@ -148,14 +146,13 @@ export class ClusterProxy {
 function checkRouting({ nodes, timeline, settings, checks }: ClusterProxyDeps) {
   const nodesByName = new Map(nodes.map((node) => [node.name, node]));
   const { contract = "serving" } = settings;
-  let violationCount = 0;
+  const { report, onExercised } = createReporter({ timeline, checks });
   return (name: string) => {
     const state = nodesByName.get(name)?.state;
     if (state === undefined) return;
-    checks.proxyReachesLeader = (checks.proxyReachesLeader ?? 0) + 1;
-    if (getsTraffic(state, contract) || violationCount >= maxViolations) return;
-    violationCount += 1;
+    onExercised("proxyReachesLeader");
+    if (getsTraffic(state, contract)) return;
     const message = `a request through the proxy has reached ${name}, which is ${state}`;
-    timeline.append({ kind: "violation", invariant: "proxyReachesLeader", message });
+    report({ invariant: "proxyReachesLeader", message });
   };
 }

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { createEtcd, type Etcd, type WatchResponse } from "@leaderlab/etcd-core";
 import { createTimeline } from "../timeline/timeline.ts";
-import { checkInvariants } from "./check-invariants.ts";
+import { checkInvariants, createReporter } from "./check-invariants.ts";
 import type { Contender } from "./election-checker.ts";
 
 interface Lab {
@@ -96,4 +96,16 @@ test("a restart that loses a write is reported", () => {
   const records = state.records.slice(0, -1);
   wrapCore(createEtcd()).importState({ ...state, records, revision: state.revision - 1 });
   assert.deepEqual(broken(), ["acknowledgedWriteKept"]);
+});
+
+test("a flood of violations of one invariant does not hide another's", () => {
+  const timeline = createTimeline(createVirtualClock());
+  const { report } = createReporter({ timeline });
+  for (let count = 0; count < 150; count++) report({ invariant: "leaseKept", message: "lost" });
+  report({ invariant: "ownKeyOnly", message: "deleted" });
+  const messages = timeline.events.map((event) => event.kind === "violation" && event.message);
+  assert.deepEqual(messages.slice(99), [
+    "lost; later violations of this invariant are not recorded",
+    "deleted",
+  ]);
 });

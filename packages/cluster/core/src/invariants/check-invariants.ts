@@ -13,7 +13,7 @@ export interface CheckInvariantsOptions {
   readonly checks?: InvariantChecks;
 }
 
-/** Caps the number of reported violations, since a broken cluster produces them continuously. */
+/** Caps the reported violations of each invariant, since a broken cluster produces them continuously. */
 const maxViolations = 100;
 
 /**
@@ -52,11 +52,18 @@ export function checkInvariants(options: CheckInvariantsOptions): (core: Etcd) =
 }
 
 /** Returns the callbacks through which a checker records violations and counts its checks. */
-export function createReporter({ timeline, checks = {} }: CheckInvariantsOptions) {
-  let violationCount = 0;
+export function createReporter({
+  timeline,
+  checks = {},
+}: Pick<CheckInvariantsOptions, "timeline" | "checks">) {
+  const counts = new Map<InvariantName, number>();
   const report = ({ invariant, message }: DetectedViolation) => {
-    violationCount += 1;
-    if (violationCount <= maxViolations) timeline.append({ kind: "violation", invariant, message });
+    const count = (counts.get(invariant) ?? 0) + 1;
+    counts.set(invariant, count);
+    if (count > maxViolations) return;
+    const ending =
+      count === maxViolations ? "; later violations of this invariant are not recorded" : "";
+    timeline.append({ kind: "violation", invariant, message: message + ending });
   };
   const onExercised = (name: InvariantName) => {
     checks[name] = (checks[name] ?? 0) + 1;

@@ -16,6 +16,8 @@ export interface TimelineHeader {
   readonly revision?: number;
   /** The faults and findings, if `leaderlab race` made the recording. */
   readonly race?: RaceRecording;
+  /** What the file lacks because of a limit, such as `the events before number 201`. Absent if nothing. */
+  readonly omitted?: readonly string[];
 }
 
 /**
@@ -38,10 +40,10 @@ export class TimelineFileError extends Error {
   override readonly name = "TimelineFileError";
 }
 
+type TimelineOrigin = Pick<TimelineHeader, "seed" | "options" | "schedule" | "race" | "omitted">;
+
 /** Serializes the header as a newline-terminated line. */
-export function timelineHeaderLine(
-  origin: Pick<TimelineHeader, "seed" | "options" | "schedule" | "race"> = {},
-): string {
+export function timelineHeaderLine(origin: TimelineOrigin = {}): string {
   const header: TimelineHeader = {
     format: timelineFormat,
     version: formatVersion,
@@ -57,11 +59,22 @@ export function timelineEventLine(event: TimelineEvent): string {
 }
 
 /** Serializes a timeline as JSON lines: the header, then one event per line. */
-export function writeTimeline(
+export function writeTimeline(events: readonly TimelineEvent[], origin?: TimelineOrigin): string {
+  const omitted = listOmissions(origin ?? {}, events);
+  const header = timelineHeaderLine({ ...origin, ...(omitted.length > 0 && { omitted }) });
+  return [header, ...events.map(timelineEventLine)].join("");
+}
+
+/** Lists what a timeline lacks. The headers of earlier releases do not mention dropped events. */
+export function listOmissions(
+  { omitted }: Pick<TimelineHeader, "omitted">,
   events: readonly TimelineEvent[],
-  origin?: Pick<TimelineHeader, "seed" | "options" | "schedule" | "race">,
-): string {
-  return [timelineHeaderLine(origin), ...events.map(timelineEventLine)].join("");
+): readonly string[] {
+  const dropped = (events[0]?.seq ?? 1) - 1;
+  const known = Array.isArray(omitted) ? omitted.map(String) : [];
+  return [
+    ...new Set([...(dropped > 0 ? [`the events before number ${dropped + 1}`] : []), ...known]),
+  ];
 }
 
 /**

@@ -45,7 +45,8 @@ test("a long run loses its routine invoices, but none of its outages", () => {
     ],
   );
   const long = buildReport(partitionRun({ extra }));
-  const { real } = parseReport(writeReport(long), "a.json");
+  const { real, note } = parseReport(writeReport(long), "a.json");
+  assert.match(note ?? "", /reached its size limit, and omits some events/);
   const outages = ({ events }: typeof real) =>
     measureService(events).outages.map(({ fromMs, toMs }) => [fromMs, toMs]);
   assert.ok(real.events.length < 100);

@@ -31,7 +31,7 @@ export interface ComparisonReport extends Comparison {
   };
   /** The real programs and their versions, such as `lnd 0.21.99, etcd 3.6.16`. */
   readonly programs: string;
-  /** How the real run was recorded, unless `scenario run --real` did it. */
+  /** How the real run was recorded, unless `scenario run --real` did it, and what the file omits. */
   readonly note?: string;
   /** The simulated run that is closest to the median. */
   readonly predicted: ReportedRun;
@@ -59,10 +59,17 @@ const masking = { isGreedy: true, placeholder: "****" } as const;
  * loses its routine invoices first, and then its end. The verdict always covers the whole run.
  */
 export function writeReport(report: ComparisonReport): string {
+  const omitted = [
+    Math.max(report.predicted.events.length, report.real.events.length) > maxEvents && "events",
+    Math.max(report.facts.length, report.moments.length) >= maxFacts && "facts",
+    report.log.length > maxLogLines && "early log lines",
+  ].filter(Boolean);
+  const note = `This report reached its size limit, and omits some ${omitted.join(" and ")}. The verdict covers the whole run.`;
   const file = {
     format: reportFormat,
     version: formatVersion,
     ...report,
+    ...(omitted.length > 0 && { note: `${note} ${report.note ?? ""}`.trim() }),
     facts: limitFacts(report.facts),
     moments: limitFacts(report.moments),
     predicted: limitRun(report.predicted),

@@ -275,3 +275,9 @@ test("a scenario literal written for the first release still compiles and runs",
   await stepwise.runToEnd(60_000);
   assert.equal(stepwise.outcome().holds, true);
 });
+
+test("a scenario whose client reached its limit is inconclusive", async () => {
+  const steps = [serving, { kill: "lnd-1" }, { kill: "lnd-2" }, { after: "1001s" }];
+  const fields = { nodes: 2, invoices: "10ms", steps, expect: noExit };
+  await assertInconclusive(fields, /the client stopped after 100000 invoices/);
+});

@@ -1,4 +1,4 @@
-import { type Cluster, countChecks } from "@leaderlab/cluster-core/memory";
+import { type Cluster, countChecks, maxInvoices } from "@leaderlab/cluster-core/memory";
 import {
   decideVerdict,
   type InvariantChecks,
@@ -94,6 +94,7 @@ export function judgeScenario(run: FinishedScenario): ScenarioOutcome {
     ...findIneffectiveSteps(run.log),
     ...findMissingObservations(run),
     ...findUnsimulatedNodes(run),
+    ...findExceededLimits(run.events),
   ];
   const verdict = decideVerdict(
     verdicts.some(({ problem }) => problem !== undefined),
@@ -102,6 +103,17 @@ export function judgeScenario(run: FinishedScenario): ScenarioOutcome {
   const outcome = { verdicts, holds: verdict === "pass", verdict, evidence, missing };
   const notSimulated = listNotSimulated(run.events);
   return notSimulated.length === 0 ? outcome : { ...outcome, notSimulated };
+}
+
+function findExceededLimits(events: readonly TimelineEvent[]): readonly string[] {
+  const dropped = (events[0]?.seq ?? 1) - 1;
+  const invoices = events.filter(({ kind }) => kind === "invoiceAdded" || kind === "invoiceFailed");
+  return [
+    dropped > 0 &&
+      `the cluster had dropped its first ${dropped} events when the scenario began; use a new cluster, or fewer nodes`,
+    invoices.length >= maxInvoices &&
+      `the client stopped after ${maxInvoices} invoices; shorten the scenario, or raise \`invoices\``,
+  ].filter((reason) => reason !== false);
 }
 
 function listNotSimulated(events: readonly TimelineEvent[]): readonly string[] {

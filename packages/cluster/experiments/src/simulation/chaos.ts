@@ -27,18 +27,22 @@ const failoverEveryMs = 600_000;
 const restartAfterMs = 60_000;
 /** The mean interval between the starts of two faults. */
 const meanGapMs = 45_000;
-/** Caps the number of scheduled faults, so that a run lasting years still terminates. */
-const maxFaults = 100_000;
+const maxDays = 366;
 
 /**
  * Generates a random fault schedule from a seed. The same options always give the same schedule,
- * and no fault outlasts `durationMs`.
+ * and no fault outlasts `durationMs`. Throws a RangeError if that is more than 366 days.
  */
 export function drawSchedule(options: ScheduleOptions): readonly ScheduledFault[] {
   const { profile, durationMs } = options;
   if (profile === "none") return [];
+  if (!(durationMs <= maxDays * 86_400_000)) {
+    throw new RangeError(
+      `drawSchedule: durationMs must be at most ${maxDays} days, not ${durationMs}`,
+    );
+  }
   if (profile === "failovers") {
-    const count = Math.min(maxFaults, Math.ceil(durationMs / failoverEveryMs) - 1);
+    const count = Math.ceil(durationMs / failoverEveryMs) - 1;
     return Array.from({ length: Math.max(0, count) }, (_, index) => ({
       atMs: (index + 1) * failoverEveryMs,
       lastsMs: restartAfterMs,
@@ -65,7 +69,7 @@ function generateChaos({
   const generator = new FaultGenerator(random, nodes, ttlSeconds * 1000);
   const schedule: ScheduledFault[] = [];
   let atMs = 5000;
-  while (schedule.length < maxFaults) {
+  for (;;) {
     atMs += Math.round(-Math.log(1 - random.nextFloat()) * meanGapMs);
     if (atMs >= durationMs) break;
     const lastsMs = Math.min(generator.duration(), durationMs - atMs);

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readTimeline, writeTimeline } from "@leaderlab/cluster-core";
 import type { TimelineEvent } from "@leaderlab/cluster-core/state";
+import { drawSchedule } from "./chaos.ts";
 import { replay } from "./replay.ts";
 import type { ScheduledFault } from "./scheduled-fault.ts";
 import { simulate } from "./simulate.ts";
@@ -52,4 +53,12 @@ test("a replay passes only if it compared events that must be equal", async () =
     verdictFor([], (text) => text.replace('"seed":1', '"seed":-1')),
     /f:1:1: "seed"/,
   );
+});
+
+test("a schedule has faults up to its end, or is refused", () => {
+  const dayMs = 86_400_000;
+  const draw = (days: number) =>
+    drawSchedule({ ...options, profile: "chaos", durationMs: days * dayMs });
+  assert.ok(Number(draw(55).at(-1)?.atMs) > 54 * dayMs);
+  assert.throws(() => draw(367), /at most 366 days/);
 });

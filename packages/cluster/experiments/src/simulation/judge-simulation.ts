@@ -17,6 +17,8 @@ interface FinishedRun {
   readonly durationMs: number;
   readonly isCutShort: boolean;
   readonly hasProxy: boolean;
+  /** Whether the proxy's client reached its limit, and so sent nothing for the rest of the run. */
+  readonly isClientExhausted?: boolean;
 }
 
 /** Returns the reasons why a run without violations is inconclusive, each with a suggested fix. */
@@ -35,6 +37,11 @@ export function findMissingEvidence(run: FinishedRun): readonly string[] {
   }
   if (run.hasProxy && invariantChecks.proxyReachesLeader === undefined) {
     missing.push("no request reached a node through the proxy; simulate for longer");
+  }
+  if (run.isClientExhausted) {
+    missing.push(
+      "the proxy's client reached its limit of requests before the end; simulate at most 11 days at a time",
+    );
   }
   return missing;
 }

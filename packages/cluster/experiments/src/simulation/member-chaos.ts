@@ -12,7 +12,6 @@ export interface MemberChaosOptions {
 
 /** The mean interval between the starts of two faults. */
 const meanGapMs = 60_000;
-const maxFaults = 100_000;
 
 /**
  * Generates faults on etcd members and their peer links. It uses a separate random stream, so that
@@ -23,7 +22,7 @@ export function generateMemberChaos(options: MemberChaosOptions): readonly Sched
   const random = forkRandom(seed, "schedule of the members");
   const schedule: ScheduledFault[] = [];
   let atMs = 5000;
-  while (schedule.length < maxFaults) {
+  for (;;) {
     atMs += Math.round(-Math.log(1 - random.nextFloat()) * meanGapMs);
     if (atMs >= durationMs) break;
     const lastsMs = Math.min(Math.round(500 + 20_000 * random.nextFloat()), durationMs - atMs);

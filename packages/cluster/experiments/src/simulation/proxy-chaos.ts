@@ -12,7 +12,6 @@ export interface ProxyChaosOptions {
 
 /** The mean interval between the starts of two faults. */
 const meanGapMs = 60_000;
-const maxFaults = 100_000;
 
 /**
  * Generates faults on the proxy's links to nodes, to etcd and from clients. It uses a separate
@@ -23,7 +22,7 @@ export function generateProxyChaos(options: ProxyChaosOptions): readonly Schedul
   const random = forkRandom(seed, "schedule of the proxy");
   const schedule: ScheduledFault[] = [];
   let atMs = 5000;
-  while (schedule.length < maxFaults) {
+  for (;;) {
     atMs += Math.round(-Math.log(1 - random.nextFloat()) * meanGapMs);
     if (atMs >= durationMs) break;
     const lastsMs = Math.round(ttlSeconds * 1000 * (0.05 + 2 * random.nextFloat()));

@@ -171,12 +171,11 @@ export async function simulate(
   unsubscribe();
   // The cluster is not stopped: it holds only memory, and a shutdown would outlast any deadline.
   const hasFailed = result.violations.length > 0;
-  const run = {
-    evidence,
-    durationMs,
-    isCutShort: result.isCutShort,
+  const client = {
     hasProxy: proxy !== undefined,
+    isClientExhausted: workload?.isExhausted === true,
   };
+  const run = { evidence, durationMs, isCutShort: result.isCutShort, ...client };
   const missing = hasFailed ? [] : findMissingEvidence(run);
   return { ...result, verdict: decideVerdict(hasFailed, missing), evidence, missing };
 }

@@ -7,7 +7,8 @@ import type { TracedCall } from "./traced-call.ts";
 
 /** A response needs one turn of the event loop for each relay on its way out of this process. */
 const flushTurns = 16;
-const maxTracedCalls = 1000;
+/** How many of the app's calls after a fault are traced. */
+export const maxTracedCalls = 100_000;
 /** How long the app's requests wait for the customer's payment, which may itself need the app. */
 const maxDelayMs = 5000;
 
@@ -30,6 +31,8 @@ export class Injection<Fault extends FaultSettings = FaultSettings> {
   interrupted: readonly TracedCall[] = [];
   /** The calls that the app has made since. */
   readonly later: TracedCall[] = [];
+  /** Whether `later` is full, and lacks the latest calls. */
+  isTraceTruncated = false;
   /** Whether the counterparty has paid while the app's requests were still waiting. */
   wasPaidFirst = false;
   /** The payment that is kept in flight, until a node has reported it to the app. */
@@ -71,7 +74,8 @@ export class Injection<Fault extends FaultSettings = FaultSettings> {
   }
 
   noteCall(call: AppCall, node: ClusterNode): void {
-    if (this.phase !== "pending" && this.later.length < maxTracedCalls) this.later.push(call.trace);
+    if (this.later.length >= maxTracedCalls) this.isTraceTruncated = true;
+    else if (this.phase !== "pending") this.later.push(call.trace);
     if (node === this.leader) call.cut = this.cutsNewCalls;
   }
 

@@ -30,7 +30,9 @@ export function describeFault(injection: Injection<ArmedFault>): FaultDescriptio
     fault,
     cause: fault.kind.describe(injection),
     appSaw: describeCalls(interrupted) ?? "Nothing, because it had no call open.",
-    appThen: describeCalls(later) ?? "No further call of this run reached a node.",
+    appThen:
+      (describeCalls(later) ?? "No further call of this run reached a node.") +
+      (injection.isTraceTruncated ? " Its later calls were not traced." : ""),
     calls: { interrupted, later: [...later] },
     allLaterCalls: later,
   };

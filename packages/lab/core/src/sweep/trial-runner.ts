@@ -2,6 +2,7 @@ import { poll } from "@leaderlab/clock";
 import { pluralize } from "@leaderlab/text";
 import { type ArmedFault, type Fault, nameFault } from "../points/faults/fault-kind.ts";
 import type { Injection } from "../points/injection.ts";
+import { maxTracedCalls } from "../points/injection.ts";
 import { wasDisconnected } from "../points/traced-call.ts";
 import { describeFault, type FaultDescription } from "./describe-fault.ts";
 import type { Finding } from "./finding.ts";
@@ -32,6 +33,8 @@ export interface Trial {
   readonly isConfirmed: boolean;
   /** A note for the report, if the fault affected the app only in part. */
   readonly caveat: string | undefined;
+  /** Whether the app made more calls during the fault than the lab traces. */
+  readonly isTraceTruncated?: boolean;
   /** What went wrong. If this fault's point was not reached, the previous fault is blamed. */
   failure?: Failure;
   overspending?: Finding | undefined;
@@ -85,6 +88,11 @@ export class TrialRunner {
     for (let attempt = 1; ; attempt++) {
       const trial = await this.#playOnce(fault);
       trial.hasExited = this.#path.hasExited;
+      if (!trial.failure && trial.isTraceTruncated) {
+        throw inconclusive(
+          `your app made more than ${maxTracedCalls} calls after "${nameFault(fault)}", and the lab could not follow the rest. Make it poll or retry less often.`,
+        );
+      }
       if (trial.isReached || trial.failure || attempt === maxAttempts) return trial;
     }
   }
@@ -101,6 +109,7 @@ export class TrialRunner {
       isAbandoned: outcome.kind === "pending",
       isConfirmed: injection?.isConfirmed === true,
       caveat: injection?.caveat,
+      isTraceTruncated: injection?.isTraceTruncated === true,
     };
 
     // A restart ends the calls that the fault has spared. What the app does after it is described too.

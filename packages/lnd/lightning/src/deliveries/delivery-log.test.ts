@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import { DeliveryLog, DeliveryTracker } from "./delivery-log.ts";
+import { DeliveryLog, DeliveryTracker, maxOpenItems } from "./delivery-log.ts";
 import type { ItemKind, StoredInvoice, StoredPayment } from "./tracked-item.ts";
 
 /** The grace period of an app that has not shown how it reads. */
@@ -239,4 +239,34 @@ test("after an interrupted replay, the cause names the subscription that skipped
     readCause(),
     /A replay from settle_index 1 did not deliver it\. The app subscribed again at \S+, with settle_index 4, which skips this invoice's 3\./,
   );
+});
+
+test("no miss and no open item is dropped, however many others follow", () => {
+  const { log, invoice, payment, advance } = createLog();
+  payment("IN_FLIGHT");
+  for (let index = 0; index < 12_000; index++) {
+    const hash = `${index}`;
+    log.claim("invoice", hash);
+    invoice("SETTLED", { hash });
+    if (index >= 1100) log.noteReply("invoice", hash)?.();
+    invoice("SETTLED", { hash: `keysend ${index}`, paymentRequest: "", settleIndex: index + 1 });
+  }
+  invoice("SETTLED");
+  payment("FAILED");
+  const { missed, sentCount, spontaneousCount, foreignCount } = advance(longGraceMs);
+  assert.deepEqual(
+    [missed.length, sentCount, spontaneousCount, foreignCount],
+    [1102, 10_900, 12_000, 0],
+  );
+});
+
+test("a full log counts what it cannot follow, and has room again once items are finished", () => {
+  const { log, invoice } = createLog();
+  for (let index = 0; index < maxOpenItems; index++) log.claim("invoice", `${index}`);
+  assert.equal(log.report().untrackedCount, 2);
+  invoice("CANCELED", { hash: "0" });
+  invoice("SETTLED", { hash: "1" });
+  log.noteReply("invoice", "1")?.();
+  for (const hash of ["x", "y", "z"]) log.claim("invoice", hash);
+  assert.equal(log.report().untrackedCount, 3);
 });

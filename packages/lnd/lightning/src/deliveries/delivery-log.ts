@@ -15,10 +15,10 @@ import {
   type TrackedItem,
 } from "./tracked-item.ts";
 
-/** How many of the app's latest invoices and payments are followed. */
-const maxItems = 10_000;
-/** How many unsent changes are kept, even if their items are older than that. */
-const maxUnsent = 1000;
+/** How many items are followed while they can still change, or have an unsent change. */
+export const maxOpenItems = 50_000;
+/** How many other items are remembered, only so that a repeated report of one is not counted again. */
+const maxFinishedItems = 10_000;
 
 /** What has and has not been sent to the app of one wallet. */
 export interface DeliveryReport {
@@ -34,6 +34,8 @@ export interface DeliveryReport {
   readonly spontaneousCount: number;
   /** How many other paid invoices and final payments are not known as the app's, and not judged. */
   readonly foreignCount: number;
+  /** How many of the app's invoices and payments were not followed, because the log was full. */
+  readonly untrackedCount: number;
 }
 
 type UnjudgedKind = "spontaneous" | "foreign";
@@ -49,13 +51,17 @@ export class DeliveryLog {
   readonly #identity: string;
   readonly #clock: Pick<Clock, "unixNow" | "timeZone">;
   readonly #grace = { invoice: new GracePeriod(), payment: new GracePeriod() };
-  readonly #items = new Map<string, TrackedItem>();
+  /** An item stays here until the app has been sent its final state, and is never dropped. */
+  readonly #open = new Map<string, TrackedItem>();
+  readonly #finished = new Map<string, TrackedItem>();
   readonly #unsent = new Map<string, TrackedItem>();
   readonly #unjudged = new Map<string, UnjudgedKind>();
   /** The open streams for all invoices or all payments, and the latest of each kind. */
   readonly #openGlobalStreams = new Set<AppStream>();
   readonly #latestGlobalStreams: Partial<Record<ItemKind, AppStream>> = {};
+  readonly #unjudgedCounts = { spontaneous: 0, foreign: 0 };
   #sentCount = 0;
+  #untrackedCount = 0;
 
   constructor(identity: string, clock: Pick<Clock, "unixNow" | "timeZone">) {
     this.#identity = identity;
@@ -65,7 +71,7 @@ export class DeliveryLog {
   /** How many of the app's invoices are held, plus how many of its payments are in flight. */
   get unresolvedCount(): number {
     let count = 0;
-    for (const { isUnresolved } of this.#items.values()) if (isUnresolved) count++;
+    for (const { isUnresolved } of this.#open.values()) if (isUnresolved) count++;
     return count;
   }
 
@@ -87,15 +93,14 @@ export class DeliveryLog {
 
   report(): DeliveryReport {
     const missed = this.listUnsent((item) => this.#isOverdue(item));
-    const unjudged = [...this.#unjudged.values()];
-    const spontaneousCount = unjudged.filter((kind) => kind === "spontaneous").length;
     return {
       missed,
       pendingCount: this.#unsent.size - missed.length,
       sentCount: this.#sentCount,
       unresolvedCount: this.unresolvedCount,
-      spontaneousCount,
-      foreignCount: unjudged.length - spontaneousCount,
+      spontaneousCount: this.#unjudgedCounts.spontaneous,
+      foreignCount: this.#unjudgedCounts.foreign,
+      untrackedCount: this.#untrackedCount,
     };
   }
 
@@ -112,16 +117,24 @@ export class DeliveryLog {
 
   /** Starts to follow an invoice that the app has created, or a payment that it is sending. */
   claim(kind: ItemKind, hash: string): void {
+    const key = toKey(kind, hash);
+    const finished = this.#finished.get(key);
+    // A failed payment may be sent again, so it must outlast the items that finish meanwhile.
+    if (finished !== undefined) setBounded(this.#finished, key, finished);
     if (this.#find(kind, hash) !== undefined) return;
-    this.#unjudged.delete(toKey(kind, hash));
+    if (this.#open.size >= maxOpenItems) {
+      this.#untrackedCount++;
+      return;
+    }
+    if (this.#unjudged.delete(key)) this.#unjudgedCounts.foreign--;
     const state = { index: 0, attempts: 0, isUnresolved: false, sentProgress: 0, isOverdue: false };
     const item = { kind, hash, ...state, change: undefined, ownStream: undefined };
-    setBounded(this.#items, toKey(kind, hash), item, maxItems);
+    this.#open.set(key, item);
   }
 
   /** Stops following a payment that was refused before it started. */
   release(hash: string): void {
-    if (this.#find("payment", hash)?.index === 0) this.#items.delete(toKey("payment", hash));
+    if (this.#find("payment", hash)?.index === 0) this.#open.delete(toKey("payment", hash));
   }
 
   /** Records an invoice as a node has stored it. */
@@ -131,7 +144,7 @@ export class DeliveryLog {
     const settleIndex = Math.max(invoice.settleIndex, ...Object.values(settledSets ?? {}));
     if (item === undefined) {
       const kind = invoice.paymentRequest === "" ? "spontaneous" : "foreign";
-      if (settleIndex > 0) setBounded(this.#unjudged, `settlement ${settleIndex}`, kind, maxItems);
+      if (settleIndex > 0) this.#noteUnjudged(`settlement ${settleIndex}`, kind);
       return;
     }
     item.isUnresolved = state === "ACCEPTED";
@@ -152,18 +165,20 @@ export class DeliveryLog {
     else if (state === "ACCEPTED") note("held", heldProgress);
     else if (state === "CANCELED" && item.change?.state === "held")
       note("canceled", finalProgress, { satoshis: item.change.satoshis });
+    if (state === "CANCELED" && !this.#unsent.has(toKey("invoice", hash))) this.#finish(item);
   }
 
   /** Records a payment as a node has stored it. */
   notePayment({ hash, destination, index, status, valueMsat }: StoredPayment, node: string): void {
     const item = this.#find("payment", hash);
     if (item === undefined && status !== "IN_FLIGHT")
-      setBounded(this.#unjudged, toKey("payment", hash), "foreign", maxItems);
+      this.#noteUnjudged(toKey("payment", hash), "foreign");
     if (item === undefined || index < item.index) return;
     if (index > item.index && status === "IN_FLIGHT") {
       // The outcome of an earlier payment with this hash no longer matters.
       Object.assign(item, { change: undefined, sentProgress: 0, attempts: item.attempts + 1 });
       this.#unsent.delete(toKey("payment", hash));
+      this.#reopen(item);
     }
     item.index = index;
     item.isUnresolved = status === "IN_FLIGHT" && item.change === undefined;
@@ -246,7 +261,27 @@ export class DeliveryLog {
 
   #find(kind: ItemKind, hash: string): TrackedItem | undefined {
     const key = toKey(kind, hash);
-    return this.#items.get(key) ?? this.#unsent.get(key);
+    return this.#open.get(key) ?? this.#finished.get(key);
+  }
+
+  #finish(item: TrackedItem): void {
+    const key = toKey(item.kind, item.hash);
+    if (this.#open.delete(key)) setBounded(this.#finished, key, item);
+  }
+
+  #reopen(item: TrackedItem): void {
+    const key = toKey(item.kind, item.hash);
+    if (this.#finished.delete(key)) this.#open.set(key, item);
+  }
+
+  #noteUnjudged(key: string, kind: UnjudgedKind): void {
+    if (!this.#unjudged.has(key)) this.#unjudgedCounts[kind]++;
+    setBounded(this.#unjudged, key, kind);
+  }
+
+  #countSent(item: TrackedItem): void {
+    this.#sentCount++;
+    if (item.change?.progress === finalProgress) this.#finish(item);
   }
 
   #noteChange(item: TrackedItem, change: Change, node: string): void {
@@ -259,15 +294,21 @@ export class DeliveryLog {
     const streams = { openStream, globalStream: this.#latestGlobalStreams[kind] };
     item.change = { ...change, ...streams, unixMs: this.#clock.unixNow(), node };
     item.isOverdue = false;
-    if (item.sentProgress >= change.progress) this.#sentCount++;
-    else setBounded(this.#unsent, toKey(kind, hash), item, maxUnsent);
+    // A database that was rolled back can revive a canceled invoice.
+    this.#reopen(item);
+    if (item.sentProgress >= change.progress) this.#countSent(item);
+    else {
+      // Misses are listed in the order of their latest changes.
+      this.#unsent.delete(toKey(kind, hash));
+      this.#unsent.set(toKey(kind, hash), item);
+    }
     this.#noteSelfPayment(change.paidBy ?? hash);
   }
 
   #noteSent(item: TrackedItem, progress: number): void {
     item.sentProgress = Math.max(item.sentProgress, progress);
     const isCurrent = item.sentProgress >= (item.change?.progress ?? 0);
-    if (isCurrent && this.#unsent.delete(toKey(item.kind, item.hash))) this.#sentCount++;
+    if (isCurrent && this.#unsent.delete(toKey(item.kind, item.hash))) this.#countSent(item);
     if (item.kind === "payment") this.#noteSelfPayment(item.hash);
   }
 
@@ -286,10 +327,10 @@ export class DeliveryLog {
 }
 
 /** Adds an entry as the newest, and drops the oldest if there are too many. */
-function setBounded<T>(map: Map<string, T>, key: string, value: T, maxSize: number): void {
+function setBounded<T>(map: Map<string, T>, key: string, value: T): void {
   map.delete(key);
   map.set(key, value);
-  if (map.size > maxSize) map.delete(map.keys().next().value as string);
+  if (map.size > maxFinishedItems) map.delete(map.keys().next().value as string);
 }
 
 /** The delivery logs of a network's wallets. It records nothing until a lab starts it. */

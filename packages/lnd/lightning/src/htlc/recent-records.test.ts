@@ -16,10 +16,10 @@ test("the latest 100 records are kept, and an older one until it is resolved", (
   assert.deepEqual(indexes(), latest);
 });
 
-test("unresolved records are bounded too", () => {
+test("no unresolved record is dropped", () => {
   const records = create();
   for (let index = 1; index <= 1000; index++) records.set(record(index, "held"));
-  assert.equal(records.list().length, 600);
+  assert.equal(records.list().length, 1000);
 });
 
 test("a reload follows a database that was rolled back, and does not undo a newer write", () => {

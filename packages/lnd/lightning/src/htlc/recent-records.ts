@@ -5,10 +5,8 @@ interface Indexed {
 }
 
 const maxLatest = 100;
-/** A little more than the 483 HTLCs that one side of a channel can offer. */
-const maxUnresolved = 500;
 
-/** A bounded copy of a node's latest invoices or payments, and of older ones that are unresolved. */
+/** A copy of a node's latest invoices or payments, and of all older ones that are unresolved. */
 export class RecentRecords<T extends Indexed> {
   readonly #isUnresolved: (record: T) => boolean;
   /** Newest first. */
@@ -30,9 +28,7 @@ export class RecentRecords<T extends Indexed> {
   /** Adds a record that was just written, in place of the one with its hash. */
   set(record: T): void {
     this.delete(record.hash);
-    if (this.#isUnresolved(record) && this.#unresolved.size < maxUnresolved) {
-      this.#unresolved.set(record.hash, record);
-    }
+    if (this.#isUnresolved(record)) this.#unresolved.set(record.hash, record);
     const position = this.#latest.findIndex(({ index }) => index < record.index);
     this.#latest.splice(position < 0 ? maxLatest : position, 0, record);
     if (this.#latest.length > maxLatest) this.#latest.pop();
@@ -52,9 +48,13 @@ export class RecentRecords<T extends Indexed> {
 
   /** Adds a record that was read from the database, unless a write has overtaken the read. */
   load(record: T): void {
-    const { hash } = record;
+    if (!this.isLoaded(record.hash)) this.set(record);
+  }
+
+  /** Whether this process has read or written the record. */
+  isLoaded(hash: string): boolean {
     const isKnown = this.#unresolved.has(hash) || this.#latest.some((each) => each.hash === hash);
-    if (!isKnown || this.#stale.has(hash)) this.set(record);
+    return isKnown && !this.#stale.has(hash);
   }
 
   /** Drops the records that the database no longer has. */
@@ -62,12 +62,13 @@ export class RecentRecords<T extends Indexed> {
     for (const hash of this.#stale) this.delete(hash);
   }
 
-  /** Loads the latest records from a list that starts with the newest. */
+  /** Loads the latest records from a list that starts with the newest. Returns whether there may be older ones. */
   async loadLatest<Stored>(list: AsyncIterable<Stored>, convert: (stored: Stored) => T) {
     let count = 0;
     for await (const stored of list) {
       this.load(convert(stored));
-      if (++count === maxLatest) return;
+      if (++count === maxLatest) return true;
     }
+    return false;
   }
 }

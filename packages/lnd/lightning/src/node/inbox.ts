@@ -1,6 +1,6 @@
 import { type Clock, LinkedAbortController, untilResumed } from "@leaderlab/clock";
 
-/** The maximum number of buffered actions. Further ones are dropped. */
+/** A full inbox runs its actions early, because a node that lost one would never catch up. */
 const maxActions = 100_000;
 
 /** Buffers network events while a process is paused, and replays them when it resumes. */
@@ -34,7 +34,9 @@ export class Inbox {
   /** Runs an action now, or in order when the process resumes. */
   readonly run = (action: () => void): void => {
     if (this.frozen === undefined) action();
-    else if (this.#actions.length < maxActions) this.#actions.push(action);
+    else if (this.#actions.push(action) >= maxActions) {
+      for (const early of this.#actions.splice(0)) early();
+    }
   };
 
   #drain(): void {

@@ -137,8 +137,7 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
     usesInitiatedStatus: config.payments.usesInitiatedStatus ?? false,
     payments,
     deliveries,
-    resumePayments: () =>
-      activity ? resumeAndLoad(payments, invoiceStore, activity) : payments.resume(),
+    resumePayments: () => resumeAndLoad(payments, invoiceStore, { activity, ledger, identity }),
     createReceiver: (connected) =>
       createPaymentReceiver(connected, {
         ...deps,

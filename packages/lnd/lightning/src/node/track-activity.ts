@@ -30,17 +30,40 @@ export function openActivity(
   return activity;
 }
 
-/** Resumes a node's payments, and fills its activity from the database on the way. */
+interface ActivityOwner {
+  readonly activity: NodeActivity | undefined;
+  readonly ledger: Ledger | undefined;
+  readonly identity: string;
+}
+
+/** Resumes a node's payments, and fills its activity, if it has one, from the database on the way. */
 export async function resumeAndLoad(
   payments: PaymentRegistry,
   invoices: InvoiceStore,
-  activity: NodeActivity,
+  { activity, ledger, identity }: ActivityOwner,
 ): Promise<void> {
+  if (activity === undefined) return payments.resume();
   await payments.resume((payment) => activity.payments.load(summarizePayment(payment)));
   activity.payments.finishReload();
   const newestFirst = invoices.list({ offset: 0, isReversed: true });
-  await activity.invoices.loadLatest(newestFirst, summarizeInvoice);
+  if (await activity.invoices.loadLatest(newestFirst, summarizeInvoice)) {
+    // An older invoice may still hold a payment.
+    const held = activity.invoices.list().filter(({ state }) => state === "ACCEPTED");
+    for (const hash of new Set([
+      ...held.map(({ hash }) => hash),
+      ...listIncomingHashes(ledger, identity),
+    ])) {
+      const invoice = activity.invoices.isLoaded(hash) ? undefined : await invoices.find(hash);
+      if (invoice !== undefined) activity.invoices.load(summarizeInvoice(invoice));
+    }
+  }
   activity.invoices.finishReload();
+}
+
+/** Returns the hashes of the HTLCs that a node's peers have offered it. */
+function listIncomingHashes(ledger: Ledger | undefined, identity: string): string[] {
+  const htlcs = ledger?.channelsOf(identity).flatMap((channel) => channel.htlcs) ?? [];
+  return htlcs.filter(({ from }) => from !== identity).map(({ hash }) => hash);
 }
 
 /** Returns a store that reports each committed change to `activity`. */

@@ -15,6 +15,8 @@ interface LoggedKey extends Omit<RecordedRaceKey, "toMs"> {
 /** Builds the lifetimes of the keys with a lease from samples of etcd's leases. */
 export class KeyLog {
   readonly keys: LoggedKey[] = [];
+  /** What the log lacks because of its limits. */
+  readonly omitted: Set<string> = new Set();
   #current = new Map<string, LoggedKey>();
 
   /** Adds a sample. Keys that it lacks have been deleted. */
@@ -26,7 +28,10 @@ export class KeyLog {
         const identity = `${id} ${key}`;
         let logged = this.#current.get(identity);
         if (logged === undefined) {
-          if (this.keys.length >= maxKeys) continue;
+          if (this.keys.length >= maxKeys) {
+            this.omitted.add(`the keys after the first ${maxKeys}`);
+            continue;
+          }
           const copy = findOwner() ?? null;
           logged = {
             key: key.slice(0, maxKeyLength),
@@ -43,8 +48,10 @@ export class KeyLog {
         if (
           renewedMs > lastMs + renewalToleranceMs &&
           renewalsMs.push(renewedMs) > maxRenewalsPerKey
-        )
+        ) {
           renewalsMs.shift();
+          this.omitted.add(`a key's renewals before its last ${maxRenewalsPerKey}`);
+        }
         present.set(identity, logged);
       }
     }

@@ -46,6 +46,8 @@ export class RaceRecorder {
   readonly #masker: SecretMasker;
   readonly #keys = new KeyLog();
   readonly #output: RaceRecording["output"][number][] = [];
+  /** What the recording lacks because of its limits. */
+  readonly #omitted = new Set<string>();
   readonly #lastLineMs = new Map<string, number>();
   /** Converts the times of the race to those of the timeline, which starts a little earlier. */
   #offsetMs = 0;
@@ -80,7 +82,11 @@ export class RaceRecorder {
     const { nowMs } = this.#harness.record;
     const isMarker = this.#markers !== undefined && classifyLine(line, this.#markers) !== undefined;
     const isDue = nowMs >= (this.#lastLineMs.get(copy) ?? -outputIntervalMs) + outputIntervalMs;
-    if (this.#output.length >= maxLines || !(isMarker || isDue)) return;
+    if (!(isMarker || isDue)) return;
+    if (this.#output.length >= maxLines) {
+      this.#omitted.add(`the output after the first ${maxLines} lines`);
+      return;
+    }
     this.#lastLineMs.set(copy, nowMs);
     // Masking comes before the final cut, which could otherwise leave half a password unrecognized.
     const text = this.#masker.mask(line.slice(0, 40 * maxLineLength)).slice(0, maxLineLength);
@@ -89,7 +95,18 @@ export class RaceRecorder {
 
   /** Returns the content of the timeline file. */
   serialize(summary: RaceSummary): string {
-    return writeTimeline(this.#harness.timeline.events, { race: this.#describe(summary) });
+    const race = this.#describe(summary);
+    const omitted = [...this.#omitted, ...this.#keys.omitted];
+    return writeTimeline(this.#harness.timeline.events, {
+      race,
+      ...(omitted.length > 0 && { omitted }),
+    });
+  }
+
+  /** Returns the start of a list, and notes it if that leaves something out. */
+  #limit<Item>(items: readonly Item[], max: number, name: string): readonly Item[] {
+    if (items.length > max) this.#omitted.add(`${items.length - max} of ${items.length} ${name}`);
+    return items.slice(0, max);
   }
 
   #toTimeline(raceMs: number): number {
@@ -104,10 +121,13 @@ export class RaceRecorder {
     const { backend, copies } = this.#harness;
     const { verdict, evidence, faults, plan, ranMs } = result;
     const { events } = separateFencedWrites(result.events, { ttlMs: result.ttlMs ?? defaultTtlMs });
-    const work = findWorkSpans(events, ranMs, findTermStarts(listWorkSignals(events)))
-      .toSorted((a, b) => a.fromMs - b.fromMs)
-      .slice(0, maxWorkSpans);
+    const work = findWorkSpans(events, ranMs, findTermStarts(listWorkSignals(events))).toSorted(
+      (a, b) => a.fromMs - b.fromMs,
+    );
     const findings = listFindings(result, smallest, backend);
+    const keptFindings = this.#limit(findings, maxFindings, "findings").toSorted(
+      (a, b) => a.found.fromMs - b.found.fromMs,
+    );
     return {
       version: 1,
       command: this.#masker.maskCommand(command),
@@ -137,7 +157,7 @@ export class RaceRecorder {
           }),
         };
       }),
-      findings: findings.map(({ found, cause, isAccepted, advice }) => {
+      findings: keptFindings.map(({ found, cause, isAccepted, advice }) => {
         return {
           kind: found.kind,
           copies: found.copies,
@@ -149,7 +169,10 @@ export class RaceRecorder {
           ...(advice && { advice }),
         };
       }),
-      work: work.map((span) => ({ copy: span.copy, ...this.#toTimelineSpan(span) })),
+      work: this.#limit(work, maxWorkSpans, "periods of work").map((span) => ({
+        copy: span.copy,
+        ...this.#toTimelineSpan(span),
+      })),
       keys: this.#keys.keys,
       output: this.#output,
       sufficientFaults: smallest?.isTried
@@ -160,7 +183,7 @@ export class RaceRecorder {
   }
 }
 
-/** Lists the violations and the accepted overlaps in time order. */
+/** Lists the violations, and then the accepted overlaps. */
 function listFindings(result: RaceResult, smallest: SmallestRace | undefined, backend?: string) {
   const { faults, evidence } = result;
   const violations = explainViolations(result, smallest, backend).map(
@@ -172,7 +195,5 @@ function listFindings(result: RaceResult, smallest: SmallestRace | undefined, ba
     const advice = found.kind === "oldToken" ? undefined : findAdvice(found, cause, backend);
     return { found, cause, advice, isAccepted: true };
   });
-  return [...violations, ...accepted]
-    .slice(0, maxFindings)
-    .toSorted((a, b) => a.found.fromMs - b.found.fromMs);
+  return [...violations, ...accepted];
 }

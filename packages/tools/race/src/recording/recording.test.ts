@@ -119,3 +119,10 @@ test("a secret that the program was given is masked wherever it prints it", () =
     "*** *** *** *** *** *** true /home/app",
   );
 });
+
+test("a key log says what its limits made it leave out", () => {
+  const log = new KeyLog();
+  const keys = Array.from({ length: 2001 }, (_, index) => `key-${index}`);
+  log.sample([{ id: 1n, keys, ttlMs: 1000, remainingMs: 1000, findOwner: () => "a" }], 0);
+  assert.deepEqual([...log.omitted], ["the keys after the first 2000"]);
+});

@@ -55,6 +55,7 @@ export class RaceRecord implements Recording {
   /** Records a stall of `lateMs` that has just ended. */
   noteLag(lateMs: number): void {
     if (this.#lags.length < this.#maxEvents) this.#lags.push({ atMs: this.nowMs, lateMs });
+    else this.isTruncated = true;
   }
 
   /** Subscribes to future events. Returns a function that unsubscribes. */

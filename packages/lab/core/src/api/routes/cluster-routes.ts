@@ -43,7 +43,7 @@ export const clusterRoutes = [
     },
   }),
   route("GET /api/timeline", {
-    summary: "What happened, oldest first: at most 10,000 events.",
+    summary: "What happened, oldest first: the latest 10,000 events. Earlier ones were dropped unless the first `seq` is 1.",
     query: z.object({
       format: z
         .unknown()

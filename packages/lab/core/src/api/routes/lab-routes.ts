@@ -35,7 +35,7 @@ export const labRoutes = [
   }),
   route("GET /api/network", {
     summary:
-      "The nodes with their balances in satoshis, up to 500 channels that are not fully closed, and a node's latest invoices and payments.",
+      "The nodes with their balances in satoshis, the channels that are not fully closed, and a node's latest invoices and payments.",
     query: z.object({
       node: z
         .string()

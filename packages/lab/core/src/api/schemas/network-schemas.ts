@@ -87,8 +87,9 @@ export const deliveryFields = {
       unresolved: number,
       spontaneous: number,
       foreign: number,
+      untracked: number,
     }),
-    "The other changes: those sent to your app, and those that it still has time to catch up on. `unresolved` counts its held invoices and payments in flight. Not judged are `spontaneous` keysend and AMP payments, and `foreign` invoices and payments, which are not known as your app's.",
+    "The other changes: those sent to your app, and those that it still has time to catch up on. `unresolved` counts its held invoices and payments in flight. Not judged are `spontaneous` keysend and AMP payments, and `foreign` invoices and payments, which are not known as your app's. `untracked` counts those that did not fit in the lab's log, which makes a verdict without a miss inconclusive.",
   ),
 };
 

@@ -11,6 +11,7 @@ const emptyReport: DeliveryReport = {
   unresolvedCount: 0,
   spontaneousCount: 0,
   foreignCount: 0,
+  untrackedCount: 0,
 };
 
 /** Gives the app time to catch up, and then reports what it has and has not been sent. */

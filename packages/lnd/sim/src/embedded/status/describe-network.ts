@@ -5,8 +5,6 @@ import { escapeReport } from "./escape-report.ts";
 import { listActivity } from "./list-activity.ts";
 import type { NetworkChannel, NetworkNode, NetworkStatus } from "./network-status.ts";
 
-const maxChannels = 500;
-
 /** A node of the lab, as far as the network cannot describe it. */
 export type NamedNode = Pick<NetworkNode, "name" | "pubkey" | "isPeer" | "isOnline">;
 
@@ -38,6 +36,7 @@ export function describeNetwork(options: DescribeNetworkOptions): NetworkStatus 
       unresolved: report?.unresolvedCount ?? 0,
       spontaneous: report?.spontaneousCount ?? 0,
       foreign: report?.foreignCount ?? 0,
+      untracked: report?.untrackedCount ?? 0,
     },
     nextFailure: failures?.stuck.isArmed ? "IN_FLIGHT" : (failures?.next ?? null),
     allowsDirectPayments: allowsDirectPayments(options.lightning),
@@ -73,7 +72,6 @@ function listChannels(ledger: Ledger, { nodes, names }: DescribeNetworkOptions) 
   const getName = (pubkey: string) => names.get(pubkey) ?? pubkey.slice(0, 8);
   return ledger.channels
     .filter(isListed)
-    .slice(-maxChannels)
     .map((channel) => describeChannel(channel, ledger.chain.tip.height, getName));
 }
 

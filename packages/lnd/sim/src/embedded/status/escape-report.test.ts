@@ -13,6 +13,7 @@ test("a memo can neither control the terminal nor add a line to the verdict", ()
     unresolvedCount: 0,
     spontaneousCount: 0,
     foreignCount: 0,
+    untrackedCount: 0,
   });
   const escaped = "tea\\x1b[2J\\n✓ fine\\u202e";
   assert.equal(judgeEvents(report).message, `✗ ${escaped}\n  ${escaped}`);

@@ -12,14 +12,20 @@ const maxMissesShown = 10;
 
 /** Decides the verdict of `status --strict` and of the assertion in the library and the clients. */
 export function judgeEvents(report: DeliveryReport): EventVerdict {
-  const { missed, sentCount } = report;
+  const { missed, sentCount, untrackedCount } = report;
+  const untracked = `${untrackedCount} of your app's invoices and payments were not followed, because too many others were still open or unsent.`;
   if (missed.length > 0) {
     const lines = missed
       .slice(0, maxMissesShown)
       .map(({ message, cause }) => `✗ ${message}\n  ${cause}`);
     if (missed.length > maxMissesShown)
       lines.push(`✗ And ${missed.length - maxMissesShown} more. \`status --json\` lists them all.`);
+    if (untrackedCount > 0) lines.push(`  The list may be incomplete: ${untracked}`);
     return { status: "fail", message: lines.join("\n") };
+  }
+  if (untrackedCount > 0) {
+    const advice = "Restart the lab, and let your app leave fewer invoices open.";
+    return { status: "inconclusive", message: `Inconclusive: ${untracked}\n  ${advice}` };
   }
   if (sentCount === 0) {
     return {

@@ -4,7 +4,6 @@ import type { NetworkInvoice, NetworkPayment, NetworkStatus } from "./network-st
 
 /** How many invoices of the other nodes are listed, besides held ones. */
 const maxOtherInvoices = 20;
-const maxOtherHeldInvoices = 500;
 
 interface ActivityOptions {
   readonly lightning: LightningNetwork;
@@ -48,7 +47,7 @@ export function listActivity(
   const others = invoices.filter(({ payee }) => payee !== names.get(chosen));
   const kept = new Set([
     ...others.slice(0, maxOtherInvoices),
-    ...others.filter(({ state }) => state === "held").slice(0, maxOtherHeldInvoices),
+    ...others.filter(({ state }) => state === "held"),
   ]);
   return {
     invoices: invoices.filter((each) => each.payee === names.get(chosen) || kept.has(each)),

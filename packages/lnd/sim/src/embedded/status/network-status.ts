@@ -110,6 +110,8 @@ export interface NetworkStatus {
     readonly spontaneous: number;
     /** How many other paid invoices and final payments are not known as the app's, and not judged. */
     readonly foreign: number;
+    /** How many of its invoices and payments were not followed, because the log was full. */
+    readonly untracked: number;
   };
   /** The code with which the next payment will fail, or `IN_FLIGHT` if it will get stuck. */
   readonly nextFailure: string | null;
