@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { cpus } from "node:os";
 import { join } from "node:path";
-import { startNetwork } from "@leaderlab/lnd-sim";
+import { startNetwork } from "@leaderlab/cluster-core/standalone";
 import { lightning, router } from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
 import { needs, parts } from "../harness/required-part.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { createHash, randomBytes } from "node:crypto";
 import { request } from "node:https";
 import { test } from "node:test";
-import { type Network, startNetwork } from "@leaderlab/lnd-sim";
+import { type Network, startNetwork } from "@leaderlab/cluster-core/standalone";
 import { type ChannelExchange, differences, readChannelExchanges } from "./recorded-channels.ts";
 
 const timeout = 120_000;

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
-import { startNetwork } from "@leaderlab/lnd-sim";
+import { startNetwork } from "@leaderlab/cluster-core/standalone";
 import { type FieldSchema, lnd, type MethodDefinition, schema } from "@leaderlab/proto";
 import { createRpcClient, type RpcClient, RpcError } from "@leaderlab/rpc/client";
 import fc from "fast-check";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { startLnd } from "@leaderlab/lnd-sim";
+import { startLnd } from "@leaderlab/cluster-core/standalone";
 import { lightning, signer, type signrpc, walletKit } from "@leaderlab/proto/lnd";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import { schnorr, secp256k1 } from "@noble/curves/secp256k1.js";

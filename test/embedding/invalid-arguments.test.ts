@@ -12,12 +12,12 @@ import {
 import { formatReports } from "@leaderlab/check-report";
 import { createVirtualClock } from "@leaderlab/clock";
 import { awaitEvent, startCluster, startMemoryCluster } from "@leaderlab/cluster-core";
+import { startLnd, startNetwork } from "@leaderlab/cluster-core/standalone";
 import { createEtcd3Client } from "@leaderlab/election-client/etcd3";
 import { Election, Mutex, openSession } from "@leaderlab/election-core";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { simulate } from "@leaderlab/experiments";
 import { startLeaderProxy } from "@leaderlab/leader-proxy";
-import { startLnd, startNetwork } from "@leaderlab/lnd-sim";
 import { startRace } from "@leaderlab/race";
 
 /** Hides a value's type, as untyped code does. */

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
+import { startLnd } from "@leaderlab/cluster-core/standalone";
 import { type Connection, type Lab, startLab } from "@leaderlab/lab-core";
-import { startLnd } from "@leaderlab/lnd-sim";
 import { startHurriedLab } from "../harness/hurried-lab.ts";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";

@@ -5,10 +5,10 @@ import { startHeldLab } from "@leaderlab/check-held-nodes";
 import { createVirtualClock } from "@leaderlab/clock";
 import { startCluster } from "@leaderlab/cluster-core";
 import { startMemoryCluster } from "@leaderlab/cluster-core/memory";
+import { startLnd, startNetwork } from "@leaderlab/cluster-core/standalone";
 import { createEtcd3Client } from "@leaderlab/election-client/etcd3";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { startLeaderProxy } from "@leaderlab/leader-proxy";
-import { startLnd, startNetwork } from "@leaderlab/lnd-sim";
 
 /** Bypasses the type checker, as a JavaScript caller would. */
 const untyped = (options: object) => options as never;

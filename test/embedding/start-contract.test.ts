@@ -9,17 +9,16 @@ import {
   startCluster,
   startMemoryCluster,
 } from "@leaderlab/cluster-core";
+import { type Lnd, startLnd, startNetwork } from "@leaderlab/cluster-core/standalone";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { namedScenario, scenarioCluster } from "@leaderlab/experiments";
 import { startLab } from "@leaderlab/lab-core";
-import { type Counterparty, type Lnd, startLnd, startNetwork } from "@leaderlab/lnd-sim";
+import type { Counterparty } from "@leaderlab/lnd-sim";
 import { lightning } from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
 
 interface Lab extends AsyncDisposable {
   advance(duration: Duration): Promise<void>;
-  pause(): void;
-  resume(): void;
   setSpeed(speed: number): void;
   stop(): Promise<void>;
 }
@@ -34,6 +33,8 @@ interface Subject {
   readonly isInMemory?: boolean;
 }
 
+/** A server from `startEtcd` controls its clock itself. */
+const getTime = (lab: Lab) => ("time" in lab ? lab.time : lab) as Cluster["time"];
 const firstNode = (lab: Lab) => (lab as Cluster).nodes[0] as Node;
 const subjects: readonly Subject[] = [
   { name: "startEtcd", start: startEtcd },
@@ -125,7 +126,7 @@ for (const { name, start, node, isInMemory = false } of subjects) {
     });
 
     test("a virtual clock can be paused again, and advanced", async () => {
-      lab.pause();
+      getTime(lab).pause();
       await lab.advance("1s");
     });
 
@@ -145,10 +146,10 @@ function testRunningClock(start: Subject["start"]): void {
     const clock = createScaledClock(createRealClock());
     await using lab = await start({ clock });
     await assert.rejects(lab.advance("1s"), /pause/);
-    lab.pause();
+    getTime(lab).pause();
     assert.equal(await measure(clock, () => lab.advance("1.5s")), 1500);
     assert.equal(await measure(clock, () => lab.advance(250)), 250);
-    lab.resume();
+    getTime(lab).resume();
     assert.equal(clock.speed, 1);
     lab.setSpeed(2);
     assert.equal(clock.speed, 2);

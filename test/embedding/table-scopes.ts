@@ -1,11 +1,11 @@
 /** The variables with which the snippets in the docs' tables run. */
 
 import { createRealClock } from "@leaderlab/clock/real";
+import { startLnd } from "@leaderlab/cluster-core/standalone";
 import { createEtcd3Client } from "@leaderlab/election-client/etcd3";
 import { Election, Mutex, observeLeader, openSession } from "@leaderlab/election-core";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { startLab } from "@leaderlab/lab-core";
-import { startLnd } from "@leaderlab/lnd-sim";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
 
 /** What the snippets of one row can use. */

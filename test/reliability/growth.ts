@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { startLnd } from "@leaderlab/cluster-core/standalone";
 import { createEtcd } from "@leaderlab/etcd-core";
-import { startLnd } from "@leaderlab/lnd-sim";
 import { lightning } from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
 import { leaderlabBin } from "../harness/leaderlab.ts";

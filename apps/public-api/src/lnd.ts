@@ -7,12 +7,14 @@
  * @module
  */
 
+export { startLnd, startNetwork } from "@leaderlab/cluster-core/standalone";
 export { createLightningNetwork } from "@leaderlab/lnd-lightning";
 export { OverrideError } from "@leaderlab/lnd-node";
-export { CounterpartyError, PaymentError, startLnd, startNetwork } from "@leaderlab/lnd-sim";
+export { CounterpartyError, PaymentError } from "@leaderlab/lnd-sim";
 
 // The types of their arguments and results.
 
+export type { Lnd, LndOptions, Network, NetworkOptions } from "@leaderlab/cluster-core/standalone";
 export type {
   ApiUsage,
   ApiUse,
@@ -32,11 +34,7 @@ export type {
   InvoiceOptions,
   InvoiceOutcome,
   LabCall,
-  Lnd,
   LndHistory,
-  LndOptions,
-  Network,
-  NetworkOptions,
   Payment,
   PaymentFailureReason,
   PayOptions,

@@ -3,7 +3,8 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { nextTurn } from "@leaderlab/clock";
 import { awaitEvent, startCluster } from "@leaderlab/cluster-core";
-import { type Counterparty, type Lnd, startNetwork } from "@leaderlab/lnd-sim";
+import { type Lnd, startNetwork } from "@leaderlab/cluster-core/standalone";
+import type { Counterparty } from "@leaderlab/lnd-sim";
 import { createMemoryLab } from "../../../packages/lnd/lightning/src/testing/memory-lab.ts";
 import {
   endStreams,

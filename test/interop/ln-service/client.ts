@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { type EventEmitter, on } from "node:events";
 import { createRequire } from "node:module";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { type Lnd, type NetworkOptions, startNetwork } from "@leaderlab/lnd-sim";
+import { type Lnd, type NetworkOptions, startNetwork } from "@leaderlab/cluster-core/standalone";
 import { requireClient } from "../../harness/required-part.ts";
 
 /** What ln-service takes and returns. */

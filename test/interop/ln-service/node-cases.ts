@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { startLnd } from "@leaderlab/lnd-sim";
+import { startLnd } from "@leaderlab/cluster-core/standalone";
 import { startOwnNode } from "../../harness/lnd-process.ts";
 import {
   assertFails,

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
+import { startNetwork } from "@leaderlab/cluster-core/standalone";
 import { startLab } from "@leaderlab/lab-core";
-import { startNetwork } from "@leaderlab/lnd-sim";
 import { runAt } from "../testing/fake-terminal.ts";
 
 const lndFlags = ["--no-macaroons"];

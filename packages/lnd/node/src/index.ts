@@ -80,7 +80,7 @@ export { ListenError } from "./host/listeners.ts";
 export { makeFolder } from "./host/make-folder.ts";
 export { createMemoryFiles } from "./host/memory-files.ts";
 export { createRestHandler } from "./host/rest-handler.ts";
-export { scratchMachine, thisMachine } from "./host/this-machine.ts";
+export { openScratchStore, thisMachine } from "./host/this-machine.ts";
 export type { LeaderCheckEvent, LeaderCheckOutcome } from "./leader/health-check.ts";
 export { type BuiltInDeps, createBuiltInEndpoints } from "./lifecycle/built-in-endpoints.ts";
 export type { MacaroonService } from "./lifecycle/macaroon-service.ts";

@@ -18,6 +18,7 @@ export type {
 } from "./embedded/counterparty/counterparty.ts";
 export {
   createCounterparty,
+  failNextPayment,
   payWithWaitTimeoutMs,
 } from "./embedded/counterparty/create-counterparty.ts";
 export {
@@ -26,7 +27,12 @@ export {
   type PaymentFailureReason,
   paymentFailureReasons,
 } from "./embedded/counterparty/errors.ts";
-export type { CounterpartyDeps, CounterpartyNode } from "./embedded/counterparty/node-directory.ts";
+export {
+  type CounterpartyDeps,
+  type CounterpartyNode,
+  NodeDirectory,
+} from "./embedded/counterparty/node-directory.ts";
+export { payAndSettle } from "./embedded/counterparty/pay-invoice.ts";
 export {
   type CallableNode,
   type ChannelOrder,
@@ -35,8 +41,6 @@ export {
 } from "./embedded/lab-network.ts";
 export type { LndHistory } from "./embedded/lnd-history.ts";
 export { nodeOptionTable } from "./embedded/option-tables.ts";
-export { type Lnd, type LndOptions, startLnd } from "./embedded/start-lnd.ts";
-export { type Network, type NetworkOptions, startNetwork } from "./embedded/start-network.ts";
 export { describeNetwork, type NamedNode } from "./embedded/status/describe-network.ts";
 export type {
   NetworkChannel,

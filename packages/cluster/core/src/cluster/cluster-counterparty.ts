@@ -39,25 +39,30 @@ export function toCounterpartyDeps(cluster: Cluster, chain?: LabNetwork): Counte
     network: () => nodes[0]?.network ?? "regtest",
     nodes: () => [
       ...asOneNode(cluster),
-      ...peers.nodes.map((peer) => ({
-        name: peer.name,
-        key: peer,
-        isPeer: true,
-        isServing: isServing(peer),
-        get macaroon() {
-          return peer.macaroon;
-        },
-        connect: toLabNode(peer).connect,
-        control: {
+      ...peers.nodes.map((peer) =>
+        toCounterpartyPeer(peer, {
           stop: () => cluster.finish(peers.stopPeer(peer)),
           start: () => cluster.finish(peers.startPeer(peer)),
-        },
-      })),
+        }),
+      ),
     ],
     addPeer: (name) => cluster.finish(peers.start(name)),
     calls: () => [...nodes, ...peers.nodes].flatMap(({ calls }) => calls),
     ...(isSimulated && { finish: (work) => cluster.finish(work) }),
   };
+}
+
+/** Adapts a node with a wallet of its own to the interface that the counterparty needs. */
+export function toCounterpartyPeer(
+  peer: ClusterNode,
+  control: NonNullable<CounterpartyNode["control"]>,
+): CounterpartyNode {
+  return Object.assign(toLabNode(peer), {
+    key: peer,
+    isPeer: true,
+    isServing: isServing(peer),
+    control,
+  });
 }
 
 const isRunning = ({ isUp, isPaused }: ClusterNode) => isUp && !isPaused;

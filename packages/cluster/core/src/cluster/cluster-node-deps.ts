@@ -22,7 +22,8 @@ export interface ClusterNodeDeps {
   readonly watchdogEndpoints?: readonly string[] | undefined;
   /** @internal Returns the current releases of the cluster's leaders so far. */
   readonly listLeaderReleases?: () => readonly LndRelease[];
-  readonly password: string;
+  /** The password of the wallet to create when the node finds none. Default: none is created. */
+  readonly password?: string;
   /** Returns whether to create a wallet when the node finds none. Default: always. */
   readonly createsWallet?: () => boolean;
   /** Lets a paused clock run until a shutdown is complete. Default: the caller moves the clock. */

@@ -2,6 +2,7 @@ import type { Clock } from "@leaderlab/clock";
 import type { HostOptions } from "../runtimes/cluster-runtime.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
 import { createTimeline, type Timeline } from "../timeline/timeline.ts";
+import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { NodeStateError } from "./node-state-error.ts";
 
@@ -73,24 +74,12 @@ export class ClusterPeers {
     await this.#deps.removeHost(node.name);
   }
 
-  /** Starts a peer unless it is running, and waits until it is serving. */
+  /** Starts a peer unless it is running, and waits until it is serving or held. */
   async startPeer(peer: ClusterNode): Promise<void> {
-    if (peer.state !== undefined) return;
     const timeline = this.#timelines.get(peer);
     if (timeline === undefined)
       throw new NodeStateError(`${peer.name} is not a peer of this cluster`);
-    const afterSeq = timeline.events.at(-1)?.seq ?? 0;
-    await peer.start();
-    const event = await awaitEvent(timeline, (event) => {
-      if (event.seq <= afterSeq) return false;
-      const isServing = event.kind === "state" && event.state === "SERVER_ACTIVE";
-      return isServing || event.kind === "exited" || event.kind === "killed";
-    });
-    if (event.kind === "state") return;
-    if (event.kind === "exited" && event.code !== 0)
-      throw new Error(`${peer.name} exited: ${event.message ?? event.code}`);
-    const verb = event.kind === "killed" ? "killed" : "stopped";
-    throw new NodeStateError(`${peer.name} was ${verb} while it started`);
+    await startUntilServing(peer, timeline);
   }
 
   /** Stops a peer if it is running. */
@@ -102,4 +91,29 @@ export class ClusterPeers {
   close(): void {
     this.#stopping.abort(new Error("the cluster was stopped"));
   }
+}
+
+/**
+ * Starts a node without an election unless it is running, and waits until it is serving or held.
+ * Rejects with its exit message if it exits first.
+ */
+export async function startUntilServing(node: ClusterNode, timeline: Timeline): Promise<void> {
+  if (node.state !== undefined) return;
+  const afterSeq = timeline.events.at(-1)?.seq ?? 0;
+  await node.start();
+  const isReady = (state: unknown) => state === "SERVER_ACTIVE" || state === node.overrides.holdIn;
+  // No event is recorded for the initial state.
+  if (isReady(node.state)) return;
+  const isFinal = (event: TimelineEvent) => {
+    if (!("node" in event) || event.node !== node.name) return false;
+    return event.kind === "state"
+      ? isReady(event.state)
+      : ["exited", "killed"].includes(event.kind);
+  };
+  const event = await awaitEvent(timeline, isFinal, { afterSeq });
+  if (event.kind === "state") return;
+  if (event.kind === "exited" && event.code !== 0)
+    throw new Error(`${node.name} exited: ${event.message ?? event.code}`);
+  const verb = event.kind === "killed" ? "killed" : "stopped";
+  throw new NodeStateError(`${node.name} was ${verb} while it started`);
 }

@@ -3,7 +3,7 @@ import type { LndRelease } from "@leaderlab/lnd-node/release";
 import type { CallRecorder, LabCall, LndHistory } from "@leaderlab/lnd-sim";
 import { toGrpcHost } from "@leaderlab/rpc";
 
-/** The members that a cluster's node has in common with the node that `startLnd` returns. */
+/** The part of a node that tells a client how to connect, and what it has called. */
 export abstract class ConnectableNode {
   abstract readonly name: string;
   /** @internal */
@@ -59,8 +59,9 @@ export abstract class ConnectableNode {
    */
   get macaroon(): string {
     if (!this.config.macaroons.isEnabled) return "";
-    const problem =
-      "has no admin macaroon yet: lnd writes it only once it leads and has unlocked its wallet. Use the leader's macaroon, which every node accepts, or wait until this node serves";
+    const problem = this.config.cluster.enableLeaderElection
+      ? "has no admin macaroon yet: lnd writes it only once it leads and has unlocked its wallet. Use the leader's macaroon, which every node accepts, or wait until this node serves"
+      : "has no admin macaroon yet: lnd writes it once its wallet is unlocked. Create or unlock the wallet, and wait until the node serves";
     return this.#readCredential(this.macaroonPath, problem, this.lastMacaroon).toString("hex");
   }
 

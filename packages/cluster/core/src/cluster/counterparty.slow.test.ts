@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
-import { type Counterparty, startLnd, startNetwork } from "@leaderlab/lnd-sim";
+import type { Counterparty } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
+import { startLnd, startNetwork } from "../standalone/index.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
 import { startCluster } from "./cluster.ts";
 

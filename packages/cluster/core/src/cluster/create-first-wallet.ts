@@ -5,7 +5,7 @@ export async function createFirstWallet(
   node: { readonly name: string; readonly rpcAddress: string; readonly certPath: string },
   { host, password, timeline, createsWallet }: ClusterNodeDeps,
 ): Promise<void> {
-  if (createsWallet?.() === false) return;
+  if (password === undefined || createsWallet?.() === false) return;
   const { name, rpcAddress, certPath } = node;
   try {
     await host.createWallet({ rpcAddress, certPath, password });

@@ -24,7 +24,7 @@ export interface ClusterRuntime {
   /** The cluster's clock, from which each host's clock is derived. */
   readonly clock: Clock;
   readonly time: TimeControl;
-  /** Whether a node's `stop` and `restart` let a paused clock run, as those of `startLnd` do. */
+  /** Whether a node's `stop` and `restart` let a paused clock run. */
   readonly autoFinish?: boolean;
   /** How long to wait for a node's election key before starting the next. Default: 1000 ms. */
   readonly campaignTimeoutMs?: number;
@@ -122,7 +122,12 @@ export interface HostOptions {
 /** @internal The parts of a node's environment that only a lab supplies. */
 export type LabEnvironment = Pick<
   HostEnvironment,
-  "isSettingUp" | "startsQuickly" | "fixedRandom" | "onMacaroonsChanged" | "chainBackend"
+  | "isSettingUp"
+  | "startsQuickly"
+  | "fixedRandom"
+  | "onMacaroonsChanged"
+  | "chainBackend"
+  | "openLocalStore"
 >;
 
 /** The machine that one node runs on. */

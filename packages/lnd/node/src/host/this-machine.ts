@@ -57,10 +57,6 @@ export const thisMachine: HostEnvironment = {
   },
 };
 
-/**
- * Like `thisMachine`, for a node in a temporary folder: its database is written but never synced.
- */
-export const scratchMachine: HostEnvironment = {
-  ...thisMachine,
-  openLocalStore: (config, deps) => openLocalStore(config, deps, scratchDisk),
-};
+/** Opens the database of a node in a temporary folder, which is written but never synced. */
+export const openScratchStore: NonNullable<HostEnvironment["openLocalStore"]> = (config, deps) =>
+  openLocalStore(config, deps, scratchDisk);

@@ -1,12 +1,15 @@
 import assert from "node:assert/strict";
+import { EventEmitter, once } from "node:events";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { createVirtualClock } from "@leaderlab/clock";
+import { createSystemRandom, createVirtualClock } from "@leaderlab/clock";
+import { createRealClock } from "@leaderlab/clock/real";
+import { parseLndConfig, silentLog } from "@leaderlab/lnd-node";
 import { lightning } from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
-import { startLnd } from "../embedded/start-lnd.ts";
+import { startLndNode } from "../node/start-lnd-node.ts";
 import { LabStore } from "./lab-store.ts";
 
 const key = Buffer.from("key");
@@ -72,11 +75,25 @@ test("after a failed write nothing is written or acknowledged, even if the disk 
   const { path, open, openCopy } = createFolder(context);
   let isFull = false;
   const store = await open(path, () => assert.ok(!isFull, "the disk is full"));
-  await using node = await startLnd({ lightning: store.lightning });
-  const client = createRpcClient(node.rpcAddress, { ca: Buffer.from(node.cert) });
+  const parsed = parseLndConfig([
+    ...["--bitcoin.regtest", "--bitcoin.node=nochainbackend", "--noseedbackup", "--no-macaroons"],
+    ...[`--lnddir=${path}-lnd`, "--rpclisten=127.0.0.1:0", "--norest"],
+  ]);
+  assert.equal(parsed.outcome, "config");
+  const events = new EventEmitter();
+  const serving = once(events, "SERVER_ACTIVE");
+  await using node = await startLndNode(parsed.config, {
+    clock: createRealClock(),
+    random: createSystemRandom(),
+    log: silentLog,
+    lightning: store.lightning,
+    onEvent: (event) => event.kind === "state" && events.emit(event.state),
+  });
+  await serving;
+  const ca = readFileSync(parsed.config.tls.certPath);
+  const client = createRpcClient(node.rpcAddresses[0] ?? "", { ca });
   context.after(() => client.close());
-  const getInfo = () =>
-    client.unary(lightning.methods.GetInfo, {}, { metadata: { macaroon: node.macaroon } });
+  const getInfo = () => client.unary(lightning.methods.GetInfo, {});
   store.lightning.ledger.mine(1);
   assert.equal((await getInfo()).block_height, 101);
   isFull = true;

@@ -106,7 +106,7 @@ export class SocketsHost extends DiskHost implements Host {
       const isShared = this.#options.openDatabase && result.config.cluster.enableLeaderElection;
       return isShared ? { ...result.config, isDatabaseShared: true } : result.config;
     }
-    throw new FlagsError(result.stderr, flags);
+    throw new FlagsError(result.stderr, flags, result.hint);
   }
 
   connectLocally(): RpcClient {

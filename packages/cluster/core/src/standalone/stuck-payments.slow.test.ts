@@ -3,9 +3,7 @@ import { after, before, describe, test } from "node:test";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
-import { type Lnd, startLnd } from "../start-lnd.ts";
-import { type Network, startNetwork } from "../start-network.ts";
-import { parseInvoice } from "./read-invoice.ts";
+import { type Lnd, type Network, startLnd, startNetwork } from "./index.ts";
 
 /** Starts a payment as an app would, and resolves when its HTLC is out. */
 async function startPayment(node: Lnd, request: lnd.routerrpc.SendPaymentRequestInput) {
@@ -71,10 +69,14 @@ describe("a stuck payment over channels", () => {
 
   test("is released by its hash if it is a keysend", async () => {
     const preimage = Buffer.alloc(32, 7);
-    const { invoice } = await network.counterparty.createInvoice();
+    const { grpcHost, cert, macaroon } = network.node("bob");
+    const bob = createRpcClient(grpcHost, { ca: Buffer.from(cert) });
+    const { identity_pubkey } = await bob
+      .unary(lnd.lightning.methods.GetInfo, {}, { metadata: { macaroon } })
+      .finally(() => bob.close());
     await network.counterparty.failNextPayment("stuck");
     const { ended } = await startPayment(network.node("app"), {
-      dest: parseInvoice(invoice, "regtest").decoded.destination,
+      dest: Buffer.from(identity_pubkey, "hex"),
       amt: 21,
       payment_hash: sha256(preimage),
       dest_custom_records: { 5482373484: preimage },

@@ -1,26 +1,16 @@
 import { requireRealNextTick } from "@leaderlab/clock";
 import { createChainNetwork, type FailureReason } from "@leaderlab/lnd-lightning";
+import {
+  type ChannelOrder,
+  failNextPayment,
+  LabNetwork,
+  nodeOptionTable,
+  parseChannelOrder,
+} from "@leaderlab/lnd-sim";
 import { checkOptions, is, type OptionTable, outOfRange, type Rule } from "@leaderlab/options";
 import { formatInput } from "@leaderlab/text";
-import { parseChannelOrder } from "./channel-notation.ts";
-import type { Counterparty } from "./counterparty/counterparty.ts";
-import { failNextPayment } from "./counterparty/create-counterparty.ts";
-import type { EmbeddedLab } from "./embedded-lab.ts";
-import {
-  type ClockControl,
-  createClockControl,
-  createLabClock,
-  whileRunning,
-} from "./lab-clock.ts";
-import { type ChannelOrder, LabNetwork } from "./lab-network.ts";
-import { nodeOptionTable } from "./option-tables.ts";
-import {
-  createEmbeddedLab,
-  type Lnd,
-  type LndOptions,
-  peerOptions,
-  startLabNode,
-} from "./start-lnd.ts";
+import type { Lnd, LndOptions, SharedControls } from "./lnd.ts";
+import { createClock, NodeGroup } from "./node-group.ts";
 
 /** Options of `startNetwork`. */
 export interface NetworkOptions
@@ -42,7 +32,7 @@ interface StartNetworkOptions extends Omit<NetworkOptions, "nodes" | "channels">
 }
 
 /** Several simulated lnd nodes with a shared chain and channels. */
-export interface Network extends ClockControl, AsyncDisposable {
+export interface Network extends SharedControls, AsyncDisposable {
   /** The nodes, in the order in which they were named. */
   readonly nodes: readonly Lnd[];
   /** Returns a node by name. Throws a `TypeError` if there is none. */
@@ -59,8 +49,10 @@ export interface Network extends ClockControl, AsyncDisposable {
   failNextPayment(reason?: Exclude<FailureReason, "FAILURE_REASON_NONE">): void;
   /** Stops every node, and deletes their files. */
   stop(): Promise<void>;
-  /** Acts as the other party. It takes the first node to be your app's, and the others as peers. */
-  readonly counterparty: Counterparty;
+  /** Pauses every running node, like SIGSTOP. `time.pause()` stops the clock instead. */
+  pause(): Promise<void>;
+  /** Resumes every paused node. */
+  resume(): Promise<void>;
 }
 
 const defaultCapacity = 1_000_000;
@@ -76,48 +68,32 @@ const defaultCapacity = 1_000_000;
 export async function startNetwork(given: StartNetworkOptions = {}): Promise<Network> {
   requireRealNextTick();
   const options = checkOptions("startNetwork", given, networkOptionTable);
-  const { nodes: names = ["alice", "bob"], seed, lndFlags = [], ...rest } = options;
-  const clock = createLabClock("startNetwork", options.clock);
+  const { nodes: names = ["alice", "bob"], seed, ...rest } = options;
+  const clock = createClock("startNetwork", options.clock);
   const lightning = await createChainNetwork(clock);
-  const nodes = new Map<string, Lnd>();
-  const embedded: EmbeddedLab = await createEmbeddedLab({
-    clock,
-    lightning,
-    names,
-    startPeer: async (name) =>
-      nodes.set(name, await startLabNode(name, peerOptions(name, options), embedded)),
-  });
-  const stop = () => embedded.stop();
-  const lab = new LabNetwork(lightning.ledger, () => embedded.nodes);
-  const start = async () => {
-    const started = names.map(async (name, index) => {
-      const nodeOptions = { ...rest, lndFlags: [`--alias=${name}`, ...lndFlags] };
-      const seeded = seed === undefined ? nodeOptions : { ...nodeOptions, seed: seed + index };
-      nodes.set(name, await startLabNode(name, seeded, embedded));
-    });
-    // Wait for all starts to settle, so that every node is stopped if one has failed.
-    const failed = (await Promise.allSettled(started)).find(({ status }) => status === "rejected");
-    if (failed?.status === "rejected") throw failed.reason;
-    await lab.openChannels(options.channels ?? linearChannels(names));
-  };
+  const group = new NodeGroup(clock, lightning, seed);
+  const { nodes, dispose: stop } = group;
+  const lab = new LabNetwork(lightning.ledger, group.directory.deps.nodes);
   try {
-    await whileRunning(clock, start);
+    const starts = names.map((alias, index) =>
+      group.start(alias, { ...rest, alias, ...(seed !== undefined && { seed: seed + index }) }),
+    );
+    await Promise.all(starts);
+    await group.finish(lab.openChannels(options.channels ?? linearChannels(names)));
   } catch (error) {
     await stop();
     throw error;
   }
-  const node = (name: string): Lnd => {
-    const found = nodes.get(name);
-    if (found === undefined)
-      throw new TypeError(`there is no node ${formatInput(name)}, only ${names.join(", ")}`);
-    return found;
-  };
-  const network: Network = {
+  return {
+    ...group.shared,
     get nodes() {
-      return embedded.nodes.map(({ name }) => node(name));
+      return [...nodes];
     },
-    node,
-    counterparty: embedded.counterparty,
+    node(name) {
+      const found = nodes.find((node) => node.name === name);
+      if (found !== undefined) return found;
+      throw new TypeError(`there is no node ${formatInput(name)}, only ${names.join(", ")}`);
+    },
     get height() {
       return lab.height;
     },
@@ -134,13 +110,17 @@ export async function startNetwork(given: StartNetworkOptions = {}): Promise<Net
       return `${txid}:${index}`;
     },
     failNextPayment: (reason) => {
-      failNextPayment(reason, embedded);
+      failNextPayment(reason, { lightning });
     },
-    ...createClockControl(clock),
+    async pause() {
+      for (const node of nodes) if (node.state !== undefined && !node.isPaused) await node.pause();
+    },
+    async resume() {
+      for (const node of nodes) if (node.isPaused) await node.resume();
+    },
     stop,
     [Symbol.asyncDispose]: stop,
   };
-  return network;
 }
 
 /** Returns a channel from each node to the next. */

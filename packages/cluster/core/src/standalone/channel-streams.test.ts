@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { chainNotifier, lightning, router } from "@leaderlab/proto/lnd";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
-import { type Network, startNetwork } from "./start-network.ts";
+import { type Network, startNetwork } from "./index.ts";
 
 let network: Network;
 let alice: RpcClient;

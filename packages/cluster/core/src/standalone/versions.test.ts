@@ -14,8 +14,7 @@ import {
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import { invoices, lightning, type RouteInput, router, versioner } from "@leaderlab/proto/lnd";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
-import { type Lnd, startLnd } from "./start-lnd.ts";
-import { startNetwork } from "./start-network.ts";
+import { type Lnd, startLnd, startNetwork } from "./index.ts";
 
 const { methods } = lightning;
 

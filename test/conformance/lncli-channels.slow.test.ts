@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { dirname } from "node:path";
 import { after, before, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
-import { type Network, startNetwork } from "@leaderlab/lnd-sim";
-import { runAt } from "./testing/fake-terminal.ts";
+import { type Network, startNetwork } from "@leaderlab/cluster-core/standalone";
+import { runAt } from "@leaderlab/lncli/testing";
 
 const clock = createRealClock();
 let network: Network;

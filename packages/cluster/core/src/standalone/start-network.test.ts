@@ -4,7 +4,7 @@ import { after, before, describe, test } from "node:test";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { invoices, lightning, router, walletKit } from "@leaderlab/proto/lnd";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
-import { startNetwork } from "./start-network.ts";
+import { startNetwork } from "./index.ts";
 
 const timeout = 60_000;
 const names = ["alice", "bob", "carol"] as const;

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
-import { startNetwork } from "@leaderlab/lnd-sim";
-import { runAt } from "./testing/fake-terminal.ts";
+import { startNetwork } from "@leaderlab/cluster-core/standalone";
+import { runAt } from "@leaderlab/lncli/testing";
 
 const clock = createRealClock();
 

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { createLightningNetwork } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
-import { type Lnd, type LndOptions, startLnd } from "./start-lnd.ts";
+import { type Lnd, type LndOptions, startLnd } from "./index.ts";
 
 const { AddInvoice, GetInfo, LookupInvoice } = lnd.lightning.methods;
 const { SendPaymentV2 } = lnd.router.methods;
@@ -32,7 +32,7 @@ async function startWithClient(options?: LndOptions) {
     info: () => client.unary(GetInfo, {}, settings),
     async [Symbol.asyncDispose]() {
       client.close();
-      await node.stop();
+      await node[Symbol.asyncDispose]();
     },
   };
 }
@@ -106,12 +106,15 @@ test("a node that was killed starts again, with its ports, invoices and override
   assert.equal((await payee.info()).block_height, 77);
 });
 
-test("a stopped node is not restarted, and a restart leaves stopped time stopped", async () => {
+test("a disposed node is not restarted, and a restart leaves stopped time stopped", async () => {
   const node = await startLnd({ clock: "virtual" });
   await Promise.all([node.restart(), node.restart()]);
   assert.equal(node.state, "SERVER_ACTIVE");
   await node.advance("1s");
-  await Promise.all([assert.rejects(node.restart(), /restart: the node was stopped/), node.stop()]);
+  await Promise.all([
+    assert.rejects(node.restart(), /its files were deleted/),
+    node[Symbol.asyncDispose](),
+  ]);
   assert.equal(existsSync(node.certPath), false);
 });
 
@@ -135,14 +138,15 @@ test("a flag that lnd refuses is refused in its words, and passwords are not kep
   assert.equal(new Set(call?.response?.cipher_seed_mnemonic).size, 1);
 });
 
-test("a port that is in use is named with its flag's error, and a payment that waits ends with its node", async () => {
+test("a port that is in use is named, and a payment that waits ends with its node", async () => {
   await using lab = await startWithClient();
   const { node, client } = lab;
   const settings = { metadata: { macaroon: node.macaroon } };
   const rest = node.restUrl.replace("https://", "");
   const taken = (flag: string, address: string) => startLnd({ lndFlags: [`--${flag}=${address}`] });
-  await assert.rejects(taken("rpclisten", rest), /grpc endpoint: listen tcp4 .* already in use/);
-  await assert.rejects(taken("restlisten", rest), /REST proxy: listen tcp4 .* already in use/);
+  const inUse = { name: "ListenError", message: new RegExp(`already in use ${rest}`) };
+  await assert.rejects(taken("rpclisten", rest), inUse);
+  await assert.rejects(taken("restlisten", rest), inUse);
   const { AddHoldInvoice, SubscribeSingleInvoice } = lnd.invoices.methods;
   const r_hash = Buffer.alloc(32, 1);
   const added = await client.unary(AddHoldInvoice, { hash: r_hash, value: 1 }, settings);
@@ -166,4 +170,42 @@ test("REST closes a connection whose headers take longer than --http-header-time
   socket.resume().write("GET /v1/state HTTP/1.1\r\nHost: lnd\r\n");
   await new Promise((resolve) => socket.once("close", resolve));
   assert.equal(socket.bytesRead, 0);
+});
+
+test("a paused node answers only once it is resumed, and the clock keeps running", async () => {
+  await using lab = await startWithClient();
+  const { node, client } = lab;
+  await lab.info();
+  await node.pause();
+  assert.deepEqual([node.isPaused, node.time.mode], [true, "real"]);
+  await assert.rejects(node.advance("1s"), /Call time\.pause\(\) first/);
+  const settings = { metadata: { macaroon: node.macaroon }, signal: AbortSignal.timeout(300) };
+  await assert.rejects(client.unary(GetInfo, {}, settings));
+  await assert.rejects(node.pause(), /lnd is already paused/);
+  const answer = lab.info();
+  await node.resume();
+  await answer;
+  node.time.pause();
+  await lab.info();
+});
+
+test("stop keeps the wallet, ends a paused node too, and takes the counterparty's peer along", async () => {
+  await using payee = await startWithClient();
+  const { node } = payee;
+  const { payment_request } = await payee.invoice("1000");
+  const { invoice } = await node.counterparty.createInvoice();
+  await node.pause();
+  await node.stop();
+  assert.equal(node.state, undefined);
+  await assert.rejects(node.counterparty.createInvoice(), /offline/);
+  await node.start();
+  await node.payInvoice(payment_request);
+  assert.equal((await node.counterparty.lookupInvoice(invoice)).state, "open");
+});
+
+test("a node that is held in LOCKED has a wallet", async () => {
+  await using node = await startLnd({ holdIn: "LOCKED", clock: "virtual" });
+  assert.equal(node.state, "LOCKED");
+  await node.restart();
+  assert.equal(node.state, "LOCKED");
 });

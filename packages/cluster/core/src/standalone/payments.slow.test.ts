@@ -3,8 +3,7 @@ import { after, before, describe, test } from "node:test";
 import { createChainNetwork } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
-import { type Lnd, startLnd } from "../start-lnd.ts";
-import { type Network, startNetwork } from "../start-network.ts";
+import { type Lnd, type Network, startLnd, startNetwork } from "./index.ts";
 
 const { methods } = lnd.lightning;
 

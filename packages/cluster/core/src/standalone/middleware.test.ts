@@ -3,7 +3,7 @@ import { type TestContext, test } from "node:test";
 import { addCaveat, parseMacaroon, serialiseMacaroon } from "@leaderlab/lnd-node/macaroon";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
-import { startLnd } from "./start-lnd.ts";
+import { startLnd } from "./index.ts";
 
 const { AddInvoice, GetInfo, RegisterRPCMiddleware, SubscribeInvoices } = lnd.lightning.methods;
 const enable = "--rpcmiddleware.enable";

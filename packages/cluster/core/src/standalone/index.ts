@@ -1,0 +1,3 @@
+export type { Lnd, LndOptions } from "./lnd.ts";
+export { startLnd } from "./start-lnd.ts";
+export { type Network, type NetworkOptions, startNetwork } from "./start-network.ts";
