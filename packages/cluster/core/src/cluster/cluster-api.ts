@@ -66,10 +66,6 @@ export interface Cluster extends AsyncDisposable {
    * the clock is running.
    */
   advance(duration: Duration): Promise<void>;
-  /** Pauses the clock. Nodes still answer calls; to freeze a process, use a node's `pause`. */
-  pause(): void;
-  /** Lets the clock run again. Throws a TimeError in memory, where time only moves by `advance`. */
-  resume(): void;
   /** Sets the clock's speed, from 0 (paused) to 1000. Throws a TimeError in memory. */
   setSpeed(speed: number): void;
   /** Controls the cluster's built-in etcd. */

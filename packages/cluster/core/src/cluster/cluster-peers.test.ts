@@ -14,7 +14,7 @@ for (const [action, verb] of [
   test(`the start of a peer that is ${verb} meanwhile says so`, async () => {
     await using cluster = await startMemoryCluster({ nodes: 0 });
     const { node } = cluster.peers.add("alice", {});
-    node.override({ holdIn: "RPC_ACTIVE" });
+    node.override({ stateDelayMs: { RPC_ACTIVE: "1m" } });
     const refused = assert.rejects(cluster.peers.startPeer(node), {
       name: "NodeStateError",
       message: `alice was ${verb} while it started`,

@@ -31,7 +31,7 @@ export async function pauseWhenServing(
     getIdleMs() - startIdleMs < maxIdleMs && clock.now() - startMs < maxWaitMs;
   while (isStarting(cluster) && hasTimeLeft()) await awaitNextEvent(cluster, pollIntervalMs);
   if (isStarting(cluster)) warnNotServing(cluster);
-  cluster.pause();
+  if (cluster.time.speed !== 0) cluster.time.pause();
 }
 
 /** Resolves at the next event on the timeline, or after `timeoutMs` without one. */

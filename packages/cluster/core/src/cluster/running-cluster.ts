@@ -206,14 +206,6 @@ export class RunningCluster implements Cluster {
     return runtime.advanceIfPaused?.(ms) ?? runtime.finish(runtime.clock.sleep(ms));
   }
 
-  pause(): void {
-    if (this.time.mode !== "virtual") this.time.pause();
-  }
-
-  resume(): void {
-    this.time.resume();
-  }
-
   setSpeed(speed: number): void {
     this.time.setSpeed(speed);
   }

@@ -19,7 +19,6 @@ import { startUntilServing } from "../cluster/cluster-peers.ts";
 import { getNodeFlags } from "../cluster/get-node-flags.ts";
 import { createRecordingTimeControl } from "../cluster/recorded-time-control.ts";
 import { FlagsError } from "../runtimes/flags-error.ts";
-import { LabCertificate } from "../runtimes/sockets/lab-certificate.ts";
 import { PendingWork } from "../runtimes/sockets/pending-work.ts";
 import { SocketsHost } from "../runtimes/sockets/sockets-host.ts";
 import { isScaled, SocketsTime } from "../runtimes/sockets/sockets-time.ts";
@@ -138,7 +137,6 @@ export class NodeGroup {
         random,
         registry: this.#links,
         work: this.#work,
-        certificate: new LabCertificate(),
         stopSignal: this.#disposed.signal,
         isOwnEtcd: () => false,
         labEnvironment: { openLocalStore: openScratchStore, startsQuickly: () => isFirstStart },

@@ -1,6 +1,5 @@
 import { X509Certificate } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
-import { createRealClock } from "@leaderlab/clock/real";
 import type { HostEnvironment, LndConfig } from "@leaderlab/lnd-node";
 import {
   type CertificateFiles,
@@ -32,12 +31,7 @@ export class LabCertificate {
    * covers all nodes' names.
    */
   create(request: CertificateRequest, nowMs: number): Promise<CertificateFiles> {
-    // Clients check a certificate against the real time, even if the node's clock was advanced.
-    const valid = {
-      ...request,
-      notBefore: Math.min(request.notBefore, createRealClock().unixNow()),
-    };
-    return this.#queue(() => this.#find(request, nowMs) ?? this.#createNew(valid));
+    return this.#queue(() => this.#find(request, nowMs) ?? this.#createNew(request));
   }
 
   /** Creates a certificate that depends only on `fixedRandom` and on the names that it covers. */

@@ -14,7 +14,8 @@ import type { PendingWork } from "./pending-work.ts";
 
 export interface LinkedMachineOptions extends HostLinksOptions {
   readonly work: PendingWork;
-  readonly certificate: LabCertificate;
+  /** The certificate that the node shares with others. Default: it creates its own. */
+  readonly certificate?: LabCertificate;
   /** Aborts when the cluster begins to stop. */
   readonly stopSignal: AbortSignal;
   /** Returns whether an address belongs to the lab's built-in etcd. */
@@ -68,7 +69,7 @@ export class LinkedMachine extends HostLinks {
 
   /** Reads the etcd address and the TLS host names from the node's configuration. */
   override configure(config: Pick<LndConfig, "db" | "cluster" | "tls">): void {
-    this.#options.certificate.setNode(this.#options.name, config.tls);
+    this.#options.certificate?.setNode(this.#options.name, config.tls);
     super.configure(config);
   }
 
@@ -89,12 +90,14 @@ export class LinkedMachine extends HostLinks {
     const internalPorts = await thisMachine.openPorts(router, {
       ...options,
       config,
-      createCertificate: (request) =>
-        work.track(
-          fixedRandom
-            ? certificate.createFixed(request, fixedRandom)
-            : certificate.create(request, clock.unixNow()),
-        ),
+      ...(certificate && {
+        createCertificate: (request) =>
+          work.track(
+            fixedRandom
+              ? certificate.createFixed(request, fixedRandom)
+              : certificate.create(request, clock.unixNow()),
+          ),
+      }),
     });
     const server = new LocalServer(router, options.clock);
     this.server = server;
