@@ -8,6 +8,7 @@ import {
   type Position,
   type ProcessSpec,
   SourceError,
+  type SourceText,
 } from "@leaderlab/check-model";
 import { type CommandWord, readLeaderProxy } from "./common/leader-proxy-flags.ts";
 import type { ProxyConfig, ProxyFormat } from "./common/proxy-format.ts";
@@ -22,6 +23,8 @@ export interface ContainerSpec extends Pick<ProcessSpec, "volumes" | "paths" | "
   readonly image: string;
   readonly words: readonly CommandWord[];
   readonly position: Position;
+  /** The file that defines the container, whose flags, variables and labels may configure the proxy too. */
+  readonly manifest: SourceText;
   /** Whether the files are those of a build context, whose paths in the image are unknown. Default: false. */
   readonly isBuildContext?: boolean;
   listFolder?(path: string): readonly string[];
@@ -31,7 +34,7 @@ const defaultFileNames = allProxyFormats.flatMap((format) => format.defaultFileN
 
 /** Returns the proxy that a container runs, if any, with its mounted configuration. */
 export function readDeployedProxy(container: ContainerSpec): DeployedProxy | undefined {
-  const { name, image, words, position } = container;
+  const { name, image, words, position, manifest } = container;
   const leaderProxy = readLeaderProxy(image, words);
   if (leaderProxy !== undefined) return leaderProxy;
   const program = image.replace(/[:@][^/]*$/, "");
@@ -42,7 +45,8 @@ export function readDeployedProxy(container: ContainerSpec): DeployedProxy | und
   if (mentioned.length === 0 && !mayBeProxy) return undefined;
   const formats = mentioned.length > 0 ? mentioned : allProxyFormats;
   const files = toIncludable(container);
-  const read = (candidates: readonly NamedFile[]) => readProxy(formats, candidates, files);
+  const read = (candidates: readonly NamedFile[]) =>
+    readProxy(formats, candidates, files, manifest);
   const configs = readCandidates(listConfigArguments(words), files);
   const configured = read(configs);
   // The file on the command line may only include others, which are generated from mounted templates.
@@ -114,8 +118,13 @@ function readProxy(
   formats: readonly ProxyFormat[],
   candidates: readonly NamedFile[],
   files: IncludableFiles,
+  manifest: SourceText,
 ): DeployedProxy | undefined {
   const identify = (text: MountedFile["text"]) => formatPosition(getFilePosition(text));
+  const others = [
+    manifest,
+    ...candidates.map(({ path, text }) => ({ file: path, text: text.text })),
+  ];
   for (const format of formats) {
     const mainFiles = new Map<string, NamedConfig>();
     const seen = new Set<string>();
@@ -131,7 +140,7 @@ function readProxy(
       }
       mainFiles.set(identify(text), { name, ...config });
     }
-    if (mainFiles.size > 0) return readConfigs(format, [...mainFiles.values()], candidates);
+    if (mainFiles.size > 0) return readConfigs(format, [...mainFiles.values()], others);
   }
   return undefined;
 }
@@ -141,9 +150,8 @@ type NamedConfig = ExpandedConfig & { readonly name: string };
 function readConfigs(
   format: ProxyFormat,
   expanded: readonly NamedConfig[],
-  candidates: readonly NamedFile[],
+  others: readonly SourceText[],
 ): DeployedProxy {
-  const others = candidates.map(({ path, text }) => ({ file: path, text: text.text }));
   const identity = { kind: format.name, traits: format };
   const files = expanded.flatMap(({ main, included }) => [main, ...included].map(getFilePosition));
   const configs: ProxyConfig[] = [];

@@ -21,6 +21,9 @@ export interface CallOptions {
   readonly acceptsGzip?: boolean;
 }
 
+/** A WebSocket never opened, although its request may have reached a node as a plain one. */
+export class UpgradeError extends Error {}
+
 export const mebibyte = 1024 * 1024;
 
 const macaroonHeader = "Grpc-Metadata-Macaroon";
@@ -191,7 +194,9 @@ async function* callWebSocket(
   });
   socket.on("message", (data) => lines.push(String(data)));
   socket.on("unexpected-response", (_request, { statusCode }) =>
-    lines.end(new Error(`the upgrade was answered with status ${statusCode} instead of 101`)),
+    lines.end(
+      new UpgradeError(`the upgrade was answered with status ${statusCode} instead of 101`),
+    ),
   );
   socket.on("error", (error) => lines.end(error)).on("close", () => lines.end());
   try {

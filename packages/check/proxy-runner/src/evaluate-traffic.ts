@@ -50,8 +50,8 @@ export function evaluateTraffic(
     lacksMacaroon(result) || (result.isTimeout && !required.every(({ holds }) => holds));
   const judged = results.filter((result) => !isExplained(result));
   const opened = streams.filter(
-    ({ id, kind, messageCount }) =>
-      kind !== undefined && (messageCount > 0 || seen.subscriptions.has(id)),
+    ({ id, kind, messageCount, isUpgradeRefused }) =>
+      kind !== undefined && !isUpgradeRefused && (messageCount > 0 || seen.subscriptions.has(id)),
   );
   const optional = [
     ...requireTrafficKinds(judged),

@@ -1,6 +1,6 @@
 import type { Protocol, TrafficKind } from "@leaderlab/check-model";
 import type { Clock } from "@leaderlab/clock";
-import { callLnd, type Transport } from "./app-client.ts";
+import { callLnd, type Transport, UpgradeError } from "./app-client.ts";
 import { type LndCall, lndCalls } from "./lnd-calls.ts";
 import type { ProxyEndpoints } from "./proxy-endpoints.ts";
 
@@ -25,6 +25,8 @@ export interface OpenStream extends Pick<StreamPlan, "name" | "kind"> {
   readonly servedMs?: number | undefined;
   readonly endedMs: number | undefined;
   readonly closeReason: string;
+  /** Whether it is a WebSocket whose upgrade was refused. */
+  readonly isUpgradeRefused?: boolean;
   /** The name of the SubscribeState call that the proxy refused, and that this stream replaces. */
   readonly replaces?: string | undefined;
   close(): void;
@@ -133,7 +135,6 @@ export function openStreams(
         if (stream.messageCount === 0 && isServed) stream.servedMs = clock.now();
         stream.messageCount += 1;
       }
-      return "ended";
     };
     const readSubstitute = async (error: Error) => {
       const isRefused = stream.messageCount === 0 && !signal.aborted && !outage.test(error.message);
@@ -144,9 +145,15 @@ export function openStreams(
     };
     void read(createCall(id))
       .catch(readSubstitute)
-      .catch(({ message }: Error) => message)
-      .then((closeReason) => {
-        if (!signal.aborted) Object.assign(stream, { endedMs: clock.now(), closeReason });
+      .then(
+        () => ({ closeReason: "ended" }),
+        (error: Error) => ({
+          closeReason: error.message,
+          isUpgradeRefused: error instanceof UpgradeError,
+        }),
+      )
+      .then((end) => {
+        if (!signal.aborted) Object.assign(stream, { endedMs: clock.now(), ...end });
       });
     return stream;
   });

@@ -143,9 +143,9 @@ function isSingleNodeFolder(sources: readonly SourceText[]): boolean {
 const infrastructurePattern =
   /\b(?:Service|PodDisruptionBudget|\w*Secret|Certificate|Namespace)["\s,]|NetworkPolicy|rbac\.authorization|etcd|postgres/;
 
-/** Matches the files with objects or Traefik settings that other files refer to by name. */
+/** Matches the files with objects or Traefik settings on which other files depend. */
 const referencedPattern =
-  /\bkind"?:\s*"?(?:ConfigMap|Secret|IngressClass|Middleware|ServersTransport|(?!Network)\w+Policy\b)|^ +(?:middlewares|serversTransports):|^entry[pP]oints:/m;
+  /\bkind"?:\s*"?(?:ConfigMap|Secret|IngressClass|Middleware|ServersTransport|(?!Network)\w+Policy\b)|^ +(?:middlewares|routers):|^\s*\[+(?:http|tcp)\.|traefik\.(?:http|tcp)\.|entry[pP]oints|servers[tT]ransport|TRAEFIK_/m;
 
 async function simulateTogether(
   sources: readonly SourceText[],

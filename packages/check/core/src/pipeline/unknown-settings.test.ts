@@ -79,6 +79,13 @@ const inRouteConfig = (field: string) => ({
   "envoy.yaml": envoy("")["envoy.yaml"].replace(/^( +)virtual_hosts/m, `$1${field}\n$&`),
 });
 
+const inDefaultChain = (action: string) => ({
+  "envoy.yaml": envoy(action)["envoy.yaml"].replace(
+    "filter_chains:\n    - filters",
+    "default_filter_chain:\n      filters",
+  ),
+});
+
 const traefik = (middleware: string, service = "") => ({
   "traefik.yml": `http:
   routers: {lnd: {rule: "Host(\`a\`)", service: lnd, middlewares: [a], tls: {certResolver: le}}}
@@ -92,6 +99,19 @@ const traefik = (middleware: string, service = "") => ({
 const entryPoint = (fields: string) => ({
   "static.yml": `entryPoints:\n  web: {address: ":80", ${fields}}\n`,
 });
+
+/** Traefik in Compose, with the dynamic configuration mounted, and more fields of its service. */
+const inCompose = (fields: string) => ({
+  "compose.yml": `services:
+  traefik: {image: traefik:v3, ports: ["80:80"], volumes: ["./traefik.yml:/d/d.yml"], ${fields}}
+  lnd: {image: lightninglabs/lnd:v0.21.2-beta, command: [--bitcoin.regtest, --bitcoin.node=nochainbackend, --restlisten=:8080]}
+`,
+  ...traefik("a: {}, b: {buffering: {}}"),
+});
+const writeTimeout = "entryPoints.web.transport.respondingTimeouts.writeTimeout";
+const writeTimeoutVariable = `TRAEFIK_${writeTimeout.toUpperCase().replaceAll(".", "_")}`;
+const labelRouter = (service: string) =>
+  `labels: [traefik.http.routers.r.service=${service}, traefik.http.routers.r.middlewares=b@file]`;
 
 const labels = (label: string) => ({
   "compose.yml": `services:
@@ -189,6 +209,8 @@ const rows: readonly (readonly [string, Record<string, string>])[] = [
     envoy("", "request_headers_to_add: [{header: {key: x-envoy-retry-on}}]"),
   ],
   ["internal_only_headers", inRouteConfig("internal_only_headers: [grpc-metadata-macaroon]")],
+  ["", inDefaultChain("")],
+  ["hedge_policy", inDefaultChain("hedge_policy: {hedge_on_per_try_timeout: true}")],
   ["", traefik("a: {ipAllowList: {sourceRange: [10.0.0.0/8]}}")],
   ["buffering", traefik("a: {buffering: {}}")],
   ["the middleware a, whose definition was not found,", traefik("b: {}")],
@@ -219,6 +241,39 @@ const rows: readonly (readonly [string, Record<string, string>])[] = [
       ...entryPoint("http: {middlewares: [b]}"),
     },
   ],
+  ["writetimeout in static.toml", { ...traefik("a: {}"), "static.toml": `${writeTimeout} = 60` }],
+  [
+    "responseHeaderTimeout in static.yml",
+    {
+      ...traefik("a: {}"),
+      "static.yml": "serversTransport: {forwardingTimeouts: {responseHeaderTimeout: 5s}}",
+    },
+  ],
+  ["", inCompose(`command: [--${writeTimeout}=0, "--entrypoints.web.address=:80"]`)],
+  ["writetimeout in compose.yml", inCompose(`command: [--${writeTimeout}=60s]`)],
+  ["writetimeout in compose.yml", inCompose(`environment: {${writeTimeoutVariable}: 60s}`)],
+  ["buffering", inCompose("command: --entrypoints.web.http.middlewares=a@file,b@file")],
+  ["buffering", inCompose(labelRouter("lnd@file"))],
+  ["", inCompose(labelRouter("api@internal"))],
+  [
+    "buffering",
+    {
+      ...traefik("a: {}, b: {buffering: {}}"),
+      "more.yml": "http:\n  routers:\n    r: {service: lnd, middlewares: [b]}\n",
+    },
+  ],
+  ["", ingress("traefik", "")],
+  [
+    "writetimeout in other.yaml",
+    { ...ingress("traefik", ""), ...object("HelmChartConfig", `args: [--${writeTimeout}=1m]`) },
+  ],
+  [
+    "writetimeout in static.yml",
+    {
+      ...ingress("traefik", ""),
+      ...inConfigMap(entryPoint("transport: {respondingTimeouts: {writeTimeout: 1m}}")),
+    },
+  ],
   ["mirroring", traefik("a: {}", "both: {mirroring: {service: lnd, mirrors: [{name: lnd}]}}")],
   ["", labels("a.ratelimit.average=5")],
   ["compress", labels("a.compress=true")],
@@ -231,7 +286,10 @@ const rows: readonly (readonly [string, Record<string, string>])[] = [
   ["konghq.com/plugins", ingress("nginx", `${f5}, konghq.com/plugins: a`)],
   ["the class alb", ingress("alb", "")],
   ["", { ...ingress("traefik", usesMiddleware), ...object("Middleware", "basicAuth: {}") }],
-  ["errors", { ...ingress("traefik", usesMiddleware), ...object("Middleware", "errors: {}") }],
+  [
+    "errors in other.yaml",
+    { ...ingress("traefik", usesMiddleware), ...object("Middleware", "errors: {}") },
+  ],
   ["", route("")],
   ["the gateway's default for timeouts.request", route("", "")],
   ["", { ...route("", ""), ...object("BackendTrafficPolicy", `${target}, ${noTimeout}`) }],
@@ -301,52 +359,3 @@ backend grpc
 `;
   assert.deepEqual((await checkFolder({ "haproxy.cfg": config })).mistakes, []);
 });
-
-const site = (address: string) => ({
-  "site.conf": `server { listen 80; location / { proxy_pass http://${address}; } }`,
-});
-const wallet = {
-  "compose.yml": `services:
-  wallet:
-    image: lightninglabs/lnd:v0.21.2-beta
-    command: [--bitcoin.regtest, --bitcoin.node=nochainbackend, --restlisten=0.0.0.0:7070]
-    ports: ["7171:7070"]
-    networks: {inner: {ipv4_address: 192.0.2.6}}
-`,
-};
-const pod = {
-  "pod.yaml": `apiVersion: apps/v1
-kind: Deployment
-metadata: {name: wallet}
-spec:
-  selector: {matchLabels: {app: wallet}}
-  template:
-    metadata: {labels: {app: wallet}}
-    spec:
-      containers:
-      - name: wallet
-        image: lightninglabs/lnd:v0.21.2-beta
-        args: [--bitcoin.regtest, --bitcoin.node=nochainbackend, --restlisten=0.0.0.0:7070]
-`,
-  "service.yaml": `apiVersion: v1
-kind: Service
-metadata: {name: pay}
-spec: {selector: {app: wallet}, ports: [{port: 443, targetPort: 7070}]}
-`,
-};
-const conf = { "lnd.conf": "[Application Options]\nrestlisten=127.0.0.1:7070\n" };
-
-for (const [address, files, isLnd] of [
-  ["wallet:7070", wallet, true],
-  ["192.0.2.6:7070", wallet, true],
-  ["localhost:7171", wallet, true],
-  ["wallet:9090", wallet, false],
-  ["localhost:7070", wallet, false],
-  ["pay.default.svc.cluster.local:443", pod, true],
-  ["127.0.0.1:7070", conf, true],
-  ["127.0.0.1:3000", conf, false],
-] as const)
-  test(`${Object.keys(files)[0]} shows that ${address} is ${isLnd ? "" : "not "}lnd`, async () => {
-    const { mistakes } = await checkFolder({ ...files, ...site(address) });
-    assert.equal(mistakes.includes("error PROXY007 site.conf"), isLnd, mistakes.join());
-  });

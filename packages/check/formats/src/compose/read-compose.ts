@@ -42,7 +42,7 @@ export function readCompose(
   {
     readFile = () => undefined,
     listFiles,
-    manifests,
+    manifests = [],
   }: Pick<LintSettings, "readFile" | "listFiles" | "manifests"> = {},
 ): Deployment {
   const dotEnv = readEnvFile(readFile(".env") ?? "");
@@ -91,10 +91,12 @@ export function readCompose(
       settings === undefined ? [] : [withGuess(settings, guess)],
     ),
     hosts: parsedServices.map(({ service, node, isLnd }) =>
-      readHost(service.name, node, isLnd, { interpolator, root, readFile, listFiles }),
+      readHost(service.name, node, isLnd, { source, interpolator, root, readFile, listFiles }),
     ),
     project: { services },
-    pools: root ? readLabelPools({ ...root, kind: "map", entries: extended }, manifests) : [],
+    pools: root
+      ? readLabelPools({ ...root, kind: "map", entries: extended }, [source, ...manifests])
+      : [],
     infrastructure: readInfrastructure(
       parsedServices.map(({ service, node }) => ({ name: service.name, node })),
       { interpolator, root, readFile, listFiles },

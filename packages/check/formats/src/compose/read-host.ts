@@ -6,6 +6,7 @@ import {
   type Host,
   itemsAt,
   nodeAt,
+  type SourceText,
   type YamlNode,
 } from "@leaderlab/check-model";
 import { readDeployedProxy } from "@leaderlab/check-proxies";
@@ -15,6 +16,7 @@ import { readContainerCommand } from "./read-command-field.ts";
 import { type MountContext, readServiceMounts } from "./service-facts.ts";
 
 interface HostContext extends MountContext {
+  readonly source: SourceText;
   readonly listFiles?: ((folder: string) => readonly string[]) | undefined;
 }
 
@@ -74,6 +76,7 @@ function readProxy(name: string, node: YamlNode, context: HostContext): Deployed
     image: interpolator.at(node, "image") ?? build ?? "",
     words,
     position: node.position,
+    manifest: context.source,
   };
   const mounted = readDeployedProxy({ ...container, ...mounts, listFolder });
   if (build === undefined || (mounted?.files.length ?? 0) > 0) return mounted;

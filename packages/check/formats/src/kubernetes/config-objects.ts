@@ -35,19 +35,18 @@ export function createConfigLookup(
   const cache = new Map<string, ConfigData | undefined>();
   const mayBeInNamespace = (actual: string | undefined) =>
     namespace === undefined || actual === undefined || actual === namespace;
-  const find: FindConfig = (kind, name) => {
-    const key = `${kind} ${name}`;
+  const find = (key: string, isSecret: boolean) => {
     const nearest = (indexOthers(others).get(key) ?? [])
       .filter(({ file }) => file.file !== source.file)
       .toSorted((a, b) => countSharedFolders(b.file, source) - countSharedFolders(a.file, source));
     const found = [...(indexFile(source).get(key) ?? []), ...nearest].find(({ root }) =>
       mayBeInNamespace(textAt(root, "metadata", "namespace")),
     );
-    return found && readData(found.file, found.root, kind === "Secret", locateIn(found.file));
+    return found && readData(found.file, found.root, isSecret, locateIn(found.file));
   };
   return (kind, name) => {
     const key = `${kind} ${name}`;
-    if (!cache.has(key)) cache.set(key, find(kind, name));
+    if (!cache.has(key)) cache.set(key, find(key, kind === "Secret"));
     return cache.get(key);
   };
 }

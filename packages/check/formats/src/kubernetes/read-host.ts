@@ -5,6 +5,7 @@ import {
   nodeAt,
   numberAt,
   type PodAddresses,
+  type SourceText,
   textAt,
   toPlainValue,
   type YamlNode,
@@ -24,7 +25,11 @@ import { type PodSource, readFirstOrdinal } from "./read-pods.ts";
 const maxNamedPods = 100;
 
 /** Reads how a workload's pods are addressed, and the proxies that they run. Returns undefined for a job. */
-export function readHost(pod: PodSource, findConfig: FindConfig): Host | undefined {
+export function readHost(
+  pod: PodSource,
+  findConfig: FindConfig,
+  manifest: SourceText,
+): Host | undefined {
   const { name, kind, owner, podSpec, replicas, labels } = pod;
   if (kind.endsWith("Job")) return undefined;
   const containers = [
@@ -42,7 +47,9 @@ export function readHost(pod: PodSource, findConfig: FindConfig): Host | undefin
     );
     const container = { name: textAt(node, "name") ?? "", image: readImage(node).image ?? "" };
     const mounts = resolveMounts(node, context);
-    return readDeployedProxy({ ...container, ...mounts, words, position: node.position }) ?? [];
+    return (
+      readDeployedProxy({ ...container, ...mounts, words, position: node.position, manifest }) ?? []
+    );
   });
   const declaredPorts = containers.flatMap((node) => itemsAt(node, "ports"));
   const subdomain = nodeAt(owner, "spec", "serviceName") ?? nodeAt(podSpec, "subdomain");

@@ -91,7 +91,7 @@ export function readManifest(source: SourceText, others: readonly SourceText[] =
     notices,
     unjudged,
     nodes: workloads.flatMap(({ lndNodes }) => lndNodes),
-    hosts: pods.flatMap(({ pod, findConfig }) => readHost(pod, findConfig) ?? []),
+    hosts: pods.flatMap(({ pod, findConfig }) => readHost(pod, findConfig, source) ?? []),
     kubernetes,
     infrastructure: readInfrastructure(objects, pods),
   };

@@ -12,7 +12,7 @@ import {
   type KnownFields,
   listUnknownFields,
 } from "../common/known-settings.ts";
-import { routesTo, tcpProxiesTo } from "./envoy-traffic.ts";
+import { listChains, routesTo, tcpProxiesTo } from "./envoy-traffic.ts";
 
 const zero = /^0(?:\.0*)?s?$/;
 
@@ -179,15 +179,15 @@ export function listUnknownSettings(cluster: YamlNode, root: YamlNode): readonly
   const listener: KnownFields = {
     [`@type name address additional_addresses stat_prefix access_log metadata socket_options freebind
       *reuse_port tcp_* per_connection_buffer_limit_bytes *listener_filters_timeout traffic_direction
-      drain_type connection_balance_config filter_chain_matcher default_filter_chain`]: true,
+      drain_type connection_balance_config filter_chain_matcher`]: true,
     listener_filters: isPassive,
-    filter_chains: (chain) => !isOwnChain(chain) || chainFields,
+    "filter_chains default_filter_chain": (chain) => !isOwnChain(chain) || chainFields,
   };
   // Outlier detection can eject the leader, but PROXY001 judges a cluster that relies on it alone.
   const outlier_detection = nodeAt(cluster, "health_checks") === undefined;
   return [
     ...itemsAt(root, "static_resources", "listeners")
-      .filter((item) => itemsAt(item, "filter_chains").some(isOwnChain))
+      .filter((item) => listChains(item).some(isOwnChain))
       .flatMap((item) => listUnknownFields(item, listener)),
     ...listUnknownFields(cluster, { ...clusterFields, outlier_detection }),
   ];

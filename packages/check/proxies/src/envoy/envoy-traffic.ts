@@ -14,10 +14,15 @@ interface FilterConfig {
   readonly chain: YamlNode;
 }
 
+export const listChains = (listener: YamlNode) => [
+  ...itemsAt(listener, "filter_chains"),
+  ...[nodeAt(listener, "default_filter_chain") ?? []].flat(),
+];
+
 /** Returns the filters whose `@type` ends with `type`. */
 function filterConfigs(root: YamlNode, type: string): readonly FilterConfig[] {
   return itemsAt(root, "static_resources", "listeners")
-    .flatMap((listener) => itemsAt(listener, "filter_chains"))
+    .flatMap(listChains)
     .flatMap((chain) =>
       itemsAt(chain, "filters").flatMap((filter) => {
         const config = nodeAt(filter, "typed_config");

@@ -10,8 +10,7 @@ import {
 import { routesTo, tcpProxiesTo } from "./envoy-traffic.ts";
 
 /** Matches the fields that choose a cluster by other means than a static route, and the filters of Envoy's v2 API. */
-const dynamicFields =
-  /^(?:lds_config|rds|scoped_routes|cluster_header|default_filter_chain|config)$/;
+const dynamicFields = /^(?:lds_config|rds|scoped_routes|cluster_header|config)$/;
 
 function listEntries(node: YamlNode | undefined): readonly YamlEntry[] {
   if (node === undefined || node.kind === "scalar") return [];

@@ -13,6 +13,7 @@ import {
 } from "@leaderlab/check-model";
 import { timeoutOrDefault } from "../common/time-span.ts";
 import { repeatsWrites } from "../nginx/nginx-requests.ts";
+import { anchorTo } from "../traefik/traefik-files.ts";
 import { listUnknownSettings } from "../traefik/traefik-known.ts";
 import { readRequestSettings } from "../traefik/traefik-requests.ts";
 import {
@@ -97,17 +98,21 @@ function listControllers(
 
 function readTraefikSettings(
   root: YamlNode,
-  { servers }: ProxiedPool,
+  { servers, position }: ProxiedPool,
   listObjects: ListObjects,
 ): Partial<ProxiedPool> {
-  const entry = findAnnotation(root, `${annotationPrefixes.traefik}router.middlewares`);
-  if (entry === undefined) return {};
-  const entries = [{ ...entry, key: "middlewares" }];
-  const routers = [{ kind: "map", entries, position: entry.keyPosition } as const];
+  const entries = ["middlewares", "entrypoints"].flatMap((key) => {
+    const entry = findAnnotation(root, `${annotationPrefixes.traefik}router.${key}`);
+    return entry === undefined ? [] : { ...entry, key };
+  });
+  const routers = [
+    { kind: "map", entries, position: entries[0]?.keyPosition ?? position } as const,
+  ];
   const lookups = findInObjects(listObjects);
+  const unknown = listUnknownSettings({ routers, services: [], ...lookups });
   return {
     ...readRequestSettings({ routers }, servers, lookups.findMiddleware),
-    unknownSettings: listUnknownSettings({ routers, services: [], ...lookups }),
+    unknownSettings: unknown.map(anchorTo(position)),
   };
 }
 

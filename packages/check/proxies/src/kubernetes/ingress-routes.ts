@@ -1,4 +1,5 @@
 import {
+  entriesAt,
   findEntry,
   itemsAt,
   nodeAt,
@@ -7,6 +8,7 @@ import {
   textAt,
   type YamlNode,
 } from "@leaderlab/check-model";
+import { anchorTo, readTraefikRoots } from "../traefik/traefik-files.ts";
 import { listUnknownSettings } from "../traefik/traefik-known.ts";
 import { servicePool } from "../traefik/traefik-pools.ts";
 import { readRequestSettings } from "../traefik/traefik-requests.ts";
@@ -47,7 +49,15 @@ export function ingressRoutePools(
       servers,
       lookups.findMiddleware,
     );
-    const unknownSettings = listUnknownSettings({ routers: [route], services, ...lookups });
+    const entries = [
+      ...entriesAt(route),
+      ...entriesAt(root, "spec").filter(({ key }) => key === "entryPoints"),
+    ];
+    const routers = [{ kind: "map", entries, position: route.position } as const];
+    const roots = protocol === "http" ? lookups.roots : [];
+    const unknownSettings = listUnknownSettings({ routers, services, ...lookups, roots }).map(
+      anchorTo(position),
+    );
     return [
       { ...pool, ...requests, unknownSettings, choosesElsewhere: services.length === 1, fixes },
     ];
@@ -66,5 +76,6 @@ export function findInObjects(listObjects: ListObjects) {
   return {
     findMiddleware: find(/^Middleware(?:TCP)?$/),
     findTransport: find(/^ServersTransport(?:TCP)?$/),
+    roots: listObjects.sources.flatMap(readTraefikRoots),
   };
 }

@@ -9,15 +9,17 @@ export function readKubernetesPools(
   others: readonly SourceText[] = [],
 ): readonly ProxiedPool[] {
   const byKind = new Map<string, ReturnType<typeof yamlRoots>>();
-  const listObjects = (kind: RegExp) => {
+  const sources = [source, ...others.filter(({ file }) => file !== source.file)];
+  const list = (kind: RegExp) => {
     const objects =
       byKind.get(kind.source) ??
-      [source, ...others.filter(({ file }) => file !== source.file)]
+      sources
         .flatMap((item) => yamlRoots(item))
         .filter((root) => kind.test(textAt(root, "kind") ?? ""));
     byKind.set(kind.source, objects);
     return objects;
   };
+  const listObjects = Object.assign(list, { sources });
   return yamlRoots(source).flatMap((root) =>
     [ingressPools, ingressRoutePools, gatewayPools].flatMap((read) => read(root, listObjects)),
   );

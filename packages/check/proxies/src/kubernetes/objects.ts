@@ -1,7 +1,11 @@
-import { type ProxiedPool, textAt, type YamlNode } from "@leaderlab/check-model";
+import { type ProxiedPool, type SourceText, textAt, type YamlNode } from "@leaderlab/check-model";
 
-/** Returns the Kubernetes objects whose kind matches, in all checked files. */
-export type ListObjects = (kind: RegExp) => readonly YamlNode[];
+export interface ListObjects {
+  /** Returns the Kubernetes objects whose kind matches, in all checked files. */
+  (kind: RegExp): readonly YamlNode[];
+  /** Those files. */
+  readonly sources: readonly SourceText[];
+}
 
 export const getName = (object: YamlNode) => textAt(object, "metadata", "name") ?? "without a name";
 

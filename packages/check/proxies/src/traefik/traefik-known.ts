@@ -73,7 +73,7 @@ interface TraefikPath {
   readonly services: readonly YamlNode[];
   readonly findMiddleware: FindMiddleware;
   findTransport(name: string): YamlNode | undefined;
-  /** Traefik's files, of which the static one has the entry points. Default: none. */
+  /** Traefik's files, of which the static one has the entry points and the default transport. Default: none. */
   readonly roots?: readonly YamlNode[];
 }
 
@@ -95,7 +95,7 @@ const entryPointFields: KnownFields = {
 
 /** Lists the unknown settings on a path, and the middlewares that the files do not define. */
 export function listUnknownSettings(path: TraefikPath): readonly UnknownSetting[] {
-  const { routers, services, findMiddleware, findTransport } = path;
+  const { routers, services, findMiddleware, findTransport, roots = [] } = path;
   const inMiddlewares = (known: KnownFields) => (owner: YamlNode) =>
     [...listMiddlewares(owner, findMiddleware)].flatMap(([name, middleware]) => {
       const { position } = nodeAt(owner, "middlewares") ?? owner;
@@ -106,7 +106,11 @@ export function listUnknownSettings(path: TraefikPath): readonly UnknownSetting[
   const inTransport = (service: YamlNode) => {
     const balancer = nodeAt(service, "loadBalancer") ?? nodeAt(service, "loadbalancer") ?? service;
     const name = textAt(balancer, "serversTransport") ?? textAt(balancer, "serverstransport");
-    return listUnknownFields(findTransport(name?.replace(/@.*/, "") ?? ""), transportFields);
+    const transports =
+      name === undefined
+        ? roots.map((root) => nodeAt(root, "serversTransport") ?? nodeAt(root, "serverstransport"))
+        : [findTransport(name.replace(/@.*/, ""))];
+    return transports.flatMap((transport) => listUnknownFields(transport, transportFields));
   };
   const entryPoints = listEntryPoints(path);
   const shared = entryPoints.flatMap((item) => nodeAt(item, "http") ?? []);

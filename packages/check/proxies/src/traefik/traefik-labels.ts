@@ -1,6 +1,5 @@
 import {
   entriesAt,
-  itemsAt,
   nodeAt,
   numberAt,
   type PooledServer,
@@ -8,12 +7,15 @@ import {
   parseBoolean,
   type SourceText,
   textAt,
-  type UnknownSetting,
-  type YamlEntry,
   type YamlNode,
-  yamlRoots,
 } from "@leaderlab/check-model";
-import { groupBy } from "@leaderlab/options";
+import {
+  anchorTo,
+  findDefinition,
+  listLabels,
+  nestLabels,
+  readTraefikRoots,
+} from "./traefik-files.ts";
 import { listUnknownSettings } from "./traefik-known.ts";
 import { servicePool } from "./traefik-pools.ts";
 import { readRequestSettings } from "./traefik-requests.ts";
@@ -51,40 +53,14 @@ export function readLabelPools(
   );
 }
 
-/** Lists a container's labels, which are either a map or a list of `name=value` strings. */
-function listLabels(service: YamlNode | undefined): readonly YamlEntry[] {
-  const labels = nodeAt(service, "labels") ?? nodeAt(service, "deploy", "labels");
-  const listed = itemsAt(labels).map((item) => {
-    const [, key = "", text = ""] =
-      (item.kind === "scalar" && /^([^=]*)=?(.*)$/s.exec(item.text)) || [];
-    const value = { ...item, kind: "scalar", value: text, text } as YamlNode;
-    return { key, keyPosition: item.position, value };
-  });
-  return [...entriesAt(labels), ...listed];
-}
-
-/** Converts the labels whose names begin with `prefix` to nested maps, with keys in lower case. */
-function nestLabels(labels: readonly YamlEntry[], prefix: string): readonly YamlEntry[] {
-  const inside = labels.filter(({ key }) => key.toLowerCase().startsWith(prefix));
-  const getName = ({ key }: YamlEntry) =>
-    key.slice(prefix.length).toLowerCase().replace(/\..*/, "");
-  return [...groupBy(inside, getName)].flatMap(([key, group]) =>
-    group.slice(0, 1).map(({ keyPosition, value }): YamlEntry => {
-      const entries = nestLabels(group, `${prefix}${key}.`);
-      const map = { kind: "map", entries, position: keyPosition } as const;
-      return { key, keyPosition, value: entries.length === 0 ? value : map };
-    }),
-  );
-}
-
 /** Reads the middlewares of a service's routers. A router without `service` uses its container's. */
 function readRouterSettings(
-  { serviceName, container, protocol }: Label,
+  { serviceName, container, protocol, value }: Label,
   servers: readonly PooledServer[],
   services: YamlNode | undefined,
   others: readonly SourceText[],
 ) {
-  const routers = entriesAt(services).flatMap(({ key, value }) =>
+  const inLabels = entriesAt(services).flatMap(({ key, value }) =>
     nestLabels(listLabels(value), `traefik.${protocol}.routers.`)
       .map((router) => router.value)
       .filter((router) => {
@@ -93,13 +69,16 @@ function readRouterSettings(
       }),
   );
   const labels = entriesAt(services).flatMap(({ value }) => listLabels(value));
-  const middlewares = nestLabels(labels, `traefik.${protocol}.middlewares.`);
-  const roots = others.flatMap((source) => yamlRoots(source));
-  const findInFiles = (section: string, name: string) =>
-    roots.map((root) => nodeAt(root, protocol, section, name)).find(Boolean);
-  const findMiddleware = (name: string) =>
-    middlewares.find(({ key }) => key === name.toLowerCase())?.value ??
-    findInFiles("middlewares", name);
+  const entries = nestLabels(labels, "traefik.");
+  const { position } = value;
+  const roots = [{ kind: "map", entries, position } as const, ...others.flatMap(readTraefikRoots)];
+  const inFiles = roots
+    .flatMap((root) => entriesAt(root, protocol, "routers"))
+    .map((router) => router.value)
+    .filter((router) => router.position.file !== position.file)
+    .filter((router) => textAt(router, "service") === `${serviceName}@docker`);
+  const routers = [...inLabels, ...inFiles];
+  const findMiddleware = findDefinition(roots, protocol, "middlewares");
   const own = nestLabels(labels, `traefik.${protocol}.services.`).filter(
     ({ key }) => key === serviceName.toLowerCase(),
   );
@@ -107,32 +86,13 @@ function readRouterSettings(
     routers,
     services: own.map(({ value }) => value),
     findMiddleware,
-    findTransport: (name) => findInFiles("serversTransports", name),
+    findTransport: findDefinition(roots, protocol, "serversTransports"),
     roots: protocol === "http" ? roots : [],
   });
   return {
     ...(protocol === "http" && readRequestSettings({ routers }, servers, findMiddleware)),
-    unknownSettings: [...unknown, ...listUnknownFlags(services, routers)],
+    unknownSettings: unknown.map(anchorTo(position)),
   };
-}
-
-/** Matches a flag that sets a middleware, or a limit on a whole response, for an entry point. */
-const entryPointFlag =
-  /^--entrypoints\.([^.]+)\.(?:http\.middlewares|transport\.respondingtimeouts\.writetimeout)(?==(?!0s?$))/i;
-
-/** Lists such flags of Traefik's container, for the entry points that the routers use. */
-function listUnknownFlags(
-  services: YamlNode | undefined,
-  routers: readonly YamlNode[],
-): readonly UnknownSetting[] {
-  const isUsed = (name: string) =>
-    routers.some((router) => (textAt(router, "entrypoints") ?? name).split(/, */).includes(name));
-  return entriesAt(services)
-    .flatMap(({ value }) => itemsAt(value, "command"))
-    .flatMap((word) => {
-      const [name, entryPoint = ""] = entryPointFlag.exec(textAt(word) ?? "") ?? [];
-      return name !== undefined && isUsed(entryPoint) ? [{ name, position: word.position }] : [];
-    });
 }
 
 /** The option of a label that stands for the service which Traefik creates for a router without one. */

@@ -1,5 +1,4 @@
 import {
-  baseName,
   booleanAt,
   entriesAt,
   findEntry,
@@ -14,13 +13,13 @@ import {
   type Transport,
   textAt,
   type UnevaluatedDirective,
-  type UnknownSetting,
   type YamlEntry,
   type YamlNode,
 } from "@leaderlab/check-model";
 import { type CheckSchedule, computeDetection } from "../common/detection.ts";
 import { parseProxyDuration } from "../common/time-span.ts";
 import { parseHostAddress } from "../text/address.ts";
+import { anchorTo, findDefinition } from "./traefik-files.ts";
 import { listUnknownSettings } from "./traefik-known.ts";
 import { readRequestSettings } from "./traefik-requests.ts";
 
@@ -28,11 +27,15 @@ import { readRequestSettings } from "./traefik-requests.ts";
 export function traefikPools(root: YamlNode, others: readonly YamlNode[]): readonly ProxiedPool[] {
   const roots = [root, ...others];
   return (["http", "tcp"] as const).flatMap((protocol) => {
-    const find = (section: string) => (name: string) =>
-      roots.map((item) => nodeAt(item, protocol, section, name)).find(Boolean);
-    const findMiddleware = find("middlewares");
+    const findMiddleware = findDefinition(roots, protocol, "middlewares");
     const services = nodeAt(root, protocol, "services");
     if (services?.kind !== "map") return [];
+    // A file that defines services of the same names is for another Traefik.
+    const isRival = (other: YamlNode) =>
+      services.entries.some(({ key }) => nodeAt(other, protocol, "services", key));
+    const allRouters = [root, ...others.filter((other) => !isRival(other))].flatMap((item) =>
+      entriesAt(item, protocol, "routers"),
+    );
     return services.entries.flatMap(({ key, keyPosition, value }): readonly ProxiedPool[] => {
       const balancers = findBalancers(value, services);
       const [balancer] = balancers;
@@ -41,8 +44,8 @@ export function traefikPools(root: YamlNode, others: readonly YamlNode[]): reado
       const transportName = textAt(balancer, "serversTransport")?.replace(/@.*/, "");
       const serversTransport = nodeAt(root, protocol, "serversTransports", transportName ?? "");
       const subject = `${protocol} service ${key}`;
-      const serviceRouters = entriesAt(root, protocol, "routers").filter(
-        (router) => textAt(router.value, "service")?.replace(/@.*/, "") === key,
+      const serviceRouters = allRouters.filter(
+        ({ value }) => toLocalName(nodeAt(value, "service")) === key,
       );
       const ownText = serviceRouters.map(
         (router) => `${router.key} ${textAt(router.value, "rule")}`,
@@ -57,19 +60,15 @@ export function traefikPools(root: YamlNode, others: readonly YamlNode[]): reado
         !booleanAt(tls, "insecureSkipVerify");
       const routers = serviceRouters.map((router) => router.value);
       const requests = readRequestSettings({ routers, service: value }, servers, findMiddleware);
-      const anchor = <Setting extends UnknownSetting>(setting: Setting): Setting => {
-        const { file } = setting.position;
-        const name = `${setting.name} in ${baseName(file)}`;
-        return file === keyPosition.file ? setting : { ...setting, name, position: keyPosition };
-      };
+      const anchor = anchorTo(keyPosition);
       const users = listUsers(key, services);
       const unknownSettings = listUnknownSettings({
-        routers: entriesAt(root, protocol, "routers")
+        routers: allRouters
           .map((router) => router.value)
           .filter((router) => users.has(toLocalName(nodeAt(router, "service")))),
         services: [...users].flatMap((name) => nodeAt(services, name) ?? []),
         findMiddleware,
-        findTransport: find("serversTransports"),
+        findTransport: findDefinition(roots, protocol, "serversTransports"),
         roots: protocol === "http" ? roots : [],
       }).map(anchor);
       const retry = requests.retry && anchor(requests.retry);

@@ -5,13 +5,13 @@ import {
   readToml,
   readYaml,
   SourceError,
-  type SourceText,
   withKeys,
   type YamlNode,
   yamlRoots,
 } from "@leaderlab/check-model";
 import type { ProxyFormat } from "../common/proxy-format.ts";
 import { generateTraefik } from "./generate-traefik.ts";
+import { isToml, readTraefikRoots } from "./traefik-files.ts";
 import { traefikPools } from "./traefik-pools.ts";
 
 /** The proxy format for Traefik's dynamic configuration, in YAML or TOML. */
@@ -35,9 +35,7 @@ export const traefik = {
         "this is Traefik's static configuration; services are in the dynamic one: check that",
       );
     }
-    const otherRoots = others
-      .filter(({ file, text }) => file !== source.file && /^(?:http|tcp|entrypoints):/im.test(text))
-      .flatMap((other) => yamlRoots(other));
+    const otherRoots = others.filter(({ text }) => text !== source.text).flatMap(readTraefikRoots);
     return { pools: roots.flatMap((root) => traefikPools(root, otherRoots)) };
   },
   generate: generateTraefik,
@@ -52,10 +50,6 @@ const canonicalKeys = new Map(
 
 const normalizeKeys = (root: YamlNode) =>
   withKeys(root, (key) => canonicalKeys.get(key.toLowerCase()) ?? key);
-
-function isToml({ file, text }: SourceText): boolean {
-  return /\.toml$/.test(file) || hasLine(text, /^\s*\[+(http|tcp|udp|tls)\b[^:]*\]$/);
-}
 
 function isDynamicConfig(root: YamlNode): boolean {
   return ["http", "tcp"].some(

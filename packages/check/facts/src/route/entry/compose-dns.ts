@@ -53,7 +53,8 @@ export function lookUpInCompose(
   return { endpoints: [], mistake };
 }
 
-const getFirstLabel = (name: string) => name.replace(/^tasks\./, "").split(".")[0] ?? "";
+const splitLabels = (name: string) => name.replace(/^tasks\./, "").split(".");
+const getFirstLabel = (name: string) => splitLabels(name)[0] ?? "";
 
 const indexByLabel = memoize((hosts: readonly Host[]) =>
   groupBy(
@@ -76,7 +77,7 @@ function findCandidates(name: string, hosts: readonly Host[]): readonly Host[] {
 function hasName({ compose }: Host, ordinal: number, network: string, name: string): boolean {
   const names = compose?.networks.get(network);
   if (compose === undefined || names === undefined) return false;
-  const [first = "", suffix] = name.replace(/^tasks\./, "").split(".");
+  const [first = "", suffix] = splitLabels(name);
   if (names.includes(name)) return true;
   if (suffix !== undefined && !suffix.endsWith(network.toLowerCase())) return false;
   const service = compose.service.toLowerCase();

@@ -7,6 +7,7 @@ import type {
   Service,
   Uncertainty,
 } from "@leaderlab/check-model";
+import { groupBy } from "@leaderlab/options";
 
 /** The parts of a deployment through which traffic can get to one group of nodes. */
 export interface Topology {
@@ -63,12 +64,15 @@ export function createTopology(group: NodeGroup, deployment: Deployment): Topolo
   );
   const findOwner = (host: Host) => byNetworkMode.get(host.compose?.networkMode ?? "") ?? host;
   // A compose service that joins another one's network is a sidecar of that service.
+  const byOwner = groupBy(declared, findOwner);
   const merged = new Map(
     declared
       .filter((host) => findOwner(host) === host)
-      .map((owner) => [owner, { ...owner, proxies: owner.proxies.slice(0, 0) }]),
+      .map((owner) => {
+        const proxies = (byOwner.get(owner) ?? []).flatMap((host) => host.proxies);
+        return [owner, { ...owner, proxies }];
+      }),
   );
-  for (const host of declared) merged.get(findOwner(host))?.proxies.push(...host.proxies);
   const nodes = group.nodes.flatMap((node) => {
     const workload = group.workloads.find(({ lndNodes }) => lndNodes.includes(node));
     const nodeHost = declared.find(
