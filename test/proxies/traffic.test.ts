@@ -126,6 +126,19 @@ test("a failure in the steady state ends the check", needs(parts.haproxy), async
 });
 
 test(
+  "proxyContract does not pass a condition that check leaves unjudged",
+  needs(parts.haproxy),
+  async () => {
+    const text = haproxy(".if defined(PANIC)\n  option allbackups\n  .endif");
+    const [steady] = proxyContract({ scenarios: ["steady"] }).cases;
+    await assert.rejects(
+      async () => steady?.run({ config: { file: "haproxy.cfg", text } }),
+      /\.if .* not evaluated/,
+    );
+  },
+);
+
+test(
   "streams that stay on a frozen leader fail both check and proxyContract",
   needs(parts.caddy),
   async () => {

@@ -8,7 +8,13 @@ import {
   toFinding,
   validateSource,
 } from "@leaderlab/check-lint";
-import { type Finding, isFailure, type Requirement, type SourceText } from "@leaderlab/check-model";
+import {
+  type Finding,
+  formatNotice,
+  isFailure,
+  type Requirement,
+  type SourceText,
+} from "@leaderlab/check-model";
 import { type NodeAddresses, proxyEngines } from "@leaderlab/check-proxies";
 import {
   checkProxy,
@@ -84,9 +90,8 @@ const validateNodeAddresses = is.matching(
 /**
  * Returns the contract for a proxy in front of an lnd cluster, with one case per scenario. Each
  * case starts its own cluster and the real proxy on this machine, and takes several seconds, or
- * 65 s for the idle streams of a running proxy. If a
- * busy machine disturbs a case, it is repeated for up to three minutes. With node:test, a passing
- * case prints its warnings and the traffic that it carried.
+ * 65 s for the idle streams of a running proxy. If a busy machine disturbs a case, it is repeated for
+ * up to three minutes. With node:test, a passing case prints its warnings and the traffic that it carried.
  *
  * @example
  * const proxy = { config: { file: "haproxy.cfg", text } };
@@ -152,6 +157,8 @@ async function runCase(
   const lines = [...missed.map(describeMiss), ...findings.map(describeFinding)];
   const hasFailure = findings.some((finding) => isFailure(finding, { isStrict }));
   if (!verdict.holds || hasFailure) throw new ContractError(lines.join("\n"));
+  if (name === "steady" && file?.unjudged?.length)
+    throw inconclusive(file.unjudged.map(formatNotice).join("\n"));
   if (findings.some(({ condition }) => condition !== undefined))
     throw inconclusive(findings.map(({ rule, message }) => `${rule}: ${message}`).join("\n"));
   const isUnscaled = name === "idle" && proxy.kind === "running";

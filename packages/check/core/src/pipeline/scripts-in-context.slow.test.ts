@@ -33,6 +33,15 @@ test("each wait of a function library is checked, although nothing calls it", as
   );
 });
 
+test("a wait may depend on a variable that a branch gets from a function", async () => {
+  const script = `#!/bin/sh
+wanted() { echo SERVER_ACTIVE; }
+if [ -z "$WANT" ]; then WANT=$(wanted); fi
+until lncli state | grep -q "$WANT"; do sleep 1; done
+`;
+  assert.equal(await judge("wait.sh", script), "holds");
+});
+
 test("a test with nested quotes does not misplace the commands after it", async () => {
   const guard = `[[ "$(who 2>/dev/null | awk '{print $1}')" != "0" ]] || exit 1\n`;
   const library = `${guard}${waitFunction("await_port", weak)}idle() {\n  [[ "$n" == "0" ]]\n}\n`;

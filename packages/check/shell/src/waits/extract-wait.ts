@@ -60,7 +60,7 @@ export function extractWait(
   kept.push(...preamble);
   const dependencies = findDependencies(kept, frames, outline);
   const bodies = frames.map((frame, index) => {
-    const definitions = frame.before.filter((item) => dependencies.has(item));
+    const definitions = frame.before.filter((item) => dependencies.has(item) && !isFunction(item));
     const body = [
       ...definitions.flatMap(renderDefinition),
       ...renderFrame(frame, index === 0 ? preamble : [], isKept),
@@ -75,18 +75,21 @@ export function extractWait(
   const hasGuessedArguments = needsArguments(outermostCommands, outline);
   const args = hasGuessedArguments ? placeholderArguments : "";
   const inFrames = new Set(frames.flatMap(({ before }) => before));
-  const outsideFrames = [...dependencies].filter((item) => !inFrames.has(item));
+  // Functions come first, because any other definition may call them.
+  const hoisted = [...dependencies]
+    .filter((item) => isFunction(item) || !inFrames.has(item))
+    .toSorted((a, b) => Number(isFunction(b)) - Number(isFunction(a)) || a.range[0] - b.range[0]);
   const pieces = [
     ...abortFunctions.map((name) => `${name}() { exit 1; }\n`),
     ...(uncalledFunction === undefined ? [`set --${args}\n`] : []),
-    ...outsideFrames
-      .toSorted((left, right) => left.range[0] - right.range[0])
-      .flatMap(renderDefinition),
+    ...hoisted.flatMap(renderDefinition),
     ...bodies.flat(),
     ...(uncalledFunction === undefined ? [] : [`${uncalledFunction.name}${args}\n`]),
   ];
   return { pieces, hasGuessedArguments };
 }
+
+const isFunction = ({ kind }: ShellCommand) => kind === "function";
 
 /** Returns the statement before a loop if the loop's first test depends on it, as in `while [ $? != 0 ]`. */
 function findPreamble(

@@ -77,7 +77,7 @@ export function applyUnverified(
   return {
     ...report,
     notices: notices.filter((notice) => !isUnjudged(notice)),
-    problems: [...report.problems, ...problems],
+    problems: [...new Set([...report.problems, ...problems])],
     ...(problems.length > 0 && report.problems.length === 0 && { isUnjudged: true }),
   };
 }
