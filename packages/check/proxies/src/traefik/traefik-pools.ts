@@ -16,6 +16,7 @@ import {
   type YamlEntry,
   type YamlNode,
 } from "@leaderlab/check-model";
+import { groupBy } from "@leaderlab/options";
 import { type CheckSchedule, computeDetection } from "../common/detection.ts";
 import { parseProxyDuration } from "../common/time-span.ts";
 import { parseHostAddress } from "../text/address.ts";
@@ -33,9 +34,13 @@ export function traefikPools(root: YamlNode, others: readonly YamlNode[]): reado
     // A file that defines services of the same names is for another Traefik.
     const isRival = (other: YamlNode) =>
       services.entries.some(({ key }) => nodeAt(other, protocol, "services", key));
-    const allRouters = [root, ...others.filter((other) => !isRival(other))].flatMap((item) =>
-      entriesAt(item, protocol, "routers"),
+    const routersByService = groupBy(
+      [root, ...others.filter((other) => !isRival(other))].flatMap((item) =>
+        entriesAt(item, protocol, "routers"),
+      ),
+      ({ value }) => toLocalName(nodeAt(value, "service")),
     );
+    const composed = services.entries.filter(({ value }) => !nodeAt(value, "loadBalancer"));
     return services.entries.flatMap(({ key, keyPosition, value }): readonly ProxiedPool[] => {
       const balancers = findBalancers(value, services);
       const [balancer] = balancers;
@@ -44,9 +49,7 @@ export function traefikPools(root: YamlNode, others: readonly YamlNode[]): reado
       const transportName = textAt(balancer, "serversTransport")?.replace(/@.*/, "");
       const serversTransport = nodeAt(root, protocol, "serversTransports", transportName ?? "");
       const subject = `${protocol} service ${key}`;
-      const serviceRouters = allRouters.filter(
-        ({ value }) => toLocalName(nodeAt(value, "service")) === key,
-      );
+      const serviceRouters = routersByService.get(key) ?? [];
       const ownText = serviceRouters.map(
         (router) => `${router.key} ${textAt(router.value, "rule")}`,
       );
@@ -61,11 +64,11 @@ export function traefikPools(root: YamlNode, others: readonly YamlNode[]): reado
       const routers = serviceRouters.map((router) => router.value);
       const requests = readRequestSettings({ routers, service: value }, servers, findMiddleware);
       const anchor = anchorTo(keyPosition);
-      const users = listUsers(key, services);
+      const users = listUsers(key, composed);
       const unknownSettings = listUnknownSettings({
-        routers: allRouters
-          .map((router) => router.value)
-          .filter((router) => users.has(toLocalName(nodeAt(router, "service")))),
+        routers: [...users]
+          .flatMap((name) => routersByService.get(name) ?? [])
+          .map(({ value }) => value),
         services: [...users].flatMap((name) => nodeAt(services, name) ?? []),
         findMiddleware,
         findTransport: findDefinition(roots, protocol, "serversTransports"),
@@ -101,8 +104,7 @@ function listMembers(service: YamlNode): readonly YamlNode[] {
 }
 
 /** Returns the name of a service, and those of the services that send requests or copies of them to it. */
-function listUsers(name: string, services: YamlNode): ReadonlySet<string> {
-  const composed = entriesAt(services).filter(({ value }) => !nodeAt(value, "loadBalancer"));
+function listUsers(name: string, composed: readonly YamlEntry[]): ReadonlySet<string> {
   const users = new Set([name]);
   for (const used of users)
     for (const { key, value } of composed)
