@@ -21,6 +21,7 @@ export class Leases {
 
   /** Returns a coin's lease, unless it has none or the lease has expired. */
   of(outpoint: Outpoint): CoinLease | undefined {
+    if (this.#leases.size === 0) return undefined;
     const lease = this.#leases.get(pointText(outpoint));
     if (lease === undefined || lease.untilMs > this.#unixNow()) return lease;
     this.#leases.delete(pointText(outpoint));

@@ -245,18 +245,26 @@ export class Channel {
   }
 
   /** Returns the fee that a second-level transaction takes out of its HTLC. With anchors it is 0. */
-  secondLevelFee({ from }: Htlc, holder: string): bigint {
+  secondLevelFee({ from }: Pick<Htlc, "from">, holder: string): bigint {
     const weight = from === holder ? weights.htlcTimeout : weights.htlcSuccess;
     return this.anchor > 0n ? 0n : (this.feePerKw * weight) / 1000n;
   }
 
   /** Returns whether an HTLC has an output in `holder`'s commitment. Otherwise it is dust. */
   hasOutput(htlc: Htlc, holder: string): boolean {
-    return htlc.amountMsat / 1000n >= dustLimit + this.secondLevelFee(htlc, holder);
+    return htlc.amountMsat >= this.#minOutputMsat(htlc.from, holder);
+  }
+
+  #minOutputMsat(from: string, holder: string): bigint {
+    return (dustLimit + this.secondLevelFee({ from }, holder)) * 1000n;
   }
 
   #nonDustHtlcs(holder = this.terms.funder): readonly Htlc[] {
-    return this.htlcs.filter((htlc) => this.hasOutput(htlc, holder));
+    const offered = this.#minOutputMsat(holder, holder);
+    const received = this.#minOutputMsat(this.peerOf(holder), holder);
+    return this.htlcs.filter(
+      ({ from, amountMsat }) => amountMsat >= (from === holder ? offered : received),
+    );
   }
 
   /** The commitment fee, excluding rounding remainders and dust. */

@@ -61,10 +61,7 @@ export class Payments {
   readonly #deps: PaymentsDeps;
   /** Attempts in flight, keyed by the HTLC at which they are waiting. */
   readonly #waiting = new TrackedMap<Attempt>();
-  /**
-   * The state of each attempt by ID. Finished attempts are kept, because a new leader queries them
-   * after a failover.
-   */
+  /** The state of each attempt by ID. Finished ones are kept, because a new leader queries them. */
   readonly #progress = new TrackedMap<HtlcProgress>();
   /** @internal */
   readonly splits = new Splits({ waiting: this.#waiting, progress: this.#progress });
@@ -110,22 +107,23 @@ export class Payments {
 
   /** Returns the HTLCs held by a node's interceptor. */
   heldAt(node: string): readonly HeldForward[] {
-    return [...this.#waiting.values()].flatMap(({ id }) => {
-      const progress = this.#progress.get(id);
-      return progress?.status === "held" && progress.node === node ? [progress] : [];
-    });
+    return [...this.#waiting.values()]
+      .filter(({ legs, route }) => legs.length < route.hops.length)
+      .map(({ id }) => this.#progress.get(id))
+      .filter((each): each is HeldForward => each?.status === "held" && each.node === node);
   }
 
   /** Returns the expired HTLCs that get no answer, which their offerers must take on chain. */
   listStuck(height: number): readonly Leg[] {
-    return [...this.#waiting.values()].flatMap((attempt) => {
+    const isExpired = ({ htlc }: Leg) => htlc.expiry <= height;
+    const expired = [...this.#waiting.values()].filter(({ legs }) => legs.some(isExpired));
+    return expired.flatMap((attempt) => {
       const { from, whole } = attempt;
       const legs = attempt.legs.slice(getFirstPosition(attempt));
       const isIgnored = this.stuck.get(`${from} ${whole?.hash}`)?.state === "waiting";
-      const unanswered = legs.filter(
-        (leg) => isBlocked(leg, this.#deps.isFrozen) || (isIgnored && leg === legs.at(-1)),
-      );
-      return unanswered.filter(({ htlc }) => htlc.expiry <= height);
+      const isUnanswered = (leg: Leg) =>
+        isBlocked(leg, this.#deps.isFrozen) || (isIgnored && leg === legs.at(-1));
+      return legs.filter(isUnanswered).filter(isExpired);
     });
   }
 

@@ -18,10 +18,10 @@ export function decodeData(text: string): unknown {
 }
 
 function toJson(value: unknown): unknown {
+  if (value === null || typeof value === "string" || typeof value === "boolean") return value;
   if (value === undefined) return { $undefined: 0 };
   if (typeof value === "bigint") return { $bigint: String(value) };
-  if (typeof value === "number" && !Number.isFinite(value)) return { $number: String(value) };
-  if (value === null || ["string", "number", "boolean"].includes(typeof value)) return value;
+  if (typeof value === "number") return Number.isFinite(value) ? value : { $number: String(value) };
   if (Array.isArray(value)) return value.map(toJson);
   if (value instanceof Uint8Array) return { $bytes: bytesToHex(value) };
   if (value instanceof Set) return { $set: [...value].map(toJson) };
@@ -29,11 +29,15 @@ function toJson(value: unknown): unknown {
   if (Object.getPrototypeOf(value) !== Object.prototype) {
     throw new TypeError(`only plain data can be saved, not a ${value.constructor?.name}`);
   }
-  const entries = Object.entries(value)
-    .filter(([, field]) => field !== undefined)
-    .map(([key, field]) => [key, toJson(field)] as const);
-  const looksTagged = entries.some(([key]) => key.startsWith("$"));
-  return looksTagged ? { $object: entries } : Object.fromEntries(entries);
+  const json: Record<string, unknown> = { ...value };
+  let looksTagged = false;
+  for (const key in json) {
+    if (json[key] === undefined) continue;
+    json[key] = toJson(json[key]);
+    looksTagged ||= key.startsWith("$");
+  }
+  if (!looksTagged) return json;
+  return { $object: Object.entries(json).filter(([, field]) => field !== undefined) };
 }
 
 interface Tagged {

@@ -136,21 +136,32 @@ export class Coins {
 
   /** Like `list`, but as of the last `refresh`, so that it does not read the database. */
   listKnown(): readonly WalletCoin[] {
-    return [...this.scripts.all].flatMap(([script, issued]) =>
-      this.listByScript(script).map((coin) => ({ ...coin, issued })),
-    );
+    const coins: WalletCoin[] = [];
+    for (const [script, issued] of this.scripts.all) this.#collect(script, issued, coins);
+    return coins;
   }
 
   /** Returns the coins that pay to a script, oldest first, except immature block rewards. */
   listByScript(script: string): readonly Omit<WalletCoin, "issued">[] {
+    return this.#collect(script, undefined, []);
+  }
+
+  /** Appends a script's mature coins to a list. Most calls of a wallet do this for every address. */
+  #collect<Issued>(
+    script: string,
+    issued: Issued,
+    coins: (Omit<WalletCoin, "issued"> & { readonly issued: Issued })[],
+  ) {
     const chain = this.#deps.ledger?.chain;
-    if (chain === undefined) return [];
-    const mature = chain.coinsOf(script).filter((coin) => chain.isMature(coin));
-    const height = this.#deps.lag?.syncedHeight ?? chain.tip.height;
-    return mature.map((coin) => ({
-      ...coin,
-      confirmations: coin.height === undefined ? 0 : Math.max(0, height - coin.height + 1),
-    }));
+    if (chain === undefined) return coins;
+    const tipHeight = this.#deps.lag?.syncedHeight ?? chain.tip.height;
+    for (const coin of chain.eachCoinOf(script)) {
+      if (!chain.isMature(coin)) continue;
+      const { txid, index, amount, height } = coin;
+      const confirmations = height === undefined ? 0 : Math.max(0, tipHeight - height + 1);
+      coins.push({ txid, index, amount, script, height, confirmations, issued });
+    }
+    return coins;
   }
 
   /** Returns the wallet's own coins that have enough confirmations and are not leased. */
@@ -346,18 +357,15 @@ export class Coins {
     });
   }
 
-  #withKeys({ issued, ...coin }: WalletCoin): OwnCoin {
+  #withKeys(coin: WalletCoin): OwnCoin {
     const { keys } = this.#deps;
-    const { kind, branch, index } = issued;
+    const { kind, branch, index, publicKey } = coin.issued;
     const path = { purpose: purposes[kind], coinType: 0, account: 0 };
     const privateKey = () => keys.addressSecretKey(path, branch, index);
-    return {
-      ...coin,
-      lock: kind,
-      publicKey: issued.publicKey,
-      privateKey,
-      path: [hardened + path.purpose, hardened, hardened, branch, index],
-    };
+    const { txid, amount, script, height } = coin;
+    const output = { txid, index: coin.index, amount, script, height };
+    const steps = [hardened + path.purpose, hardened, hardened, branch, index];
+    return Object.assign(output, { lock: kind, publicKey, privateKey, path: steps });
   }
 }
 

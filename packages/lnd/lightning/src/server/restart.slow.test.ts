@@ -56,6 +56,8 @@ async function play(lab: RestartableLab, step: Step, restarts: boolean) {
   const result = await (isRestart ? restart() : playStep(lab, step));
   // A payer looks for a payee that has come back once a second.
   await lab.clock.advance(2000);
+  // A change that a later save failed to notice would be missing after the next restart.
+  lab.save();
   const running = lab.nodes.filter((node) => lab.isRunning(node));
   return { result, nodes: await Promise.all(running.map(observe)) };
 }

@@ -50,10 +50,10 @@ export class RestartableLab {
 
   /** Restarts everything from saved records. A crash saves nothing of what stopping changes. */
   async restart(isCrash: boolean): Promise<void> {
-    this.#save();
+    this.save();
     for (const node of this.nodes) await this.stop(node);
     await settle();
-    if (!isCrash) this.#save();
+    if (!isCrash) this.save();
     const restored = new Deferred<void>();
     this.ledger = new Ledger(() => this.clock.unixNow(), [...this.#records]);
     this.lightning = this.#createNetwork(restored.promise);
@@ -69,7 +69,8 @@ export class RestartableLab {
     return { ...createLightningNetwork({ ledger: this.ledger }), requiresChannels: true, restored };
   }
 
-  #save(): void {
+  /** Saves the changes since the last call. */
+  save(): void {
     for (const [key, text] of this.ledger.takeChanges()) {
       if (text === undefined) this.#records.delete(key);
       else this.#records.set(key, text);

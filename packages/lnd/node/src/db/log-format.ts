@@ -64,9 +64,10 @@ const lengthDigits = 16;
 export function writeTransaction(writes: Writes, end: LogEnd) {
   const pairs = Array.from(writes, ([name, value]) => {
     const key = Buffer.from(name, "latin1").toString("base64");
-    return value === undefined ? [key] : [key, value.toString("base64")];
+    // Base64 needs no escaping, and JSON.stringify would scan all of it.
+    return value === undefined ? `["${key}"]` : `["${key}","${value.toString("base64")}"]`;
   });
-  return writeLine(JSON.stringify(pairs), end);
+  return writeLine(`[${pairs.join(",")}]`, end);
 }
 
 /** The result of reading a log. */
