@@ -8,6 +8,7 @@
  * - `--simulation` measures only simulations.
  * - `--lab` measures only a sweep and a lab, the latter beside a real cluster if lnd and btcd are on the PATH.
  * - `--everyday` measures only lnd, `check` and the page.
+ * - `--calls [COMMAND]` measures how everyday calls grow with a stored lab. COMMAND is the path of another build.
  * - `--proxy` times the check of a proxy.
  * - `--commands [COMMAND]` prints the CPU time of `mine` and `check` against 0.9.0, which it builds unless COMMAND is its path.
  * - `--growth` prints how the cost of `check` grows with each kind of input.
@@ -23,6 +24,7 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { benchCases } from "./bench-cases.ts";
 import { clusterCases, startBenchCluster } from "./bench-cluster.ts";
 import { benchCommand, type Side, startBenchServer } from "./bench-server.ts";
+import { measureCallGrowth } from "./call-growth.ts";
 import { measureCheck } from "./check-accuracy.ts";
 import { measureGrowth } from "./check-growth.ts";
 import { compareCommands } from "./command-ratios.ts";
@@ -47,12 +49,17 @@ if (process.argv.includes("--growth")) {
   console.log(measureGrowth(isQuick));
   process.exit(0);
 }
+if (process.argv.includes("--calls")) {
+  const baseline = readBaseline("--calls");
+  (baseline === undefined ? report : console.log)(await measureCallGrowth(isQuick, baseline));
+  process.exit(0);
+}
 if (process.argv.includes("--proxy")) {
   report(await measureProxyCheck(isQuick));
   process.exit(0);
 }
 if (process.argv.includes("--commands")) {
-  console.log(await compareCommands(isQuick, readBaseline()));
+  console.log(await compareCommands(isQuick, readBaseline("--commands")));
   process.exit(0);
 }
 if (process.argv.includes("--lab")) {
@@ -88,9 +95,9 @@ if (!isRealThere) {
 const sides: readonly Side[] = isRealThere ? ["ours", "real"] : ["ours"];
 const rows = new Map<string, Row>();
 
-/** Returns the path of an earlier release's command, if one follows `--commands`. */
-function readBaseline(): string | undefined {
-  const next = process.argv[process.argv.indexOf("--commands") + 1];
+/** Returns the path of an earlier release's command, if one follows `flag`. */
+function readBaseline(flag: string): string | undefined {
+  const next = process.argv[process.argv.indexOf(flag) + 1];
   return next?.startsWith("-") ? undefined : next;
 }
 
@@ -195,6 +202,7 @@ if (!process.argv.includes("--etcd")) {
   await reportLabs();
   report(await measureSimulation(isQuick));
   report(await measureEveryday(isQuick));
+  if (process.platform === "linux") report(await measureCallGrowth(isQuick));
 }
 
 async function reportLabs(): Promise<void> {
