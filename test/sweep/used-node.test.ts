@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startLab } from "@leaderlab/lab-core";
+import { addInvoice, callRest } from "../harness/lab-app.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { readRefundSteps } from "../harness/refund-steps.ts";
 import { type Edit, runFlows, sweepWith } from "./copy-example.ts";
@@ -103,4 +104,18 @@ test("a hold invoice gets a new hash after its predecessor has been deleted, and
   await counterparty.settleInvoice(invoice);
   await payment;
   assert.equal((await counterparty.lookupInvoice(invoice)).state, "settled");
+});
+
+test("an invoice that is older than the latest 100 passes its point, and stays listed while held", async () => {
+  await using lab = await startLab();
+  const hash = Buffer.alloc(32, 1).toString("base64");
+  const hold = await callRest(lab, "/v2/invoices/hodl", { value: 10, hash });
+  for (let index = 0; index < 100; index++) await callRest(lab, "/v1/invoices", { value: 10 });
+  await lab.counterparty.pay(hold.payment_request);
+  const get = async (path: string) => (await fetch(`${lab.apiUrl}api/${path}`)).text();
+  assert.match(await get("points"), /"unpaid"/);
+  await lab.node("lnd").restart();
+  // The list is reloaded in the background, which a later payment outlasts.
+  await lab.counterparty.pay(await addInvoice(lab, 10), { wait: true });
+  assert.match(await get("network"), /"state":"held"/);
 });

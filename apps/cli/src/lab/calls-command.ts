@@ -28,7 +28,9 @@ With --json, each call includes its request and response. Macaroons, seeds and p
       value === undefined ? [] : [`${name}=${encodeURIComponent(value)}`],
     );
     const calls = await api.get<readonly LabCall[]>(`calls?${filter.join("&")}`);
-    return { json: calls, text: calls.length === 0 ? "no calls yet" : formatCalls(calls, columns) };
+    const none =
+      method === undefined ? "no calls yet" : "no such call among each node's latest 1000";
+    return { json: calls, text: calls.length === 0 ? none : formatCalls(calls, columns) };
   },
 };
 

@@ -33,6 +33,7 @@ export {
   NodeDirectory,
 } from "./embedded/counterparty/node-directory.ts";
 export { payAndSettle } from "./embedded/counterparty/pay-invoice.ts";
+export { parseInvoice } from "./embedded/counterparty/read-invoice.ts";
 export {
   type CallableNode,
   type ChannelOrder,

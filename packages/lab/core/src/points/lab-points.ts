@@ -2,7 +2,7 @@ import type { Clock } from "@leaderlab/clock";
 import { type ClusterNode, findLeader } from "@leaderlab/cluster-core";
 import type { StuckPayment } from "@leaderlab/ledger";
 import { type CallHook, getRequiredPermissions, lndErrors } from "@leaderlab/lnd-node";
-import { type Counterparty, clusterName } from "@leaderlab/lnd-sim";
+import { type Counterparty, clusterName, parseInvoice } from "@leaderlab/lnd-sim";
 import type { Call } from "@leaderlab/rpc";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 import { takesCalls } from "../nodes/takes-calls.ts";
@@ -110,9 +110,13 @@ export class LabPoints {
 
   /** `text` may be a URI, or in upper case. */
   #isOwnInvoice(text: unknown): boolean {
-    const invoices = this.#activity?.invoices.list() ?? [];
-    const lowerCase = String(text).toLowerCase();
-    return invoices.some(({ request }) => request !== "" && lowerCase.includes(request));
+    const network = this.#nodes.cluster.nodes[0]?.network ?? "regtest";
+    try {
+      return parseInvoice(text, network).payeeKey === this.#identity;
+    } catch {
+      // `pay` reports an invalid invoice.
+      return false;
+    }
   }
 
   /** Returns whether a payment has to stay in flight, because the fault now begins. */

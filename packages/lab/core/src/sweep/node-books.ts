@@ -49,10 +49,14 @@ export class NodeBooks {
   countPayments(): () => { readonly attempted: number; readonly succeeded: number } {
     const list = () => this.#activity?.payments.list() ?? [];
     const lastIndex = list()[0]?.index ?? 0;
+    const start = this.#activity?.succeededPayments.length ?? 0;
     return () => {
-      const started = list().filter(({ index }) => index > lastIndex);
-      const succeeded = started.filter(({ status }) => status === "SUCCEEDED").length;
-      return { attempted: started.length, succeeded };
+      const recent = this.#activity?.succeededPayments.slice(start) ?? [];
+      const succeeded = new Set(recent.filter((index) => index > lastIndex)).size;
+      const others = list().filter(
+        ({ index, status }) => index > lastIndex && status !== "SUCCEEDED",
+      );
+      return { attempted: succeeded + others.length, succeeded };
     };
   }
 

@@ -53,6 +53,8 @@ export interface Deposit {
 export class NodeActivity {
   readonly invoices = new RecentRecords<InvoiceSummary>(({ state }) => state === "ACCEPTED");
   readonly payments = new RecentRecords<PaymentSummary>(({ status }) => status === "IN_FLIGHT");
+  /** The indexes of the payments that have succeeded, one per write. Unlike `payments`, it drops none. */
+  readonly succeededPayments: number[] = [];
   /** Reads the balance from the node's latest process. */
   getBalance: (() => WalletBalance) | undefined;
   /** Lists the latest deposits to the addresses that this process knows, newest first. */

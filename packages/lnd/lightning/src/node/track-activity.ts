@@ -81,8 +81,10 @@ export function trackInvoices(store: InvoiceStore, { invoices }: NodeActivity): 
 }
 
 /** Returns a store that reports each committed change to `activity`. */
-export function trackPayments(store: PaymentStore, { payments }: NodeActivity): PaymentStore {
+export function trackPayments(store: PaymentStore, activity: NodeActivity): PaymentStore {
+  const { payments, succeededPayments } = activity;
   const record = (payment: PaymentRecord) => {
+    if (payment.status === "SUCCEEDED") succeededPayments.push(payment.index);
     payments.set(summarizePayment(payment));
     return payment;
   };

@@ -43,7 +43,8 @@ export const clusterRoutes = [
     },
   }),
   route("GET /api/timeline", {
-    summary: "What happened, oldest first: the latest 10,000 events. Earlier ones were dropped unless the first `seq` is 1.",
+    summary:
+      "What happened, oldest first: the latest 10,000 events. Earlier ones were dropped unless the first `seq` is 1.",
     query: z.object({
       format: z
         .unknown()
@@ -70,7 +71,8 @@ export const clusterRoutes = [
     handle: ({ cluster }) => cluster.invariants(),
   }),
   route("GET /api/events", {
-    summary: "Server-sent events named timeline (an Event) and snapshot (a Snapshot).",
+    summary:
+      "Server-sent events named timeline (an Event) and snapshot (a Snapshot). It starts with the latest 2,000 events, and a gap in `seq` shows a loss.",
     query: z.object({
       measure: z
         .string()
