@@ -142,10 +142,7 @@ type labSnapshot struct {
 
 func (lab *LightningLab) snapshot() labSnapshot {
 	lab.t.Helper()
-	snapshot := request[labSnapshot](lab, "snapshot", nil)
-	// The snapshot names only an elected leader, and a single node leads without an election.
-	snapshot.Leader = request[struct{ Leader string }](lab, "lab", nil).Leader
-	return snapshot
+	return request[labSnapshot](lab, "snapshot", nil)
 }
 
 func (s labSnapshot) isLeaderReachable() bool {

@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { startCluster } from "@leaderlab/cluster-core";
 import { startLab } from "@leaderlab/lab-core";
+import { createMemoryStore } from "@leaderlab/lnd-node";
 import { addInvoice } from "../harness/lab-app.ts";
 import { attemptLateWrite } from "../harness/late-write.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
@@ -45,4 +47,20 @@ test("options that contradict the fence or the DSNs are refused", async () => {
   ] as const) {
     await assert.rejects(startLab(options), { message });
   }
+});
+
+test("without an election, the node that holds the fence leads", async () => {
+  const store = createMemoryStore();
+  await using cluster = await startCluster({
+    nodes: 2,
+    fence: true,
+    clock: "virtual",
+    postgres: { dsn: "postgres://lab@127.0.0.1:1/unused", hasElection: false },
+    hosts: () => ({ openDatabase: () => store }),
+  });
+  const names = () => [cluster.leader?.name, cluster.node("lnd").name, cluster.snapshot().leader];
+  assert.deepEqual(names(), ["lnd-2", "lnd-2", "lnd-2"]);
+  await cluster.node("lnd-1").restart();
+  await cluster.advance("1s");
+  assert.deepEqual(names(), ["lnd-1", "lnd-1", "lnd-1"]);
 });

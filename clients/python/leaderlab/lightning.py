@@ -134,7 +134,7 @@ class LightningLab:
 
         "lnd" is the instance that leads at the time of this call. While none of several leads, that raises LabError.
         """
-        snapshot = self._snapshot()
+        snapshot = self._request("snapshot")
         if name == "lnd":
             name = snapshot["nodes"][0]["name"] if len(snapshot["nodes"]) == 1 else snapshot["leader"]
             if name is None:
@@ -149,12 +149,12 @@ class LightningLab:
 
         After a kill or pause, that is the successor. Raise LabError 30 seconds after the TTL.
         """
-        snapshot = self._snapshot()
+        snapshot = self._request("snapshot")
         timeout = snapshot["sessionTtlSeconds"] + _START_TIMEOUT_SECONDS
 
         def poll() -> bool:
             nonlocal snapshot
-            snapshot = self._snapshot()
+            snapshot = self._request("snapshot")
             return _is_leader_reachable(snapshot)
 
         _wait_until(timeout, poll)
@@ -331,11 +331,6 @@ class LightningLab:
                 return json.loads(response.read().strip().splitlines()[-1])
         except urllib.error.HTTPError as error:
             raise LabError(error.read().decode(errors="replace")) from None
-
-    def _snapshot(self) -> Any:
-        # The snapshot names only an elected leader, and a single node leads without an election.
-        snapshot = self._request("snapshot")
-        return {**snapshot, "leader": snapshot["leader"] or self._request("lab")["leader"]}
 
     def _request(self, path: str, body: dict[str, Any] | None = None) -> Any:
         return self._send("GET", path, None) if body is None else self._send("POST", path, _without_none(body))

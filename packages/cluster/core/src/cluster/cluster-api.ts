@@ -26,8 +26,9 @@ export interface Cluster extends AsyncDisposable {
   readonly timeline: Timeline;
   readonly nodes: readonly ClusterNode[];
   /**
-   * The node that considers itself elected, if any. In a split brain, it is the first of them, which
-   * may be the deposed one. `node("lnd")` returns the one that etcd has elected last.
+   * The node that leads, if any, which is what `node("lnd")` returns. In a split brain, it is the
+   * one that etcd has elected last. Without an election, it is the holder of the fence, or else the
+   * first node that serves.
    */
   readonly leader: ClusterNode | undefined;
   /** Lightning nodes outside the cluster that it has started. */

@@ -83,6 +83,11 @@ export class ClusterNode extends ConnectableNode {
     return this.isUp && this.#isElected;
   }
 
+  /** @internal Whether the running process is the one that a fenced database serves. */
+  get holdsFence(): boolean {
+    return this.isUp && this.#deps.fence?.isHeldBy(this.#deps.host.clock) === true;
+  }
+
   /** Whether the process is running or shutting down. */
   get isUp(): boolean {
     return this.#status === "running" || this.#status === "stopping";
@@ -166,7 +171,10 @@ export class ClusterNode extends ConnectableNode {
     while (this.#transition.pending) await this.#transition.pending;
     if (this.isUp) throw new NodeStateError(`${this.name} is already running`);
     const { host, timeline, watchdogEndpoints: endpoints } = this.#deps;
-    const kill = (reason: string) => this.#killByWatchdog(reason);
+    const kill = (reason: string) => {
+      if (this.isUp)
+        void this.#kill({ kind: "killed", node: this.name, killedBy: "watchdog", reason });
+    };
     this.#status = "running";
     this.#isElected = false;
     this.#isResigning = false;
@@ -211,11 +219,6 @@ export class ClusterNode extends ConnectableNode {
     this.#staysDown = true;
     const handsOver = this.handover !== undefined && !this.isPaused;
     await this.#kill({ kind: "killed", node: this.name, ...(handsOver && { handover: true }) });
-  }
-
-  #killByWatchdog(reason: string): void {
-    if (!this.isUp) return;
-    void this.#kill({ kind: "killed", node: this.name, killedBy: "watchdog", reason });
   }
 
   async #kill(event: Extract<EventBody, { kind: "killed" }>): Promise<void> {
@@ -339,10 +342,7 @@ export class ClusterNode extends ConnectableNode {
     return this.#deps.host.connect(this);
   }
 
-  /**
-   * Like `connect`, but bypasses the link where the runtime allows it.
-   * @internal
-   */
+  /** @internal Like `connect`, but bypasses the link where the runtime allows it. */
   connectLocally(): RpcClient {
     return this.#deps.host.connectLocally?.() ?? this.connect();
   }

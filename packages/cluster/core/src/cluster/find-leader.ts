@@ -12,15 +12,24 @@ export function isServing(
  * Returns the node that leads, which is what the name `lnd` means. It may be starting or paused.
  *
  * In a split brain it is the elected node with the newest key, because etcd has deposed the others.
- * Without an election it is the first node that serves, or else the first that is paused.
+ * Without an election it is the holder of the fence, because the database refuses the others. With
+ * neither, it is the first node that serves, or else the first that is paused.
  */
 export function findLeader<
-  Node extends Pick<ClusterNode, "state" | "isPaused" | "isElected" | "keyRevision"> = ClusterNode,
+  Node extends Pick<
+    ClusterNode,
+    "state" | "isPaused" | "isElected" | "keyRevision" | "holdsFence"
+  > = ClusterNode,
 >({ nodes }: { readonly nodes: readonly Node[] }): Node | undefined {
   const [newest] = nodes
     .filter(({ isElected }) => isElected)
     .sort((a, b) => b.keyRevision - a.keyRevision);
-  return newest ?? nodes.find(isServing) ?? nodes.find(({ state }) => state === "SERVER_ACTIVE");
+  return (
+    newest ??
+    nodes.find(({ holdsFence }) => holdsFence) ??
+    nodes.find(isServing) ??
+    nodes.find(({ state }) => state === "SERVER_ACTIVE")
+  );
 }
 
 /** Returns a node as the lab itself calls it, which no fault on the app's link affects. */

@@ -268,14 +268,14 @@ test("the cluster is one node of its network while a node serves; a peer serves 
 
 test("lnd means the node that was elected last, also while a deposed one serves", async () => {
   await using cluster = await serving({ nodes: 2 });
-  const names = () => [cluster.node("lnd").name, cluster.snapshot().leader];
+  const names = () => [cluster.node("lnd").name, cluster.snapshot().leader, cluster.leader?.name];
   await cluster.node("lnd").pause();
-  assert.deepEqual(names(), ["lnd-1", "lnd-1"]);
+  assert.deepEqual(names(), ["lnd-1", "lnd-1", "lnd-1"]);
   await cluster.advance(cluster.sessionTtlSeconds * 1000 + 2000);
-  assert.deepEqual(names(), ["lnd-2", "lnd-2"]);
+  assert.deepEqual(names(), ["lnd-2", "lnd-2", "lnd-2"]);
   await cluster.node("lnd-1").resume();
   assert.equal(cluster.node("lnd-1").state, "SERVER_ACTIVE");
-  assert.deepEqual(names(), ["lnd-2", "lnd-2"]);
+  assert.deepEqual(names(), ["lnd-2", "lnd-2", "lnd-2"]);
   for (const node of cluster.nodes) await cluster.finish(node.kill());
   assert.throws(names, /no node leads now/);
 });

@@ -189,8 +189,7 @@ export class RunningCluster implements Cluster {
   }
 
   get leader(): ClusterNode | undefined {
-    // In a split brain this is the documented choice, which differs from that of `findLeader`.
-    return this.nodes.find((node) => node.isElected);
+    return findLeader(this);
   }
 
   get clock(): Clock {

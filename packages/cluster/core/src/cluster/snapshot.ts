@@ -16,6 +16,7 @@ export interface NodeSnapshot {
   readonly status: NodeStatus;
   /** The wallet state, or null if the process is not running. */
   readonly state: WalletState | null;
+  /** Whether the node considers itself elected. In a split brain, several do. */
   readonly isLeader: boolean;
   /** The hex-encoded lease ID of the node's election key, or null before its first campaign. */
   readonly lease: string | null;
@@ -93,7 +94,7 @@ export interface ClusterSnapshot {
   /** The DSN of the nodes' Postgres, without the password. Null if their state is in etcd. */
   readonly postgres: string | null;
   readonly sessionTtlSeconds: number;
-  /** The elected node, or in a split brain the one that was elected last. */
+  /** The name of `Cluster.leader`. */
   readonly leader: string | null;
   /** The active faults, oldest first. */
   readonly faults: readonly FaultSnapshot[];
@@ -161,7 +162,6 @@ export function describeCluster(
 ): ClusterSnapshot {
   const nodes = cluster.nodes.map((node) => describeNode(node, remainingMs));
   const remainingMsByLease = new Map(nodes.map((node) => [node.lease, node.leaseRemainingMs]));
-  const leader = findLeader(cluster);
   const hasEtcd = cluster.etcdEndpoints.length > 0;
   return {
     unixMs: cluster.unixMs,
@@ -175,7 +175,7 @@ export function describeCluster(
     etcdEndpoints: cluster.etcdEndpoints,
     postgres: cluster.postgres,
     sessionTtlSeconds: cluster.sessionTtlSeconds,
-    leader: leader?.isElected ? leader.name : null,
+    leader: findLeader(cluster)?.name ?? null,
     faults: cluster.faults.map(describeActive),
     links: [
       ...nodes.flatMap(({ name }) => [...(hasEtcd ? [`${name}:etcd`] : []), `client:${name}`]),

@@ -13,6 +13,7 @@ export type NodeView = Pick<
   | "isPaused"
   | "isElected"
   | "keyRevision"
+  | "holdsFence"
   | "flags"
   | "member"
 > & {

@@ -3,6 +3,7 @@ import {
   awaitEvent,
   awaitsPassword,
   type Cluster,
+  findLeader,
   isServing,
   type TimelineEvent,
 } from "@leaderlab/cluster-core";
@@ -54,16 +55,13 @@ export async function waitForFirstLeader(
   const isNeeded = needsLeader(options) || (isUnattended && !isHeld(cluster));
   if (!isNeeded) return false;
 
-  // Without an election, each node has taken the fence from the one before it.
-  const fencedOut =
-    options.postgres?.hasElection === false && options.hasFence ? nodes.slice(0, -1) : [];
-  await Promise.all(fencedOut.filter(({ isUp }) => isUp).map((node) => node.kill()));
-
   const exited = new Set<string>();
   const isFinal = (event: TimelineEvent) => {
-    if (event.kind === "state" && fencedOut.some(({ name }) => name === event.node)) return false;
-    if (event.kind === "state")
-      return event.state === "SERVER_ACTIVE" || (options.isLocked && event.state === "LOCKED");
+    if (event.kind === "state") {
+      const isReady =
+        event.state === "SERVER_ACTIVE" || (options.isLocked && event.state === "LOCKED");
+      return isReady && event.node === (findLeader(cluster)?.name ?? event.node);
+    }
     if (event.kind !== "exited") return false;
     return (
       options.dir !== undefined || options.isLocked || exited.add(event.node).size === nodes.length

@@ -16,6 +16,7 @@ function createNode(name: string, keyRevision: number): Writable<NodeView> {
     name,
     keyRevision,
     isPaused: false,
+    holdsFence: false,
     flags: ["--wallet-unlock-password-file=password"],
     member: undefined,
     overrides: { holdIn: null, stateDelayMs: {}, migrationMs: 0 },

@@ -27,6 +27,11 @@ export class DatabaseFence {
     this.#graceMs = graceMs;
   }
 
+  /** Whether the process with this clock opened the database last. Every process has its own clock. */
+  isHeldBy(clock: FenceDeps["clock"]): boolean {
+    return this.#holder?.clock === clock;
+  }
+
   /**
    * Revokes the previous holder's access, and returns a fenced wrapper around `store`. If `signal`
    * aborts during the wait, it closes `store` and rejects, and the previous holder keeps its access.
@@ -52,12 +57,14 @@ export class DatabaseFence {
 class FencedStore implements KeyValueStore {
   /** Resolves when the process has closed the database, which it also does when it is killed. */
   readonly closed = new Deferred<void>();
+  readonly clock: FenceDeps["clock"];
   readonly #store: KeyValueStore;
   readonly #deps: FenceDeps;
   #isRevoked = false;
   #wasRefused = false;
 
   constructor(store: KeyValueStore, deps: FenceDeps) {
+    this.clock = deps.clock;
     this.#store = store;
     this.#deps = deps;
   }
