@@ -8,20 +8,11 @@ const flags = process.argv.slice(2).join(" ");
 requireNode();
 ensureInstalled("run");
 await buildLab();
-process.argv.splice(2, 0, "up", ...chooseProxyFlags(), ...chooseNetworkFlags());
+process.argv.splice(2, 0, "up", ...chooseProxyFlags());
 await import("../apps/cli/bin/leaderlab.js");
 
 /** Adds the proxy, so that an app follows the leader. A stored lab keeps its own settings. */
 function chooseProxyFlags() {
   if (/--(dir|proxy|nodes[ =]0)\b/.test(flags)) return [];
   return /--(rpc|rest)-port[ =]/.test(flags) ? ["--proxy-ports", "0,0,0"] : ["--proxy"];
-}
-
-/** Adds a funded channel to alice, unless a flag describes the network or rules a channel out. */
-function chooseNetworkFlags() {
-  const ownNetwork =
-    /--(dir|empty|peers?|channel|network|direct-payments|lightning-network|etcd|postgres|no-election|(nodes|speed)[ =]0)(?![\w.-])/;
-  return ownNetwork.test(flags)
-    ? []
-    : ["--peers", "alice", "--channel", "lnd:alice=1000000,500000"];
 }

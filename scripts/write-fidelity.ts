@@ -3,8 +3,10 @@
  * flags and versions come from the code, and the rest from fidelity/*-differences.ts. `npm run gen`
  * runs this script, and test/fidelity.test.ts fails if the page is stale.
  */
+
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { recommendedReleases } from "@leaderlab/lnd-timing";
 import { flagTable } from "../packages/etcd/server/src/command/config/flag-table.ts";
 import { renderComparisons, renderRecordedDifferences } from "./fidelity/comparisons.ts";
 import { renderDifferences, renderRankedDifferences } from "./fidelity/differences.ts";
@@ -35,11 +37,11 @@ export async function renderFidelity(): Promise<string> {
 
 ${generatedBy("write-fidelity.ts")}
 
-leaderlab imitates etcd 3.6.16, lnd 0.21.99 (master of August 2026; you can choose [an older version](#lnd-versions)) and Bitcoin Core 30. This page lists the known
+leaderlab imitates etcd 3.6.16, lnd ${recommendedReleases.lnd} (you can choose [another version](#lnd-versions)) and Bitcoin Core 30. This page lists the known
 differences, and there will be others. Some errors are worded differently, and errors and logs [mask passwords](reference/troubleshooting.md#secrets-in-errors). Our lnd only models the
 Lightning protocol and the chain: **test against a real lnd before you move real funds.**
 
-## The ten differences that matter most
+## The differences that matter most
 
 In each of these, the lab is more forgiving than reality. Those that can cost money come first.
 

@@ -37,7 +37,7 @@ The blind tests are a better estimate: their cases were new, and we counted befo
 
 ${table(["recorded", "the simulation agrees in", "in a blind test"], rows)}
 
-The incidents that differ end in a tie or a random exit code. The outcomes that differ follow from "Peers after a failover" and "Split brain" [above](#the-ten-differences-that-matter-most).`;
+The incidents that differ end in a tie or a random exit code. The outcomes that differ follow from "Peers after a failover" and "Split brain" [above](#the-differences-that-matter-most).`;
 }
 
 function listDifferences(names: readonly string[]) {

@@ -29,7 +29,7 @@ export const lndDifferences: Differences = {
   GetNetworkInfo:
     "Every channel counts. lnd skips some at random, so its counts and sums can be too low.",
   QueryProbability:
-    "While payments are direct and need no channels, any pair of nodes starts at 0.6. lnd returns 0 for a pair without a channel.",
+    "With `--direct-payments`, any pair of nodes starts at 0.6. lnd returns 0 for a pair without a channel.",
   VerifyMessageWithAddr:
     "A 65-byte signature that yields no key, or an address of an unsupported type, gives `valid: false` where lnd returns an error.",
   Databases:

@@ -1,3 +1,4 @@
+import { recommendedReleases } from "@leaderlab/lnd-timing";
 import { parseLndRelease } from "../../packages/lnd/node/src/config/lnd-release.ts";
 import {
   databaseChanges,
@@ -7,7 +8,7 @@ import { table } from "../reference/markdown.ts";
 
 /** Renders how to choose a release of lnd, and how releases treat each other's databases. */
 export function renderLndVersions(): string {
-  return `Choose master, which is the default, or any release from 0.17 to 0.21 with \`up --lnd-version\`, \`startLab({ lndVersion })\`, \`--sim.version\` or a scenario's \`lndVersion\`.
+  return `The default is ${recommendedReleases.lnd}, the release that [we recommend](guides/upgrade-a-cluster.md#choose-the-release). Choose any release from 0.17 to 0.21, or master of August 2026, with \`up --lnd-version\`, \`startLab({ lndVersion })\`, \`--sim.version\` or a scenario's \`lndVersion\`.
 A version without a patch number means 0.17.5, 0.18.5, 0.19.3, 0.20.1 or 0.21.0.
 \`lncli\` and the database's format are those of master in every version.
 

@@ -1,7 +1,7 @@
 import type { Differences } from "./differences.ts";
 
 /**
- * The ten differences that are most likely to mislead, starting with those that can cost money.
+ * The differences that are most likely to mislead, starting with those that can cost money.
  * Each says what the lab does, what the real program does, and what to do about it.
  */
 export const mainDifferences: Differences = {
@@ -17,8 +17,6 @@ export const mainDifferences: Differences = {
     "The lab has no breaches or justice transactions. A real node that publishes a revoked state can lose the channel's funds. Never start lnd on a database backup or a lagging replica; keep [channel backups](guides/one-node-to-cluster.md#channel-backups) as a last resort.",
   Confirmations:
     "The lab's chain has no reorgs, and mines transactions whatever their fee. On a real chain, a confirmation can be undone, and a cheap on-chain sweep can miss its deadline. Test reorgs and fee bumping with real lnd and bitcoind.",
-  "Payments without a channel":
-    "In [some labs](reference/payments.md#without-a-channel), including a plain `leaderlab up`, any amount arrives without a fee, over a fake one-hop route. lnd needs a route with enough liquidity. Test payments with `up --dir` or `startLab`, which open a channel.",
   "Instant updates":
     "By default, balances, blocks and gossip are visible at once. Real nodes lag, and a new leader fails payments until its channels are active. Run your tests with [`--lag`](reference/payments.md#lag) too.",
   "Failover time":

@@ -32,7 +32,7 @@ test("npm start runs a cluster with a proxy and a funded channel, and Ctrl-C mak
   const { channels } = (await get("network")) as NetworkStatus;
   assert.deepEqual(
     channels.map(({ from, to, toBalance }) => [from, to, toBalance]),
-    [["lnd", "alice", 500_000]],
+    [["lnd", "alice", 5_000_000]],
   );
   assert.deepEqual(await npm.kill("SIGINT"), { code: 0, signal: null });
 });

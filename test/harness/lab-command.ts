@@ -12,11 +12,10 @@ export interface Lab extends AsyncDisposable {
   get<Reply>(path: string): Promise<Reply>;
 }
 
-/** Runs `leaderlab up`, and waits until a node serves. */
+/** Runs `leaderlab up`, and waits until it is ready. */
 export async function startLab(...flags: string[]): Promise<Lab> {
   const up = leaderlab(["up", "--json", ...freePorts, ...flags]);
   const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/)) as { readonly webUrl: string };
-  await up.line(/"state":"SERVER_ACTIVE"/);
   return {
     line: (pattern) => up.line(pattern),
     async ask(...argv) {

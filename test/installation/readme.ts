@@ -33,7 +33,7 @@ export function testReadme(getCopy: () => InstalledCopy, options: TestOptions): 
     mkdirSync(folder);
     // This stands in for `npm start`, which has a test of its own. Only its web UI has the default port.
     const freePorts = ["rpc", "rest", "etcd"].map((name) => `--${name}-port=0`);
-    await using first = copy.leaderlab("up", "--peer", ...freePorts);
+    await using first = copy.leaderlab("up", ...freePorts);
     const hasDefaultPort = /ready/.test(await first.line(/ready in|is in use/));
     t.after(() => run("npx --no leaderlab down --dir .lab"));
     assert.match((await run(find(readme, /^(npx .* help)$/m))).output, /Usage: leaderlab/);

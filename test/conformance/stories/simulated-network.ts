@@ -35,7 +35,7 @@ export async function startSimulatedNetwork(
   const bitcoind = programs && (await startSimulatedBitcoind(ledger));
   if (programs) ledger.fees.setRate(25);
   else ledger.fees.relaySatPerKw = feeServiceRelayRate;
-  const lightning = { ...lab.lightning, requiresChannels: true };
+  const lightning = { ...lab.lightning, directPayments: false };
   const listeners = {} as Record<NodeName, HttpListener>;
   const nodes = {} as Record<NodeName, MemoryNode>;
   const peerAddress = (name: NodeName) => `127.0.0.1:${9735 + nodeNames.indexOf(name)}`;

@@ -42,7 +42,7 @@ function requireName(args: readonly string[], expected: string): string {
 /** Implements `leaderlab add-peer`. */
 export const addPeerCommand: LabCommand<typeof settingFlags> = {
   form: "NAME",
-  about: `Adds a peer with a new wallet and no channels. A stored lab keeps it, lists it in lab.json, and gives it 1 BTC unless the chain is empty. ${worksWhenStopped}`,
+  about: `Adds a peer with a new wallet and no channels. A stored lab keeps it, and lists it in lab.json. It gets 1 BTC unless the chain is empty. ${worksWhenStopped}`,
   flags: settingFlags,
   examples: ["bob --dir .lab", "carol --alias Shop --lnd-version 0.19"],
   whenStopped: "start",

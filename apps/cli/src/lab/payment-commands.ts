@@ -35,7 +35,7 @@ const payFlags = {
 /** Implements `leaderlab pay`. */
 export const payCommand: LabCommand<typeof payFlags> = {
   form: "INVOICE [AMOUNT]",
-  about: `Pays an invoice as your app's customer, over channels if the lab has any. It returns when the invoice is settled or held.
+  about: `Pays an invoice as your app's customer. It returns when the invoice is settled or held.
 
 If the payment fails, it prints the actual reason and exits with 1. INVOICE may be a lightning: URI or in upper case. AMOUNT is for an invoice without one. It is in satoshis, or ends with btc.`,
   flags: payFlags,

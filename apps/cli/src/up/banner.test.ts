@@ -3,6 +3,7 @@ import { test } from "node:test";
 import type { ClusterNode } from "@leaderlab/cluster-core";
 import { startMemoryCluster } from "@leaderlab/cluster-core/memory";
 import { createChainNetwork, createLightningNetwork } from "@leaderlab/lnd-lightning";
+import { defaultLndVersion } from "@leaderlab/lnd-node/release";
 import { createStyle } from "../terminal/style.ts";
 import { type BannerInfo, renderBanner } from "./banner.ts";
 
@@ -20,7 +21,7 @@ test("the banner mentions a feature only when the lab has it", async () => {
     peers: [],
     nodes: ["lnd-1", "bob"].map((name) => ({
       name,
-      version: "master",
+      version: defaultLndVersion,
       restUrl: "https://lnd:8080",
     })),
     envPath: "/tmp/lab/.env",
@@ -28,6 +29,7 @@ test("the banner mentions a feature only when the lab has it", async () => {
     isDetached: false,
     isVerbose: true,
     lightning: createLightningNetwork(),
+    hasChannels: false,
     isEmbeddedEtcd: true,
     isEmbeddedPostgres: true,
     electionPrefix: "leader",
@@ -39,10 +41,10 @@ test("the banner mentions a feature only when the lab has it", async () => {
     rpcAddress: "bob:2",
     certPath: "/bob/tls.cert",
   } as ClusterNode;
-  const lightning = { ...(await createChainNetwork(cluster.clock)), requiresChannels: true };
+  const lightning = await createChainNetwork(cluster.clock);
   const features: readonly (readonly [Partial<BannerInfo>, RegExp])[] = [
     [{ peers: [bob] }, /: outside the cluster/],
-    [{ peers: [bob] }, /lncli --node bob payinvoice/],
+    [{ peers: [bob] }, /addinvoice 1000\n.* pay PAYMENT_REQUEST\n.* kill lnd-1/],
     [{ lightning }, /Pay +over channels .*--direct-payments/],
     [{ lightning, peers: [bob] }, /fund bob .*\n.* open-channel bob lnd .*\n.* addinvoice/],
     [{ isDetached: true }, /`npx --no leaderlab down` stops it/],

@@ -3,7 +3,7 @@ import { type ClusterNode, type ClusterSnapshot, walletPassword } from "@leaderl
 import type { NodeDetails } from "@leaderlab/lab-core";
 import { defaultWebPort, loopback } from "@leaderlab/lab-core/options";
 import { allowsDirectPayments, type LightningNetwork } from "@leaderlab/lnd-lightning";
-import { masterRelease } from "@leaderlab/lnd-node/release";
+import { defaultLndVersion, masterRelease } from "@leaderlab/lnd-node/release";
 import { grantedTtlMs } from "@leaderlab/lnd-timing";
 import { toGrpcHost } from "@leaderlab/rpc";
 import { formatTable, program, quoteForShell } from "@leaderlab/text";
@@ -30,6 +30,8 @@ export interface BannerInfo {
   readonly isDetached: boolean;
   readonly isVerbose: boolean;
   readonly lightning: LightningNetwork;
+  /** Whether the lab has a channel, or opens one as soon as a node serves. */
+  readonly hasChannels: boolean;
   readonly isEmbeddedEtcd: boolean;
   readonly isEmbeddedPostgres: boolean;
   readonly hasFence?: boolean;
@@ -121,7 +123,7 @@ function chosenRows(info: BannerInfo): Row[] {
   const { snapshot, nodes, peers, listen = loopback, isVerbose } = info;
   const { postgres, proxy, time } = snapshot;
   const rows: Row[] = [];
-  if (isVerbose || nodes.some(({ version }) => version !== "master"))
+  if (isVerbose || nodes.some(({ version }) => version !== defaultLndVersion))
     rows.push(...versionRows(info));
   const certificates = info.hasSeed
     ? "with --seed, the certificates include host.docker.internal, and an address only if you name it"
@@ -194,7 +196,7 @@ function describeStop(info: BannerInfo): string {
 /** Says how payments work in a lab that has no channel yet. */
 function paymentRows(info: BannerInfo): Row[] {
   const { lightning, snapshot, peers } = info;
-  if (lightning.ledger?.channels.length || snapshot.nodes.length + peers.length === 0) return [];
+  if (info.hasChannels || snapshot.nodes.length + peers.length === 0) return [];
   const [mode, text] = allowsDirectPayments(lightning)
     ? ["directly", "unlike in lnd, any amount arrives until a channel opens"]
     : [
@@ -299,6 +301,7 @@ function nextCommands(info: BannerInfo): string[] {
     ];
   }
   return [
+    ...(peer === undefined ? [] : paymentCommands(peer.name, "lnd", info)),
     `${labCommand(`kill ${first.name}`, info)}    # and watch ${info.webUrl ? "the web UI" : "the events below"}`,
     ...(info.isVerbose
       ? [
@@ -306,14 +309,6 @@ function nextCommands(info: BannerInfo): string[] {
           `etcdctl --endpoints=${endpoints} get --prefix ${electionPrefix}/`,
         ]
       : []),
-    ...(peer === undefined
-      ? []
-      : [
-          ...prepareChannel(peer.name, "lnd", info),
-          `${lncliCommand("lnd", info)} addinvoice 1000`,
-          `${lncliCommand(peer.name, info)} payinvoice --force PAYMENT_REQUEST`,
-          labCommand("mine 6", info),
-        ]),
   ];
 }
 
@@ -322,20 +317,21 @@ function storedLabCommands(info: BannerInfo): string[] {
     return ["mine 6", "add-peer alice"].map((text) => labCommand(text, info));
   const payer = info.peers[info.snapshot.nodes.length === 0 ? 1 : 0];
   const payee = info.snapshot.nodes.length === 0 ? info.peers[0]?.name : "lnd";
-  return [
-    ...(payer && payee ? prepareChannel(payer.name, payee, info) : []),
-    `${lncliCommand(payee ?? "lnd", info)} addinvoice 1000`,
-    ...(payer ? [labCommand("pay PAYMENT_REQUEST", info)] : []),
-    labCommand("mine 6", info),
-  ];
+  return [...paymentCommands(payer?.name, payee ?? "lnd", info), labCommand("mine 6", info)];
 }
 
-/** Returns the commands that a payment needs first, if the lab has no channel to carry it. */
-function prepareChannel(payer: string, payee: string, info: BannerInfo): string[] {
-  const { lightning } = info;
-  if (lightning.ledger?.channels.length || allowsDirectPayments(lightning)) return [];
+/** Returns the commands with which `payer` pays an invoice, over a new channel if it needs one. */
+function paymentCommands(payer: string | undefined, payee: string, info: BannerInfo): string[] {
+  const invoice = `${lncliCommand(payee, info)} addinvoice 1000`;
+  if (payer === undefined) return [invoice];
+  const canPay = info.hasChannels || allowsDirectPayments(info.lightning);
   return [
-    labCommand(`fund ${payer} 1btc`, info),
-    labCommand(`open-channel ${payer} ${payee} 1000000`, info),
+    ...(canPay
+      ? []
+      : [`fund ${payer} 1btc`, `open-channel ${payer} ${payee} 1000000`].map((text) =>
+          labCommand(text, info),
+        )),
+    invoice,
+    labCommand("pay PAYMENT_REQUEST", info),
   ];
 }

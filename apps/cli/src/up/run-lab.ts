@@ -121,6 +121,9 @@ function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): 
     hasSeed: lab.settings.seed !== undefined,
     electionPrefix,
     lightning: cluster.lightning,
+    hasChannels: Boolean(
+      cluster.lightning.ledger?.channels.length || lab.settings.network.channels.length,
+    ),
     nodes,
     logsFolder,
     envPath,

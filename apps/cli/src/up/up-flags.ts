@@ -8,6 +8,7 @@ import {
   type ProxyPorts,
   usualPorts,
 } from "@leaderlab/lab-core/options";
+import { defaultLndVersion } from "@leaderlab/lnd-node/release";
 import { UsageError } from "@leaderlab/options";
 import { quoteInput } from "@leaderlab/text";
 import {
@@ -30,7 +31,7 @@ const { maxFeeRate, maxMembers, maxNodes, maxPort, maxSeed, maxSpeed, maxTtlSeco
 export const upFlags = {
   dir: flag({
     placeholder: "FOLDER",
-    help: "Store the lab here, with .env and lab.json. A new lab has one funded node with a channel to alice, unless other flags describe the network.",
+    help: "Store the lab here, with .env and lab.json.",
     read: anyString,
   }),
   fresh: toggle("With --dir: delete the stored lab and start over. Other files stay."),
@@ -131,7 +132,7 @@ export const upFlags = {
   }),
   "bitcoind-auth": flag({
     placeholder: "USER:PASSWORD",
-    help: "bitcoind's JSON-RPC credentials. Default: the random password in .env, or leaderlab:leaderlab with --bitcoind-port and no --dir.",
+    help: "bitcoind's JSON-RPC credentials. Default: the random password in .env.",
     read: anyString,
   }),
   "no-bitcoind": toggle("Disable bitcoind's JSON-RPC."),
@@ -164,11 +165,11 @@ export const upFlags = {
     read: readProxyPorts,
   }),
   peer: toggle(
-    "Add alice, a node outside the cluster with its own wallet, to pay and be paid. Its ports follow the nodes'.",
+    "Add alice, even with --peers, --nodes 0 or --lightning-network. Other new labs have her already.",
   ),
   peers: flag({
     placeholder: "NAME,…",
-    help: "Add these peers, also to a stored lab that lacks them.",
+    help: "The peers of a new lab, in place of alice and her channel. A stored lab gains those that it lacks.",
     initial: "",
     read: (text) => (text === "" ? [] : text.split(",")),
   }),
@@ -178,7 +179,7 @@ export const upFlags = {
     read: anyString,
   }),
   "direct-payments": toggle(
-    "Let nodes pay each other any amount until a channel opens. On by default, unless you pass --dir or --bitcoind-port. --peer turns it on too, except with --empty or --channel. A stored lab remembers it.",
+    "Let nodes pay each other any amount until a channel opens. A new lab then has no default channel. A stored lab remembers it.",
   ),
   "mine-every": flag({
     placeholder: "DURATION",
@@ -197,7 +198,9 @@ export const upFlags = {
     help: "Make payments take time, and balances, chain sync and gossip lag realistically. Default: 0 (off).",
     read: integerBetween(0, maxSeed),
   }),
-  "lnd-version": versionFlag("Every node's and peer's lnd version"),
+  "lnd-version": versionFlag(
+    `Every node's and peer's lnd version, by default ${defaultLndVersion}`,
+  ),
   "lnd-flag": repeatedFlag({
     placeholder: "FLAG",
     help: "An lnd flag for every node and peer, such as --lnd-flag=--requireinterceptor.",

@@ -26,7 +26,7 @@ export const upCommandLine: CommandLine<typeof flags, UpOptions> = {
   name: "up",
   forms: ["[flags]"],
   about:
-    "Runs a lab: an in-memory etcd, simulated nodes lnd-1, lnd-2 … that compete for leadership, and a web UI. With --dir, it is a persistent Lightning network for daily development.",
+    "Runs a lab: simulated nodes lnd-1, lnd-2 … that elect a leader, a funded channel to the peer alice, and a web UI. With --dir, it keeps its state, for daily development.",
   flags,
   groups: {
     Everyday: ["dir", "detach", "fresh", "seed", "locked", "nodes", "lnd-version", "lnd-flag"],
@@ -76,7 +76,7 @@ export const upCommandLine: CommandLine<typeof flags, UpOptions> = {
     "",
     "--dir .lab --detach",
     "--nodes 5 --ttl 10s",
-    "--proxy --peer",
+    "--proxy",
     "--peers bob,carol --channel lnd:bob=1000000",
     "--etcd http://127.0.0.1:2379 --namespace lab-",
   ],

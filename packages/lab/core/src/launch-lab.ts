@@ -17,15 +17,10 @@ import { LabError } from "./messages/lab-error.ts";
 import { type Spelling, spellFlag } from "./messages/lab-message.ts";
 import type { LabDefaults } from "./options/lab-defaults.ts";
 import { type LabOptions, labOptionTable } from "./options/lab-options.ts";
-import {
-  findExternalState,
-  hasNetworkOptions,
-  type LabSettings,
-  resolveSettings,
-} from "./options/lab-settings.ts";
+import { findExternalState, type LabSettings, resolveSettings } from "./options/lab-settings.ts";
 import { checkListenAddresses } from "./options/listen-hosts.ts";
 import { checkLndFlags, listFlagNotices } from "./options/lnd-flags.ts";
-import { buildNetworkPlan, getDefaultNetwork } from "./options/network-plan.ts";
+import { planNewNetwork } from "./options/network-plan.ts";
 import { checkOwnPorts } from "./options/own-ports.ts";
 import { CleanupStack } from "./running/cleanup-stack.ts";
 import type { LaunchedLab } from "./running/launched-lab.ts";
@@ -161,12 +156,8 @@ function createClocks(base: Clock, cleanup: CleanupStack) {
 
 /** Decides the peers and channels of a lab that has no folder, and checks its lnd flags. */
 function planNetwork(requested: LabSettings, folder: string): LabSettings {
-  const { network, nodes, isEmpty, given } = requested;
-  const plan = { ...network, ...(!hasNetworkOptions(given) && getDefaultNetwork(requested)) };
-  const settings = {
-    ...requested,
-    network: { ...buildNetworkPlan(plan, nodes, isEmpty), file: undefined },
-  };
+  const { nodes } = requested;
+  const settings = { ...requested, network: { ...planNewNetwork(requested), file: undefined } };
   checkLndFlags(settings, folder);
   checkOwnPorts(settings.ownPorts, listNames({ nodes, peers: settings.network.peers }));
   return settings;

@@ -18,7 +18,7 @@ const standingClock = () => createVirtualClock(createRealClock().unixNow());
 function recordedInfo(printed: string, changes: Readonly<Record<string, string>> = {}): string {
   const recorded = readFileSync(new URL("./recorded-getinfo.txt", import.meta.url), "utf8");
   const own = Object.fromEntries(
-    ["identity_pubkey", "alias", "best_header_timestamp"].map((name) => [
+    ["version", "identity_pubkey", "alias", "best_header_timestamp"].map((name) => [
       name,
       new RegExp(`"${name}": {2}(.*),`).exec(printed)?.[1] ?? "",
     ]),

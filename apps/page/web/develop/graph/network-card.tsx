@@ -100,7 +100,7 @@ function NodePicker({ panel }: { panel: Panel }) {
 function describeGraph({ view, isOffline, hasChain }: Lab, shown: NetworkView, selected: string) {
   if (isOffline) return "As it was when the lab last responded.";
   if (!hasChain)
-    return "This lab has no chain, so it has no channels or funds. Start it with --dir or --peer.";
+    return "This lab has no chain, so it has no channels or funds. Start it without --lightning-network.";
   if (view.nodes.length <= 2) return "Balances in sat, each at its owner’s end.";
   const name = abbreviate(selected, maxNameLength);
   const size = `${pluralize(view.nodes.length, "node")}, ${pluralize(view.channels.length, "channel")}.`;

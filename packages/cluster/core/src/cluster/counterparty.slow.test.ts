@@ -28,7 +28,13 @@ const connect = (node: { rpcAddress: string; cert: string; macaroon: string }) =
 });
 
 async function startClusterLab(options: Parameters<typeof startCluster>[0]): Promise<Lab> {
-  const cluster = await startCluster({ ...options, nodes: 1, chain: true, ttl: 600 });
+  const cluster = await startCluster({
+    ...options,
+    nodes: 1,
+    chain: true,
+    directPayments: true,
+    ttl: 600,
+  });
   await cluster.finish(
     awaitEvent(cluster.timeline, (e) => e.kind === "state" && e.state === "SERVER_ACTIVE"),
   );
@@ -46,7 +52,7 @@ async function startClusterLab(options: Parameters<typeof startCluster>[0]): Pro
 
 const labs: Readonly<Record<string, () => Promise<Lab>>> = {
   async startLnd() {
-    const node = await startLnd({ chain: true, clock: "virtual" });
+    const node = await startLnd({ chain: true, directPayments: true, clock: "virtual" });
     const { counterparty, stop } = node;
     return { counterparty, stop, name: "lnd", peer: "alice", ...connect(node) };
   },
@@ -213,7 +219,7 @@ for (const [title, start] of Object.entries(labs)) {
 }
 
 test("a cluster's node has the cert, macaroon and history of a single node", async () => {
-  await using cluster = await startCluster({ nodes: 1, ttl: 600 });
+  await using cluster = await startCluster({ nodes: 1, directPayments: true, ttl: 600 });
   await awaitEvent(cluster.timeline, (e) => e.kind === "state" && e.state === "SERVER_ACTIVE");
   const node = cluster.node("lnd-1");
   const { client, macaroon } = connect(node);
@@ -228,7 +234,7 @@ test("a cluster's node has the cert, macaroon and history of a single node", asy
 for (const runtime of [{}, { runtime: "memory", seed: 1 }] as const) {
   const where = "runtime" in runtime ? "in memory" : "on sockets";
   test(`fund waits for a leader while a node is running, ${where}`, async () => {
-    const options = { ...runtime, nodes: 2, chain: true, ttl: 600 };
+    const options = { ...runtime, nodes: 2, chain: true, directPayments: true, ttl: 600 };
     await using cluster = await startCluster(options);
     const { counterparty } = cluster;
     await counterparty.fund("lnd", 5000);

@@ -2,11 +2,7 @@ import type { Clock } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { selectsEtcdLink } from "@leaderlab/cluster-faults";
 import type { Etcd } from "@leaderlab/etcd-core";
-import {
-  createChainNetwork,
-  createLightningNetwork,
-  type LightningNetwork,
-} from "@leaderlab/lnd-lightning";
+import type { LightningNetwork } from "@leaderlab/lnd-lightning";
 import { createMemoryStore, type LndRelease } from "@leaderlab/lnd-node";
 import { DatabaseFence } from "@leaderlab/lnd-node/postgres";
 import {
@@ -29,6 +25,7 @@ import { type DatabaseChoice, type EtcdEndpoint, hasElection } from "../runtimes
 import type { ProxySettings } from "../runtimes/runtime-proxy.ts";
 import type { InvariantChecks } from "../timeline/invariant-table.ts";
 import { createTimeline, type Timeline } from "../timeline/timeline.ts";
+import { chooseNetwork } from "./choose-network.ts";
 import { ClientRevocations } from "./client-revocations.ts";
 import type { Cluster } from "./cluster-api.ts";
 import { ClusterNode } from "./cluster-node.ts";
@@ -91,12 +88,14 @@ export interface CommonClusterOptions {
   readonly createLightning?: (clock: Clock) => Promise<LightningNetwork>;
   /** Gives the lab a regtest chain, so that nodes can be funded and blocks mined. Default: false. */
   readonly chain?: boolean;
+  /** Lets nodes pay each other any amount until there is a channel. Default: false. */
+  readonly directPayments?: boolean;
   /**
    * Limits for each node's `history`, or false to record no calls. Default: `startCluster` records
    * calls with the default limits, and `startMemoryCluster` records none.
    */
   readonly history?: HistoryLimits | false;
-  /** The lnd version to simulate, such as "0.19". Default: $LEADERLAB_LND_VERSION, or "master". */
+  /** The lnd version to simulate, such as "0.19". Default: $LEADERLAB_LND_VERSION, or 0.21.x. */
   readonly lndVersion?: string;
   /**
    * Extra lnd flags for every node, or a function that returns those of the node at `index`. They
@@ -167,7 +166,8 @@ export async function startClusterOn(
       openClusterDatabase(runtime, backend, timeline));
     const { database } = startedDatabase;
     if (options.watchdog) checkWatchdog(sessionTtlSeconds, database);
-    const lightning = options.lightning ?? (await createNetwork(options, runtime));
+    const shared = options.lightning ?? (await options.createLightning?.(runtime.clock));
+    const lightning = await chooseNetwork({ ...options, lightning: shared }, runtime.clock);
     if (options.history) lightning.deliveries?.start(getAppClock(runtime));
     const createsWallet = createWalletPolicy(timeline, backend);
     const listLeaderReleases = trackLeaderReleases(timeline, nodes);
@@ -300,13 +300,6 @@ function createHistoryRetention(
 /** An app keeps real time while the cluster's clock is paused or fast, unless it is simulated too. */
 const getAppClock = ({ time, clock }: ClusterRuntime) =>
   time.mode === "virtual" ? clock : createRealClock();
-
-function createNetwork(
-  { createLightning, chain }: CommonClusterOptions,
-  { clock }: ClusterRuntime,
-) {
-  return createLightning?.(clock) ?? (chain ? createChainNetwork(clock) : createLightningNetwork());
-}
 
 /** Returns the options for a peer, which has its own database and none of the cluster's flags. */
 function peerOptions(

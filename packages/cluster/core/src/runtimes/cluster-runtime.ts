@@ -123,6 +123,7 @@ export interface HostOptions {
 export type LabEnvironment = Pick<
   HostEnvironment,
   | "isSettingUp"
+  | "hasExternalDatabase"
   | "startsQuickly"
   | "fixedRandom"
   | "onMacaroonsChanged"

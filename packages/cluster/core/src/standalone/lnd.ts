@@ -10,7 +10,7 @@ import { NodeStateError } from "../cluster/node-state-error.ts";
 import type { TimeControl } from "../time/time-control.ts";
 
 export interface LndOptions {
-  /** The lnd version to simulate, such as "0.19". Default: $LEADERLAB_LND_VERSION, or "master". */
+  /** The lnd version to simulate, such as "0.19". Default: $LEADERLAB_LND_VERSION, or 0.21.x. */
   readonly lndVersion?: string;
   /**
    * With "virtual", the clock starts paused and only `advance` moves it. Several labs can share a
@@ -33,6 +33,8 @@ export interface LndOptions {
   readonly lightning?: LightningNetwork;
   /** Gives the node a regtest chain, so that it can be funded and blocks can be mined. Default false. */
   readonly chain?: boolean;
+  /** Lets nodes pay each other any amount until there is a channel. Default: false. */
+  readonly directPayments?: boolean;
   /** Limits for the call history, or false to keep none. */
   readonly history?: HistoryLimits | false;
 }
@@ -77,13 +79,12 @@ export interface Lnd extends NodeMembers, SharedControls, AsyncDisposable {
   /**
    * Pays an invoice. Resolves with the preimage once it is settled, and rejects with a `PaymentError`.
    *
-   * Without channels, the payment comes from outside. With channels, this node pays another node's
-   * invoice; its own invoice is paid by another node, or from outside if none has the liquidity.
-   * `counterparty.pay` is stricter, and returns more.
+   * This node pays another node's invoice, and another node pays its own. While payments are direct,
+   * the money comes from outside. `counterparty.pay` returns more.
    */
   payInvoice(request: string, amountMsat?: bigint): Promise<string>;
   /**
-   * Decides the result of the node's outgoing payments.
+   * Decides the result of the node's outgoing payments. They need a channel or `directPayments`.
    *
    * @example
    * lnd.decidePayments(() => ({ failure: "FAILURE_REASON_NO_ROUTE" }));

@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
-import { createChainNetwork } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import { type Lnd, type Network, startLnd, startNetwork } from "./index.ts";
@@ -48,13 +47,13 @@ describe("in a network with channels", () => {
     });
   });
 
-  test("a node's own invoice is paid over channels, or from outside if nobody can pay it", async () => {
+  test("a node's own invoice is paid over channels, or not at all", async () => {
     const [alice, carol] = [network.node("alice"), network.node("carol")];
     await carol.payInvoice(await invoiceOf("carol", 700));
     assert.equal(await balanceOf("carol"), 700);
     const invoice = await invoiceOf("alice", 900_000);
     await assert.rejects(network.counterparty.pay(invoice), { reason: "insufficient_balance" });
-    assert.match(await alice.payInvoice(invoice), /^[\da-f]{64}$/);
+    await assert.rejects(alice.payInvoice(invoice), { reason: "insufficient_balance" });
   });
 
   test("a routing failure names the bottleneck, and a routed payment reports its fee", async () => {
@@ -84,27 +83,34 @@ describe("in a network with channels", () => {
   });
 });
 
-test("a lab that requires channels refuses a payment without one, and says what to do", async () => {
-  const chain = await createChainNetwork({ unixNow: () => 1_766_000_000_000 });
-  await using node = await startLnd({ lightning: { ...chain, requiresChannels: true } });
-  const { counterparty } = node;
-  const { payment_request } = await callerOf(node)(methods.AddInvoice, { value: 1 });
-  await assert.rejects(counterparty.pay(payment_request), {
-    reason: "no_route",
-    message: /no other node; add a peer/,
-  });
-  await assert.rejects(
-    counterparty.pay((await counterparty.createInvoice({ satoshis: 9 })).invoice),
-    {
+for (const chain of [false, true]) {
+  test(`a node ${chain ? "with" : "without"} a chain refuses a payment without a channel, and says what to do`, async () => {
+    await using node = await startLnd({ chain });
+    const { counterparty } = node;
+    const { payment_request } = await callerOf(node)(methods.AddInvoice, { value: 1 });
+    const noPayer = { reason: "no_route", message: /no other node; add a peer.*directPayments/ };
+    await assert.rejects(counterparty.pay(payment_request), noPayer);
+    await assert.rejects(node.payInvoice(payment_request), noPayer);
+    const { invoice } = await counterparty.createInvoice({ satoshis: 9 });
+    await assert.rejects(counterparty.pay(invoice), {
       reason: "no_route",
       code: "FAILURE_REASON_INSUFFICIENT_BALANCE",
-      message: /lnd has no active channel; open a channel from lnd to alice.*--direct-payments/,
-    },
-  );
+      message: /channel.*directPayments/,
+    });
+  });
+}
+
+test("startNetwork opens no channel with directPayments, and needs one without", async () => {
+  for (const options of [{ directPayments: true }, { channels: [] }]) {
+    await using network = await startNetwork(options);
+    const { invoice } = await network.counterparty.createInvoice({ satoshis: 50_000_000 });
+    const paying = network.counterparty.pay(invoice);
+    await ("channels" in options ? assert.rejects(paying, { reason: "no_route" }) : paying);
+  }
 });
 
 test("delays that are meant for the app do not hold up the counterparty", async () => {
-  await using node = await startLnd({ clock: "virtual" });
+  await using node = await startLnd({ clock: "virtual", directPayments: true });
   const { payment_request } = await callerOf(node)(methods.AddInvoice, { value: 1 });
   node.override({ callDelayMs: { "*": null } });
   assert.equal((await node.counterparty.pay(payment_request)).from, null);
@@ -112,7 +118,7 @@ test("delays that are meant for the app do not hold up the counterparty", async 
 });
 
 test("a node can be held in LOCKED, and a hold in a state that it skips does not hang", async () => {
-  await using node = await startLnd({ holdIn: "LOCKED" });
+  await using node = await startLnd({ holdIn: "LOCKED", directPayments: true });
   assert.equal(node.state, "LOCKED");
   node.override({ holdIn: "NON_EXISTING" });
   await node.restart();
@@ -121,7 +127,7 @@ test("a node can be held in LOCKED, and a hold in a state that it skips does not
 
 test("calls to deprecated and removed methods are flagged, and long messages are cut", async () => {
   const noticeOn = async (version: string) => {
-    await using node = await startLnd({ lndVersion: version });
+    await using node = await startLnd({ lndVersion: version, directPayments: true });
     const request = { payment_request: "x".repeat(5000) };
     await callerOf(node)(methods.SendPaymentSync, request).catch(() => {});
     const [call] = await node.counterparty.calls();
@@ -139,6 +145,7 @@ test("calls to deprecated and removed methods are flagged, and long messages are
 
 test("the list of calls hides seeds, passwords and flags", async () => {
   await using node = await startLnd({
+    directPayments: true,
     holdIn: "NON_EXISTING",
     lndFlags: ["--db.etcd.pass=hunter2"],
   });

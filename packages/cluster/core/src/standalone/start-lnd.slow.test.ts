@@ -13,7 +13,7 @@ const { SendPaymentV2 } = lnd.router.methods;
 
 /** A node and a client of it. */
 async function startWithClient(options?: LndOptions) {
-  const node = await startLnd(options);
+  const node = await startLnd({ directPayments: true, ...options });
   const client = createRpcClient(node.rpcAddress, { ca: Buffer.from(node.cert) });
   const settings = { metadata: { macaroon: node.macaroon } };
   const pay = async (payment_request: string) => {

@@ -1,8 +1,8 @@
 import { requireRealNextTick } from "@leaderlab/clock";
-import { createChainNetwork, createLightningNetwork } from "@leaderlab/lnd-lightning";
 import { walletStates } from "@leaderlab/lnd-node";
 import { clusterName, nodeOptionTable } from "@leaderlab/lnd-sim";
 import { checkOptions, is, type OptionTable } from "@leaderlab/options";
+import { chooseNetwork } from "../cluster/choose-network.ts";
 import type { Lnd, LndOptions } from "./lnd.ts";
 import { createClock, NodeGroup } from "./node-group.ts";
 
@@ -18,9 +18,7 @@ export async function startLnd(given: LndOptions = {}): Promise<Lnd> {
   requireRealNextTick();
   const options = checkOptions("startLnd", given, lndOptionTable);
   const clock = createClock("startLnd", options.clock);
-  const lightning =
-    options.lightning ??
-    (options.chain ? await createChainNetwork(clock) : createLightningNetwork());
+  const lightning = await chooseNetwork(options, clock);
   const group = new NodeGroup(clock, lightning, options.seed);
   const lnd = await group.start(clusterName, options);
   // A peer that the counterparty has started must not keep the process alive after `stop`.

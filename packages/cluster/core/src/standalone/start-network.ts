@@ -14,12 +14,15 @@ import { createClock, NodeGroup } from "./node-group.ts";
 
 /** Options of `startNetwork`. */
 export interface NetworkOptions
-  extends Pick<LndOptions, "lndVersion" | "clock" | "seed" | "random" | "lndFlags" | "history"> {
+  extends Pick<
+    LndOptions,
+    "lndVersion" | "clock" | "seed" | "random" | "lndFlags" | "history" | "directPayments"
+  > {
   /** The node names. Default: alice and bob. */
   readonly nodes?: readonly string[];
   /**
    * The channels to fund and open at startup. Default: a channel of 1,000,000 satoshis from each
-   * node to the next.
+   * node to the next, or none with `directPayments`.
    */
   readonly channels?: readonly ChannelOrder[];
 }
@@ -68,9 +71,9 @@ const defaultCapacity = 1_000_000;
 export async function startNetwork(given: StartNetworkOptions = {}): Promise<Network> {
   requireRealNextTick();
   const options = checkOptions("startNetwork", given, networkOptionTable);
-  const { nodes: names = ["alice", "bob"], seed, ...rest } = options;
+  const { nodes: names = ["alice", "bob"], seed, directPayments = false, ...rest } = options;
   const clock = createClock("startNetwork", options.clock);
-  const lightning = await createChainNetwork(clock);
+  const lightning = { ...(await createChainNetwork(clock)), directPayments };
   const group = new NodeGroup(clock, lightning, seed);
   const { nodes, dispose: stop } = group;
   const lab = new LabNetwork(lightning.ledger, group.directory.deps.nodes);
@@ -79,7 +82,8 @@ export async function startNetwork(given: StartNetworkOptions = {}): Promise<Net
       group.start(alias, { ...rest, alias, ...(seed !== undefined && { seed: seed + index }) }),
     );
     await Promise.all(starts);
-    await group.finish(lab.openChannels(options.channels ?? linearChannels(names)));
+    const channels = options.channels ?? (directPayments ? [] : linearChannels(names));
+    await group.finish(lab.openChannels(channels));
   } catch (error) {
     await stop();
     throw error;

@@ -100,7 +100,7 @@ describe("a stuck payment over channels", () => {
 });
 
 test("a payment gets stuck without channels too, from outside or from a peer", async () => {
-  await using node = await startLnd();
+  await using node = await startLnd({ directPayments: true });
   const { counterparty } = node;
   for (const from of [null, "alice"]) {
     if (from !== null) await counterparty.createInvoice();

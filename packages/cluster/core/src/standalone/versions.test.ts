@@ -37,7 +37,10 @@ function connect(node: Lnd) {
   return { history: node.history, client, options, call, rest };
 }
 
-const [network, newest] = await Promise.all([startNetwork({ lndVersion: "0.17" }), startLnd()]);
+const [network, newest] = await Promise.all([
+  startNetwork({ lndVersion: "0.17" }),
+  startLnd({ lndVersion: "master" }),
+]);
 const alice = connect(network.node("alice"));
 const bob = connect(network.node("bob"));
 const master = connect(newest);

@@ -11,7 +11,6 @@ import {
 } from "@leaderlab/cluster-core/memory";
 import { awaitEvent, type TimelineEvent } from "@leaderlab/cluster-core/state";
 import type { ActiveFault, FaultSpec } from "@leaderlab/cluster-faults";
-import { createChainNetwork } from "@leaderlab/lnd-lightning";
 import { clusterName } from "@leaderlab/lnd-sim";
 import { explainAdminNoOp, explainNoOp } from "./explain-no-op.ts";
 import { describePattern, judgeExpectations, matches, walletStates } from "./judge-expectation.ts";
@@ -40,7 +39,9 @@ export function scenarioCluster(
     ...(scenario.handover && { handover: true }),
     ...(scenario.proxy && { proxy: { timings: { checkIntervalMs: 2000 } } }),
     lndFlags: (index) => scenarioFlags(scenario, toNodeName(index)),
-    ...(peers.length > 0 && { createLightning: createChainNetwork }),
+    chain: peers.length > 0,
+    // A scenario about the election can pay without describing channels.
+    directPayments: true,
     hosts: (index) => ({
       ...(wrongPassword.includes(toNodeName(index)) && { unlockPassword: "mistyped" }),
       ...(noPasswordFile.includes(toNodeName(index)) && { hasPasswordFile: false }),

@@ -33,6 +33,8 @@ test("a scenario's settings become the cluster's options, with a node's own flag
     ttl: 1200,
     startsNodes: true,
     etcdMembers: 3,
+    chain: false,
+    directPayments: true,
     proxy: { timings: { checkIntervalMs: 2000 } },
   });
   const shared = ["--healthcheck.leader.attempts=2", "--all"];

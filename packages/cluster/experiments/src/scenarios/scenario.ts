@@ -7,7 +7,7 @@ import {
 import { windowNames } from "@leaderlab/cluster-core/state";
 import { durationRangeSchema, periodSchema, spanSchema } from "@leaderlab/cluster-core/time";
 import { type FaultSpec, faultSchema } from "@leaderlab/cluster-faults";
-import { parseLndRelease, versionChoices } from "@leaderlab/lnd-node/release";
+import { defaultLndVersion, parseLndRelease, versionChoices } from "@leaderlab/lnd-node/release";
 import * as z from "zod";
 
 const node = z.string().min(1).describe("a node's name: lnd-1, lnd-2 …");
@@ -181,7 +181,7 @@ export const scenarioSchema = z.strictObject({
   lndVersion: lndVersions
     .exactOptional()
     .describe(
-      "the lnd version, such as 0.18.2, or one per node with * for the rest; default master",
+      `the lnd version, such as 0.18.2, or one per node with * for the rest; default ${defaultLndVersion}`,
     ),
   ttl: spanSchema.default("3s").describe("the session's TTL, in whole seconds"),
   healthCheck: z

@@ -40,7 +40,7 @@ export interface BitcoindInfo {
 /** bitcoind's regtest port. */
 export const defaultBitcoindPort = 18_443;
 
-/** The connection details of `up --bitcoind-port 18443` without `--dir`. */
+/** What `bitcoin-cli` connects with if neither a lab nor a variable says otherwise. */
 export const defaultBitcoind: BitcoindInfo = {
   url: `http://127.0.0.1:${defaultBitcoindPort}`,
   user: "leaderlab",

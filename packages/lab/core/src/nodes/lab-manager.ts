@@ -5,6 +5,7 @@ import type { NodeSettings } from "../folder/lab-manifest.ts";
 import { LabFolderError } from "../folder/lab-paths.ts";
 import { OptionError } from "../messages/lab-error.ts";
 import { conflict, invalid, notFound, unavailable, unknownNode } from "../messages/refusals.ts";
+import { defaultFunds } from "../options/lab-defaults.ts";
 import { findProblem, needNodes, type Precondition } from "./availability.ts";
 import { checkCloser, closeChannels, isLive, needClosers } from "./close-channels.ts";
 import { findNode, startPeer } from "./control-node.ts";
@@ -42,7 +43,6 @@ export class LabManager {
     return this.#change(`add ${name}`, async () => {
       const nodes = this.#nodes;
       const { layout, stored } = nodes.deps;
-      const { funds } = nodes.deps.options.defaults;
       checkPeerName(name, nodes.cluster.nodes.length > 0);
       if (layout.peers.includes(name)) throw conflict(`the lab already has a peer named ${name}`);
       if (layout.peers.length >= maxPeers) throw conflict(`a lab has at most ${maxPeers} peers`);
@@ -62,7 +62,7 @@ export class LabManager {
       try {
         await nodes.startPeer(settings);
         // A lab that is still at height 0 is waiting for a script to mine and fund.
-        if (funds > 0 && nodes.network?.height) await nodes.network.fund(name, funds);
+        if (nodes.network?.height) await nodes.network.fund(name, defaultFunds);
       } catch (error) {
         await nodes.dropPeer(name);
         await nodes.discardPeer(name);

@@ -71,7 +71,14 @@ export function getHostOptions(deps: LabNodesDeps, name: string, index: number):
     folder: join(paths.nodes, name),
     listen: { host: options.listen, ...ports },
     monitor: logs.createMonitor(name, !isPeer && options.nodes > 1),
-    labEnvironment: { isSettingUp, startsQuickly, fixedRandom, onMacaroonsChanged, chainBackend },
+    labEnvironment: {
+      isSettingUp,
+      hasExternalDatabase: options.etcd.length > 0 || options.postgres !== undefined,
+      startsQuickly,
+      fixedRandom,
+      onMacaroonsChanged,
+      chainBackend,
+    },
   };
 }
 

@@ -40,7 +40,10 @@ export interface LabOptions {
   readonly network?: string;
   /** Starts at height 0, without funds or channels. Default: false. */
   readonly empty?: boolean;
-  /** Lets nodes pay each other any amount until the lab has a channel. Default: false. */
+  /**
+   * Lets nodes pay each other any amount until the lab has a channel, and leaves out the default
+   * channel. Default: false.
+   */
   readonly directPayments?: boolean;
   /** Mines a block at this interval, in milliseconds or such as "10s". Default: only on request. */
   readonly mineEvery?: number | string;
@@ -52,7 +55,7 @@ export interface LabOptions {
    * network. Default: 0.
    */
   readonly lag?: number;
-  /** The version of every node and peer, such as "0.19". Default: $LEADERLAB_LND_VERSION, or "master". */
+  /** The version of every node and peer, such as "0.19". Default: $LEADERLAB_LND_VERSION, or 0.21.x. */
   readonly lndVersion?: string;
   /** lnd flags for every node and peer, such as "--requireinterceptor". */
   readonly lndFlags?: readonly string[];
@@ -130,7 +133,7 @@ export interface LabOptions {
   /** Whether to serve the page at `apiUrl`. Default: true. */
   readonly web?: boolean;
 
-  /** @internal Adds alice without a channel, and allows direct payments. */
+  /** @internal Adds alice, even to a lab that has other peers or no nodes. */
   readonly peer?: boolean;
   /** @internal A folder through which the nodes of other processes are paid, in place of a chain. */
   readonly lightningNetwork?: string;

@@ -2,7 +2,6 @@ import type { EtcdEndpoint } from "@leaderlab/cluster-core";
 import type { NetworkPlan } from "@leaderlab/cluster-core/formats";
 import { parseLndRelease, versionChoices } from "@leaderlab/lnd-node/release";
 import { quoteInput } from "@leaderlab/text";
-import { defaultBitcoind } from "../folder/lab-info.ts";
 import { readLabDir } from "../folder/lab-paths.ts";
 import { OptionError } from "../messages/lab-error.ts";
 import { type DatabaseSettings, readDatabaseOptions } from "./database-options.ts";
@@ -76,8 +75,8 @@ export interface LabSettings extends DatabaseSettings {
    */
   readonly lightningNetworkDir: string;
   readonly replaysByCreation?: boolean;
-  /** Whether a payment needs a channel even before the lab has one. */
-  readonly requiresChannels: boolean;
+  /** Whether nodes pay each other without a channel, until the lab has one. */
+  readonly directPayments: boolean;
   /** lnd flags for every node and peer. */
   readonly lndFlags: readonly string[];
   readonly hasWeb: boolean;
@@ -89,12 +88,9 @@ export interface PeersOptions extends NetworkPlan {
   readonly file: string | undefined;
 }
 
-/** The options that describe the network. An existing lab gains what they name and it lacks. */
-const networkOptions = ["peer", "peers", "channels", "network"] as const;
-
-/** Whether the options name any peers or channels. */
-export const hasNetworkOptions = (given: LabOptions) =>
-  networkOptions.some((option) => given[option] !== undefined);
+/** Whether the options replace the default network with peers or channels of their own. */
+export const describesNetwork = ({ peers, channels, network }: LabOptions) =>
+  (peers ?? channels ?? network) !== undefined;
 
 /** Returns an option that keeps part of the lab's state outside its folder, if there is one. */
 export function findExternalState(given: LabOptions): keyof LabOptions | undefined {
@@ -149,13 +145,16 @@ export function resolveSettings(given: LabOptions, defaults: LabDefaults): LabSe
     ownPorts: listOwnPorts(given),
     seed: given.seed,
     bitcoindPort: readBitcoindPort(given, defaults),
-    bitcoindAuth: readBitcoindAuth(given, defaults, listen),
+    bitcoindAuth:
+      given.bitcoindAuth === undefined
+        ? undefined
+        : readCredentials(given.bitcoindAuth, "bitcoindAuth"),
     feeRate: given.feeRate,
     proxy: given.proxyPorts ?? (hasProxy ? ports.proxy : undefined),
     network,
     lightningNetworkDir: readFolder(given.lightningNetwork ?? ""),
     ...(given.replaysByCreation && { replaysByCreation: true }),
-    requiresChannels: readRequiresChannels(given, defaults),
+    directPayments: Boolean(given.directPayments || given.lightningNetwork),
     lndFlags: collectLndFlags(given),
     hasWeb: given.web ?? true,
   };
@@ -242,13 +241,6 @@ function readNetworkOptions(given: LabOptions): PeersOptions {
   };
 }
 
-function readRequiresChannels(given: LabOptions, defaults: LabDefaults): boolean {
-  // --peer promises that alice can pay, although it opens no channel.
-  const hasBarePeer = given.peer && !given.empty && given.channels === undefined;
-  if (given.directPayments || hasBarePeer) return false;
-  return defaults.requiresChannels || given.bitcoindPort !== undefined;
-}
-
 function readBitcoindPort(
   { bitcoind = true, bitcoindPort, rpcPort }: LabOptions,
   { ports }: LabDefaults,
@@ -258,19 +250,5 @@ function readBitcoindPort(
   if (bitcoindPort === undefined) return undefined;
   throw new OptionError(
     (spell) => `${spell("bitcoindPort")} cannot be combined with ${spell("bitcoind", false)}`,
-  );
-}
-
-function readBitcoindAuth(
-  given: LabOptions,
-  defaults: LabDefaults,
-  listen: string,
-): LabSettings["bitcoindAuth"] {
-  if (given.bitcoindAuth !== undefined) return readCredentials(given.bitcoindAuth, "bitcoindAuth");
-  if (!defaults.hasPublicPassword || given.bitcoindPort === undefined) return undefined;
-  if (listen === loopback) return defaultBitcoind;
-  throw new OptionError(
-    (spell) =>
-      `${spell("bitcoindPort")} with ${spell("listen")} needs ${spell("bitcoindAuth")}, because the default password is public`,
   );
 }

@@ -4,7 +4,8 @@ import { decodeText, FileLimitError, readFile } from "@leaderlab/files";
 import { goErrorReason } from "@leaderlab/golang";
 import { clusterName, isLabRefusal, type LabNetwork } from "@leaderlab/lnd-sim";
 import { OptionError } from "../messages/lab-error.ts";
-import type { LabSettings } from "./lab-settings.ts";
+import { defaultNetwork } from "./lab-defaults.ts";
+import { describesNetwork, type LabSettings } from "./lab-settings.ts";
 
 /** The size limit for the file in the `network` option. */
 const maxPlanBytes = 1024 * 1024;
@@ -69,10 +70,14 @@ function mergePlans({ file, ...flagPlan }: LabSettings["network"]): NetworkPlan 
   };
 }
 
-/** Returns the network of a new lab whose options name no peers and no channels. */
-export function getDefaultNetwork({ defaults: { network }, isEmpty, nodes }: LabSettings) {
-  if (nodes === 0) return { peers: [], channels: [] };
-  return isEmpty ? { ...network, channels: [] } : network;
+/** Returns the network of a new lab. Throws an OptionError if its options describe an invalid one. */
+export function planNewNetwork(settings: LabSettings): NetworkPlan {
+  const { given, network, nodes, isEmpty, directPayments, lightningNetworkDir } = settings;
+  const plan = buildNetworkPlan(network, nodes, isEmpty);
+  if (describesNetwork(given) || nodes === 0 || lightningNetworkDir !== "") return plan;
+  // A channel would end the direct payments.
+  const channels = isEmpty || directPayments ? [] : defaultNetwork.channels;
+  return { ...plan, peers: defaultNetwork.peers, channels };
 }
 
 /** Opens channels. Rejects with an OptionError if a node refuses one. */

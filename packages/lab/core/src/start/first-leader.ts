@@ -9,7 +9,7 @@ import {
 } from "@leaderlab/cluster-core";
 import { LabFolderError } from "../folder/lab-paths.ts";
 import type { LabLifecycle } from "../nodes/lab-lifecycle.ts";
-import type { LabSettings } from "../options/lab-settings.ts";
+import { describesNetwork, type LabSettings } from "../options/lab-settings.ts";
 
 const startTimeoutMs = 30_000;
 /** Keeps the wait for a leader below the time that `--detach` allows for a start. */
@@ -31,15 +31,20 @@ const isHeld = ({ nodes }: Cluster) => nodes.some(({ overrides }) => overrides.h
 const sumStartupDelays = ({ overrides }: Cluster["nodes"][number]) =>
   Object.values(overrides.stateDelayMs).reduce((sum, ms) => sum + ms, overrides.migrationMs);
 
-/** Whether the user has asked for something that works only once a node serves. */
-function needsLeader({ defaults, given, network, isEmpty, isLocked }: LabSettings): boolean {
+const isOwnLease = ({ timeline }: Cluster, lease: string) =>
+  timeline.events.some((event) => event.kind === "campaigning" && event.lease === lease);
+
+/** Whether the lab must not start without its network, rather than set it up once a node serves. */
+export function needsLeader({ defaults, given, network, isEmpty, isLocked }: LabSettings): boolean {
   const usesChain = (given.bitcoindPort ?? given.feeRate ?? network.mineEveryMs) !== undefined;
-  return defaults.needsLeader || network.peers.length > 0 || isEmpty || isLocked || usesChain;
+  const namesPeers = describesNetwork(given) && network.peers.length > 0;
+  return defaults.isStored || namesPeers || isEmpty || isLocked || usesChain;
 }
 
 /**
- * Waits for a node to reach SERVER_ACTIVE if the lab needs one, and returns whether one has. In a
- * locked lab, the wait also ends when the leader asks for its password.
+ * Waits for a node to reach SERVER_ACTIVE, and returns whether one has. In a locked lab, the wait also
+ * ends when the leader asks for its password. A lab that does not need a leader does not wait for
+ * nodes that a flag delays, or that queue behind another program's.
  *
  * It rejects with a LabFolderError if every node exits, or any node of a stored or locked
  * lab. On timeout it warns, or rejects if it is unattended, unless a flag holds a node or another
@@ -52,9 +57,11 @@ export async function waitForFirstLeader(
 ): Promise<boolean> {
   const { clock, timeline, nodes, sessionTtlSeconds } = cluster;
   if (nodes.length === 0) return true;
+  const delayMs = Math.max(...nodes.map(sumStartupDelays));
   const isNeeded = needsLeader(options) || (isUnattended && !isHeld(cluster));
-  if (!isNeeded) return false;
+  if (!isNeeded && (isHeld(cluster) || delayMs > 0)) return false;
 
+  const isExternal = options.etcd.length > 0;
   const exited = new Set<string>();
   const isFinal = (event: TimelineEvent) => {
     if (event.kind === "state") {
@@ -62,14 +69,14 @@ export async function waitForFirstLeader(
         event.state === "SERVER_ACTIVE" || (options.isLocked && event.state === "LOCKED");
       return isReady && event.node === (findLeader(cluster)?.name ?? event.node);
     }
+    if (event.kind === "queued")
+      return isExternal && !isNeeded && !isOwnLease(cluster, event.lease);
     if (event.kind !== "exited") return false;
     return (
       options.dir !== undefined || options.isLocked || exited.add(event.node).size === nodes.length
     );
   };
   // On an external etcd, the keys of an earlier run may have to expire first.
-  const isExternal = options.etcd.length > 0;
-  const delayMs = Math.max(...nodes.map(sumStartupDelays));
   const extraMs = Math.min((isExternal ? sessionTtlSeconds * 1000 : 0) + delayMs, maxExtraWaitMs);
   const limitMs = extraMs + startTimeoutMs;
   const waiting = withTimeout(clock, limitMs, (signal) =>
@@ -79,7 +86,7 @@ export async function waitForFirstLeader(
   const interruptions = interrupted && !needsLeader(options) ? [interrupted.then(() => null)] : [];
   const event = await Promise.race([waiting, ...interruptions]);
   if (event?.kind === "state") return event.state === "SERVER_ACTIVE";
-  if (event === null) return false;
+  if (event === null || event?.kind === "queued") return false;
   if (event?.kind === "exited") throw createExitError(event.node, event.message);
   const states = nodes.map(({ name, state, status }) => `${name} is ${state ?? status}`).join(", ");
   const problem = `no node became SERVER_ACTIVE within ${limitMs / 1000} s`;

@@ -16,10 +16,16 @@ import { LabManager } from "../nodes/lab-manager.ts";
 import { getHostOptions, LabNodes, type LabNodesDeps } from "../nodes/lab-nodes.ts";
 import { logActivity } from "../nodes/log-activity.ts";
 import { NodeLogs } from "../nodes/node-logs.ts";
+import { defaultFunds } from "../options/lab-defaults.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
 import { openPlannedChannels } from "../options/network-plan.ts";
 import { LabPoints } from "../points/lab-points.ts";
-import { type FirstLeaderDeps, waitForFirstLeader, waitForProxy } from "./first-leader.ts";
+import {
+  type FirstLeaderDeps,
+  needsLeader,
+  waitForFirstLeader,
+  waitForProxy,
+} from "./first-leader.ts";
 import { growNetwork } from "./grow-network.ts";
 import { lockCluster, requireUnlocked } from "./lock-cluster.ts";
 import { publishMacaroons } from "./publish-macaroons.ts";
@@ -113,7 +119,7 @@ async function createNetwork(
   options: LabSettings,
   { stored, clock, realClock }: StartNodesDeps,
 ): Promise<LightningNetwork> {
-  const { lightningNetworkDir, isEmpty, requiresChannels, replaysByCreation, feeRate } = options;
+  const { lightningNetworkDir, isEmpty, directPayments, replaysByCreation, feeRate } = options;
   const base =
     lightningNetworkDir === ""
       ? (stored?.store.lightning ?? (await createChainNetwork(clock, isEmpty ? { height: 0 } : {})))
@@ -130,7 +136,7 @@ async function createNetwork(
     );
   return {
     ...base,
-    ...(requiresChannels && { requiresChannels }),
+    directPayments,
     replaysByCreation,
     activity: new Map(),
     waitInTransit,
@@ -179,24 +185,40 @@ async function setUpNetwork(
   const { cluster, nodes } = started;
   const { network } = nodes;
   const { stored } = deps;
-  const { network: plan, defaults } = options;
+  const { network: plan } = options;
   // Channels need the wallet, and scripts read the macaroon as soon as the lab is ready.
   const isServing = await waitForFirstLeader(cluster, options, deps);
   stored?.store.resumePayments();
   // A flag can make a node refuse the call, and its key then stays unknown.
   await nodes.identifyCluster().catch(() => {});
   if (network === undefined) return;
+  if (!isServing && !needsLeader(options)) return fundOnceServing(nodes, network, options);
   if (stored?.isNew !== false) {
     requireUnlocked(cluster, plan.channels);
     if (!isServing && plan.channels.length > 0) throw new OptionError(noLeaderText);
-    if (defaults.funds > 0 && !options.isEmpty) {
-      for (const { name } of network.nodes) await network.fund(name, defaults.funds);
-    }
-    await openPlannedChannels(network, plan.channels);
+    await fundNetwork(network, options);
   }
   if (options.requestedNetwork) await growNetwork(options.requestedNetwork, started, deps.warn);
   if (plan.mineEveryMs !== undefined && !options.isTransient)
     mineEvery(plan.mineEveryMs, network, deps);
+}
+
+async function fundNetwork(network: LabNetwork, options: LabSettings): Promise<void> {
+  if (options.isEmpty) return;
+  for (const { name } of network.nodes) await network.fund(name, defaultFunds);
+  await openPlannedChannels(network, options.network.channels);
+}
+
+/** Funds the network of a lab that is ready before any of its nodes serves. */
+function fundOnceServing(nodes: LabNodes, network: LabNetwork, options: LabSettings): void {
+  const { lifecycle } = nodes;
+  const act = () =>
+    fundNetwork(network, options).catch((error: Error) =>
+      lifecycle.warn(
+        `the lab could not set up its network: ${error.message}. Use \`leaderlab fund\` and \`leaderlab open-channel\`.`,
+      ),
+    );
+  nodes.onceServing(() => lifecycle.run("set up the network", { act }));
 }
 
 function mineEvery(everyMs: number, network: LabNetwork, deps: StartNodesDeps): void {

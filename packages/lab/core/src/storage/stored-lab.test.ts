@@ -77,9 +77,9 @@ test("settings are remembered until they are given again", async (context) => {
 test("a new lab requires channels, until directPayments is passed once", async (context) => {
   const { complete } = createFolder(context);
   const seen = [];
-  for (const given of [{ bitcoind: false }, {}, { directPayments: true }, {}, { fresh: true }])
-    seen.push((await complete(given)).options.requiresChannels);
-  assert.deepEqual(seen, [true, true, false, false, true]);
+  for (const given of [{ peer: true }, {}, { directPayments: true }, {}, { fresh: true }])
+    seen.push((await complete(given)).options.directPayments);
+  assert.deepEqual(seen, [false, false, true, true, false]);
 });
 
 test("an empty lab starts at height 0 without a channel, and it reopens that way", async (context) => {

@@ -4,8 +4,8 @@ import { getPeerSlot, type LabManifest } from "../folder/lab-manifest.ts";
 import { OptionError } from "../messages/lab-error.ts";
 import { toFlagName } from "../messages/lab-message.ts";
 import { type LabOptions, labOptionTable, loopback, toOptionName } from "../options/lab-options.ts";
-import { hasNetworkOptions, type LabSettings, resolveSettings } from "../options/lab-settings.ts";
-import { buildNetworkPlan, getDefaultNetwork } from "../options/network-plan.ts";
+import { type LabSettings, resolveSettings } from "../options/lab-settings.ts";
+import { buildNetworkPlan, planNewNetwork } from "../options/network-plan.ts";
 import {
   checkOwnPorts,
   findOwnPort,
@@ -52,15 +52,16 @@ export function mergeStoredOptions(
   const { given, defaults, isEmpty } = requested;
   const nodes = given.nodes ?? stored?.nodes ?? defaults.nodes;
   if (stored !== undefined) checkFixedOptions(given, stored);
-  const plan = hasNetworkOptions(given)
-    ? buildNetworkPlan(requested.network, nodes, isEmpty, stored?.peers)
-    : undefined;
-  const { peers, channels } = stored ?? plan ?? getDefaultNetwork(requested);
-  const allPeers = [...new Set([...peers, ...(plan?.peers ?? [])])];
+  // An existing lab gains what the options name and it lacks.
+  const plan = stored
+    ? buildNetworkPlan(requested.network, nodes, isEmpty, stored.peers)
+    : planNewNetwork(requested);
+  const { peers, channels } = stored ?? plan;
+  const allPeers = [...new Set([...peers, ...plan.peers])];
   checkOwnPorts(requested.ownPorts, listNames({ nodes, peers: allPeers }));
   const current = {
     ...given,
-    ...(plan?.mineEveryMs !== undefined && { mineEvery: plan.mineEveryMs }),
+    ...(plan.mineEveryMs !== undefined && { mineEvery: plan.mineEveryMs }),
     ...(requested.proxy !== undefined && { proxy: true }),
   };
   const flags = mergeInheritedFlags(current, stored?.flags ?? {});
@@ -68,10 +69,7 @@ export function mergeStoredOptions(
   if (nodes < 2) rejectClusterOptions(options);
   checkHandover(options.given);
   const network = { ...options.network, peers, channels };
-  // Only a lab that was created with --empty ignores peer ports, and --peer does not change its payments.
-  const isRequested = stored?.ignoresPeerPorts ? !given.directPayments : requested.requiresChannels;
-  const requiresChannels =
-    isRequested && (stored === undefined || stored.requiresChannels === true);
+  const directPayments = given.directPayments ?? (stored !== undefined && !stored.requiresChannels);
   return {
     options: {
       ...options,
@@ -79,18 +77,15 @@ export function mergeStoredOptions(
       network,
       ownPorts: [...requested.ownPorts, ...inheritOwnPorts(stored?.ports ?? {}, given)],
       isTransient: requested.isTransient,
-      ...(stored && plan && { requestedNetwork: plan }),
-      requiresChannels,
+      ...(stored && { requestedNetwork: plan }),
+      directPayments,
     },
     settings: {
       nodes,
       peers,
       channels,
       flags,
-      // --peer changes the payments of an existing lab for one start, and --direct-payments for good.
-      requiresChannels: stored
-        ? stored.requiresChannels === true && !given.directPayments
-        : requiresChannels,
+      requiresChannels: !directPayments,
       ...(stored === undefined && isEmpty && { ignoresPeerPorts: true }),
     },
   };

@@ -20,15 +20,15 @@ export type Reply =
  */
 export type ReceivePayment = (payment: IncomingPayment, signal: AbortSignal) => Promise<Reply>;
 
-/**
- * Carries payments between nodes. As long as the network has no channel, every node can pay every
- * other node directly, with any amount and no fee, unless `requiresChannels` is set.
- */
+/** Carries payments between nodes. */
 export interface LightningNetwork {
   /** The chain and channels that the nodes share, if any. */
   readonly ledger?: Ledger | undefined;
-  /** Whether a payment needs a channel even before the `ledger` has one, as in lnd. Default false. */
-  readonly requiresChannels?: boolean | undefined;
+  /**
+   * Whether every node can pay every other one, with any amount and no fee, until the network has a
+   * channel. Otherwise a payment needs a channel, as in lnd.
+   */
+  readonly directPayments: boolean;
   /**
    * Whether every node replays paid invoices in the order of creation, as native SQL does.
    * @internal
@@ -69,12 +69,13 @@ export interface LightningNetwork {
 }
 
 /** Whether the nodes of a network currently pay each other without channels. */
-export function allowsDirectPayments({ ledger, requiresChannels }: LightningNetwork): boolean {
-  return ledger === undefined || (!requiresChannels && ledger.channels.length === 0);
+export function allowsDirectPayments({ ledger, directPayments }: LightningNetwork): boolean {
+  return directPayments && !ledger?.channels.length;
 }
 
 /**
- * Creates an empty in-process network. With a `ledger`, it also has a chain and channels.
+ * Creates an empty in-process network. With a `ledger`, it has a chain, and a payment needs a
+ * channel. Without one, its nodes pay each other directly, like those of `--lightning-network`.
  *
  * @example
  * const lightning = createLightningNetwork();
@@ -88,6 +89,7 @@ export function createLightningNetwork({
   const nodes = new Map<string, ReceivePayment>();
   return {
     ledger,
+    directPayments: ledger === undefined,
     failures: new PaymentFailures(ledger),
     deliveries: new DeliveryTracker(),
     async join(identity, receive) {

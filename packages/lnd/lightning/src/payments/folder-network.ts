@@ -26,6 +26,7 @@ const pollIntervalMs = 1000;
 export function createFolderNetwork(folder: string, clock: Clock): LightningNetwork {
   const socketPath = (identity: string) => join(folder, identity.slice(0, socketNameDigits));
   return {
+    directPayments: true,
     failures: new PaymentFailures(),
     deliveries: new DeliveryTracker(),
     async join(identity, receive) {

@@ -82,7 +82,7 @@ export class HtlcSender {
     const ledger = getRoutingLedger(network);
     // A direct payment may still be in flight when the first channel opens.
     const isDirect =
-      !network.requiresChannels &&
+      network.directPayments &&
       route.hops[0]?.chanId === directChannel(identity, getLastHop(route).pubKey);
     if (ledger === undefined || isDirect)
       return this.#withAttemptSignal((signal) => this.#sendDirectly(delivery, signal));

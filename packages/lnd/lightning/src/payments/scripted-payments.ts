@@ -38,8 +38,8 @@ export class ScriptedPayments implements LightningNetwork {
     return this.#network.ledger;
   }
 
-  get requiresChannels(): boolean | undefined {
-    return this.#network.requiresChannels;
+  get directPayments(): boolean {
+    return this.#network.directPayments;
   }
 
   get failures(): LightningNetwork["failures"] {
@@ -51,8 +51,13 @@ export class ScriptedPayments implements LightningNetwork {
     return this.#network.deliveries;
   }
 
-  /** Sets the function that decides all later payments. */
+  /** Sets the function that decides all later payments. Throws a TypeError if none can be sent. */
   decideWith(decide: DecidePayment): void {
+    if (this.ledger === undefined && !this.directPayments) {
+      throw new TypeError(
+        "decidePayments: this node can have no channel, so it sends no payments. Start it with directPayments: true.",
+      );
+    }
     this.#decide = decide;
   }
 

@@ -161,7 +161,8 @@ export class Pathfinder {
     const chanId = directChannel(from, to);
     const isAllowed = to !== from && (firstChannels.length === 0 || firstChannels.includes(chanId));
     // lnd reports a lack of channels as insufficient balance.
-    if (!isAllowed || !(await network.find(to))) return "FAILURE_REASON_INSUFFICIENT_BALANCE";
+    if (!network.directPayments || !isAllowed || !(await network.find(to)))
+      return "FAILURE_REASON_INSUFFICIENT_BALANCE";
     const probability = query.probability?.({ from, to, capacityMsat: 0n }, amountMsat) ?? 1;
     if (probability < minProbability || (query.lastHop || from) !== from)
       return "FAILURE_REASON_NO_ROUTE";

@@ -20,7 +20,8 @@ const {
 const { SendToRouteV2, HtlcInterceptor, EstimateRouteFee, ResetMissionControl } =
   lnd.router.methods;
 
-const lab = await startPaymentLab();
+// Only master has the `outgoing_chan_ids` of EstimateRouteFee.
+const lab = await startPaymentLab(["--sim.version=master"]);
 
 const getNodes = (route?: lnd.Route | null) => route?.hops.map(({ pub_key }) => pub_key);
 const query = async (request: lnd.QueryRoutesRequestInput) =>

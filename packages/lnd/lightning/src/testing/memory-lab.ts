@@ -70,7 +70,8 @@ export function createMemoryLab(
 /** Like `createMemoryLab`, with a chain of 100 blocks by default, coins and channels. */
 export async function createChainLab(initialHeight = 100) {
   const clock = createVirtualClock();
-  const lightning = await createChainNetwork(clock, { height: initialHeight });
+  const chain = await createChainNetwork(clock, { height: initialHeight });
+  const lightning = { ...chain, directPayments: true };
   const { ledger } = lightning;
   const mine = async (blocks = 1) => {
     ledger.mine(blocks);

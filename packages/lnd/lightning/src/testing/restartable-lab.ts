@@ -66,7 +66,7 @@ export class RestartableLab {
   }
 
   #createNetwork(restored: Promise<void>): LightningNetwork {
-    return { ...createLightningNetwork({ ledger: this.ledger }), requiresChannels: true, restored };
+    return { ...createLightningNetwork({ ledger: this.ledger }), restored };
   }
 
   /** Saves the changes since the last call. */

@@ -1,3 +1,4 @@
+import { recommendedReleases } from "@leaderlab/lnd-timing";
 import { lndReleases, lndVersions } from "@leaderlab/proto/lnd-history";
 import { lndBuild } from "./lnd-version.ts";
 
@@ -15,12 +16,15 @@ export interface LndRelease {
   readonly patch: number;
 }
 
-/** The default release: lnd's development branch. */
+/** lnd's development branch, for which the handlers are written. */
 export const masterRelease: LndRelease = {
   api: "master",
   minor: lndBuild.app_minor,
   patch: lndBuild.app_patch,
 };
+
+/** The version that a node simulates by default: the release that we recommend to deploy. */
+export const defaultLndVersion: string = recommendedReleases.lnd;
 
 /** The environment variable that sets the default of `--sim.version`. */
 export const versionVariable = "LEADERLAB_LND_VERSION";

@@ -2,6 +2,7 @@ import { configTexts } from "../errors/config-texts.ts";
 import { ConfigError } from "./config-error.ts";
 import type { LndEnvironment } from "./lnd-environment.ts";
 import {
+  defaultLndVersion,
   type LndRelease,
   parseLndRelease,
   versionChoices,
@@ -13,7 +14,7 @@ import {
  * invalid.
  */
 export function readRelease(flagValue: string, { variables }: LndEnvironment): LndRelease {
-  const text = flagValue || variables[versionVariable] || "master";
+  const text = flagValue || variables[versionVariable] || defaultLndVersion;
   const release = parseLndRelease(text);
   if (release !== undefined) return release;
   const source = flagValue === "" ? ` (the value comes from ${versionVariable})` : "";

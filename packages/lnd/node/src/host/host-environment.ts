@@ -62,6 +62,11 @@ export interface HostEnvironment {
    */
   readonly isSettingUp?: (() => boolean) | undefined;
   /**
+   * Whether the database is Postgres or the user's etcd, whose limits the lab's setup must meet.
+   * @internal
+   */
+  readonly hasExternalDatabase?: boolean | undefined;
+  /**
    * Whether `hello` unlocks a wallet from `--noseedbackup`, which lnd refuses. It lets such a wallet
    * stand in for one that has a password.
    * @internal

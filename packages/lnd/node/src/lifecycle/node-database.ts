@@ -51,6 +51,12 @@ export class NodeDatabase {
     return isRemoteBackend(this.#config.db.backend);
   }
 
+  /** Whether a lab is being set up on its own database, which need not be put under lnd's load. */
+  get abridgesSetup(): boolean {
+    const { isSettingUp, hasExternalDatabase } = this.#deps.machine;
+    return isSettingUp?.() === true && !(this.isRemote && hasExternalDatabase);
+  }
+
   /** Resolves with the open store. Rejects if the database is closed first. */
   get store(): Promise<KeyValueStore> {
     return this.#opened.promise;
@@ -108,6 +114,7 @@ export class NodeDatabase {
     const localMs = machine.startsQuickly?.() ? 0 : step.localMs;
     if (!this.isRemote) return sleep(localMs);
     if (kdfMs && !machine.abridgesStartup) return this.#transact(step);
+    if (this.abridgesSetup) return;
     const link = (kdfMs && db.backend === "etcd" && machine.etcdLink) || nearbyLink;
     let hasSkipped = this.#skipsReads;
     await this.#transact(step, {

@@ -96,9 +96,7 @@ export class NodeLifecycle {
       return deps.machine.deriveKey(...args);
     };
     const { abridgesStartup, acceptsDefaultPassword, isSettingUp: isPasswordPublic } = deps.machine;
-    // The size of a new wallet matters only to a remote database.
-    const storesOneAddress =
-      abridgesStartup || (deps.machine.isSettingUp?.() && !this.#database.isRemote);
+    const storesOneAddress = abridgesStartup || this.#database.abridgesSetup;
     this.loader = new WalletLoader(
       { ...deps, deriveKey, storesOneAddress, isPasswordPublic, acceptsDefaultPassword },
       this.#database.store,

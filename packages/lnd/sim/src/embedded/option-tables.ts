@@ -13,6 +13,7 @@ const version: Rule<string> = (value, name) => {
 
 /** The options that `startLnd`, `startNetwork` and `startCluster` have in common. */
 export const nodeOptionTable = {
+  directPayments: is.boolean,
   lndVersion: version,
   clock: is.clockOption,
   seed: is.finite,

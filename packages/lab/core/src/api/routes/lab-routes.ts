@@ -61,7 +61,7 @@ export const labRoutes = [
   }),
   route("POST /api/peers", {
     summary:
-      "Adds a peer with a new wallet. A stored lab keeps it, and funds it unless the chain is empty.",
+      "Adds a peer with a new wallet, and funds it unless the chain is empty. A stored lab keeps it.",
     body: z.object({
       name: z.string('a name, such as "bob"').describe("Made of a-z, 0-9, _ and -."),
       ...nodeSettings,

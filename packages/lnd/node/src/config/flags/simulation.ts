@@ -1,5 +1,5 @@
 import { used } from "../flag-row.ts";
-import { versionChoices } from "../lnd-release.ts";
+import { defaultLndVersion, versionChoices } from "../lnd-release.ts";
 import { overrideTable } from "../override-table.ts";
 
 /** Flags that lnd does not have. */
@@ -9,7 +9,7 @@ export const simulationRows = {
     used(
       "sim.version",
       "string",
-      `The lnd version, such as 0.18.2: ${versionChoices} (the default)`,
+      `The lnd version, such as 0.18.2: ${versionChoices}. Default: ${defaultLndVersion}`,
     ),
     used(
       "sim.lag",

@@ -101,7 +101,7 @@ export interface CallFilter {
  */
 export interface Counterparty {
   /**
-   * Pays an invoice, over channels if the lab has any. Resolves when the invoice is settled or
+   * Pays an invoice from a peer. Resolves when the invoice is settled or
    * held, and rejects with a `PaymentError` whose `reason` says why the payment failed.
    */
   pay(invoice: string, options?: PayOptions): Promise<Payment>;

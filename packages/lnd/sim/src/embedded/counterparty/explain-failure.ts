@@ -8,7 +8,7 @@ import { type FoundInvoice, isPastExpiry, type ParsedInvoice } from "./read-invo
 export const rejectedCode = "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS";
 
 /** The other way to pay in a lab that requires channels and has none. */
-export const directPaymentsHint = "start the lab with --direct-payments";
+export const directPaymentsHint = "start with --direct-payments (directPayments: true)";
 
 const expiredText = "payment refused: the invoice has expired; create a new one";
 
@@ -134,12 +134,10 @@ export async function explainRouting(
   const hasPending = [payerKey, invoice.payeeKey].some((key) =>
     ledger.channelsOf(key).some(({ status }) => status === "pending"),
   );
-  // Only `leaderlab up` requires channels, so its commands are at hand.
-  const command = directory.deps.lightning.requiresChannels ? " with leaderlab open-channel" : "";
   const remedy = [
     ...offline.map((node) => (node.findProblem ? describeOffline(node) : `start ${node.name}`)),
     ...(hasPending ? ["mine 6 blocks to confirm the pending channel"] : []),
-    `open a channel from ${from} to ${to}${command}`,
+    `open a channel from ${from} to ${to} (leaderlab open-channel, or openChannel in a test)`,
     ...(ledger.channels.length === 0 ? [directPaymentsHint] : []),
   ].join(", or ");
   const inbound = inboundMsat(ledger, invoice.payeeKey);

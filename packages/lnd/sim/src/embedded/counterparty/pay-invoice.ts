@@ -4,7 +4,7 @@ import { allowsDirectPayments } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
 import { invalidArgument, maxSatoshis, requireInteger } from "./arguments.ts";
 import type { Payment, PayOptions } from "./counterparty.ts";
-import { CounterpartyError, PaymentError } from "./errors.ts";
+import { CounterpartyError } from "./errors.ts";
 import { checkAmount, explainInvoice, outboundMsat } from "./explain-failure.ts";
 import { type CounterpartyNode, type NodeDirectory, pollIntervalMs } from "./node-directory.ts";
 import { findInvoice, type ParsedInvoice, parseInvoice } from "./read-invoice.ts";
@@ -122,14 +122,7 @@ export async function payAndSettle(
   if (allowsDirectPayments(directory.deps.lightning)) return send(undefined);
   const node = directory.node("name", name);
   if ((await directory.identify(node, signal)) !== invoice.payeeKey) return send(node);
-  // A node's own invoice has always been payable without inbound liquidity. If no other node can
-  // pay it over channels, the payment comes from outside.
-  return send(await choosePayer(invoice, amountMsat, directory, signal)).catch((error: unknown) => {
-    const reason = error instanceof PaymentError ? error.reason : undefined;
-    if (reason === "no_route" || reason === "insufficient_balance") return send(undefined);
-    if (reason === "payer_offline" && !signal.aborted) return send(undefined);
-    throw error;
-  });
+  return send(await choosePayer(invoice, amountMsat, directory, signal));
 }
 
 /**

@@ -48,8 +48,8 @@ export async function sendPayment(
   if (payer?.isServing === false) {
     throw new PaymentError("payer_offline", `the payer cannot pay: ${describeOffline(payer)}`);
   }
-  if (payer === undefined && directory.deps.lightning.requiresChannels) {
-    const message = `no route: a payment needs a channel, and the lab has no other node; add a peer and a channel with leaderlab add-peer and open-channel, or ${directPaymentsHint}`;
+  if (payer === undefined && !directory.deps.lightning.directPayments) {
+    const message = `no route: a payment needs a channel, and the lab has no other node; add a peer and open a channel, or ${directPaymentsHint}`;
     throw new PaymentError("no_route", message, "FAILURE_REASON_NO_ROUTE");
   }
   const injected = directory.deps.lightning.failures.next;
@@ -64,10 +64,14 @@ export async function sendPayment(
   const invoice = await findInvoice(order.invoice, directory, signal);
   const explained = await explainInvoice(invoice, directory);
   if (explained !== undefined) throw explained;
-  const { ledger } = directory.deps.lightning;
+  const { ledger, directPayments } = directory.deps.lightning;
   const payerKey = payer && (await directory.identify(payer, signal));
   if (ledger && payer && payerKey && code !== null && routingCodes.includes(code)) {
     throw await explainRouting({ ...order, invoice, payer, payerKey, code }, ledger, directory);
+  }
+  if (!ledger && !directPayments && code !== null && routingCodes.includes(code)) {
+    const message = `no route: a payment needs a channel, and there is no chain; ${directory.deps.chainHint}, or ${directPaymentsHint}`;
+    throw new PaymentError("no_route", message, code);
   }
   throw new PaymentError("rejected", `payment refused: ${text}`, code);
 }
