@@ -54,13 +54,20 @@ test("without an election, the node that holds the fence leads", async () => {
   await using cluster = await startCluster({
     nodes: 2,
     fence: true,
+    proxy: {},
     clock: "virtual",
     postgres: { dsn: "postgres://lab@127.0.0.1:1/unused", hasElection: false },
     hosts: () => ({ openDatabase: () => store }),
   });
-  const names = () => [cluster.leader?.name, cluster.node("lnd").name, cluster.snapshot().leader];
-  assert.deepEqual(names(), ["lnd-2", "lnd-2", "lnd-2"]);
+  const names = () => [
+    cluster.leader?.name,
+    cluster.node("lnd").name,
+    cluster.snapshot().leader,
+    cluster.proxy?.leader,
+  ];
+  await cluster.advance("5s");
+  assert.deepEqual(names(), ["lnd-2", "lnd-2", "lnd-2", "lnd-2"]);
   await cluster.node("lnd-1").restart();
-  await cluster.advance("1s");
-  assert.deepEqual(names(), ["lnd-1", "lnd-1", "lnd-1"]);
+  await cluster.advance("5s");
+  assert.deepEqual(names(), ["lnd-1", "lnd-1", "lnd-1", "lnd-1"]);
 });

@@ -67,6 +67,9 @@ export class ClusterProxy {
       settings,
       onProxied: checkRouting(deps),
     });
+    // Without an election, nodes that start together may become active in any order.
+    if (etcd === undefined)
+      proxy.tracker.findFenceHolder = () => nodes.find(({ holdsFence }) => holdsFence)?.name;
     const { grpcAddress: endpoint } = proxy;
     if (endpoint !== null) deps.timeline.append({ kind: "proxyStarted", endpoint });
     return new ClusterProxy(proxy, deps);

@@ -54,6 +54,8 @@ export interface ChooseLeaderOptions {
   readonly statuses: readonly BackendStatus[];
   /** Undefined if etcd is not watched. */
   readonly election: ElectionView | undefined;
+  /** The only backend that a fenced database serves. No other one is chosen. Default: unknown. */
+  readonly fenceHolder?: string | undefined;
   /** The latest activation that was observed on any backend. */
   readonly newestActivation?: BackendActivation | undefined;
   /** The previous leader. */
@@ -77,6 +79,11 @@ export function chooseLeader(options: ChooseLeaderOptions): LeaderChoice {
   const { statuses, election, requiredState } = options;
   if (election?.problem !== undefined) return noLeader(election.problem);
   if (election?.isLive) return chooseByElection(election.holder, statuses, requiredState);
+  const holder = statuses.find(({ backend }) => backend.name === options.fenceHolder);
+  if (holder !== undefined) {
+    const why = `${holder.backend.name} holds the fence and is ${holder.state ?? "unreachable"}`;
+    return { leader: holder.activation && holder.backend, why };
+  }
   const serving = statuses.filter(
     (status): status is ServingStatus =>
       status.activation !== undefined && !isSuperseded(status, status.activation, options),

@@ -48,6 +48,8 @@ export interface LeaderChange {
  */
 export class LeaderTracker {
   readonly backends: readonly Backend[];
+  /** @internal Returns the only backend that a fenced database serves, if that is known. */
+  findFenceHolder: () => string | undefined = () => undefined;
   readonly #options: LeaderTrackerOptions;
   readonly #watches: readonly BackendWatch[];
   readonly #electionFinder: ElectionFinder | undefined;
@@ -156,6 +158,7 @@ export class LeaderTracker {
       statuses,
       newestActivation: this.#newestActivation,
       election: this.election,
+      fenceHolder: this.findFenceHolder(),
       previous: this.#previousLeader,
       requiredState: contract === "serving" ? "SERVER_ACTIVE" : "past WAITING_TO_START",
     });

@@ -110,8 +110,12 @@ function createExitError(node: string, message: string | undefined): LabFolderEr
 
 /** Waits until the proxy routes to a serving or locked leader, because `.env` points at the proxy. */
 export async function waitForProxy({ cluster, waits }: LabLifecycle): Promise<void> {
-  const isSettled = () =>
-    cluster.proxy?.leader !== null ||
-    !cluster.nodes.some((node) => isServing(node) || awaitsPassword(node));
+  const { proxy, nodes } = cluster;
+  const isSettled = () => {
+    const name = proxy?.leader;
+    const isFencedOut = nodes.some((node) => node.holdsFence && node.name !== name);
+    const isRouted = name === undefined || (name !== null && !isFencedOut);
+    return isRouted || !nodes.some((node) => isServing(node) || awaitsPassword(node));
+  };
   await waits.poll(isSettled, { timeoutMs: startTimeoutMs });
 }
