@@ -26,10 +26,14 @@ const channels: PlannedTransaction = {
 };
 const backupKeys = planReads("walletdb", "waddrmgr", 5, 5);
 
-/** Creates the reads. A local database is always there, so they skip it. */
-export function createChannelReads(store: KeyValueStore, db: LndConfig["db"]): ChannelReads {
+/** Creates the reads. They skip a local database, which is always there, and a lab's setup. */
+export function createChannelReads(
+  store: KeyValueStore,
+  db: LndConfig["db"],
+  isSettingUp?: () => boolean,
+): ChannelReads {
   const run = async (plan: readonly PlannedTransaction[]) => {
-    if (isRemoteBackend(db.backend)) await runTransactions(store, plan);
+    if (isRemoteBackend(db.backend) && !isSettingUp?.()) await runTransactions(store, plan);
   };
   return { fetchChannels: () => run([channels]), fetchBackupKeys: () => run(backupKeys) };
 }

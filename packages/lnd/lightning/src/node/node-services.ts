@@ -77,7 +77,7 @@ export interface NodeServicesDeps {
   /** Undefined if the node's chain backend is always up. */
   readonly backend?: BackendClient | undefined;
   readonly isPartitioned?: (() => boolean) | undefined;
-  readonly isSettingUp?: boolean | undefined;
+  readonly isSettingUp?: (() => boolean) | undefined;
   readonly blockHeight: () => number;
   readonly clock: Clock;
   readonly random: Random;
@@ -112,7 +112,7 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     drawTransitMs: (hopCount) => channels.lag?.drawTransitMs(hopCount),
     onHtlc: (htlc) => streams.htlcs.publish(htlc),
   });
-  const addresses = createAddressBook(store, keys, network);
+  const addresses = createAddressBook(store, keys, network, deps.isSettingUp);
   const channels = createChannelServices({ ...deps, ledger, addresses, keys, network, identity });
   if (activity) trackWallet(channels.coins, ledger, activity);
   const { release } = config;
@@ -129,7 +129,7 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   const ledgerDeps = {
     ...channels,
     ...peerDeps,
-    isSettingUp: deps.isSettingUp === true,
+    isSettingUp: deps.isSettingUp?.() === true,
     peerPorts: config.peerPorts,
     // A shared database gets every write at once, because its traffic is part of what is simulated.
     batchClock: config.db.backend === "bolt" ? clock : undefined,
@@ -147,7 +147,7 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     network,
     addresses,
     connections,
-    reads: createChannelReads(store, config.db),
+    reads: createChannelReads(store, config.db, deps.isSettingUp),
     ledger,
     getHopCapacity: hasChange(release, "hopCapacity")
       ? () => undefined

@@ -55,6 +55,7 @@ export function createAddressBook(
   store: KeyValueStore,
   keys: NodeKeys,
   network: NetworkParams,
+  isSettingUp?: () => boolean,
 ): AddressBook {
   const deriveAddress = createDeriver(keys, network);
   const lastIndexes = new Map<string, number>();
@@ -82,7 +83,9 @@ export function createAddressBook(
   const getLastIndex = async (counter: string): Promise<number> => {
     // Wait for the counters that are being advanced.
     await queue(() => {});
-    const cached = lastIndexes.get(counter);
+    // While a lab is being set up, no other node issues addresses.
+    const cached =
+      lastIndexes.get(counter) ?? (isSettingUp?.() ? loadedIndexes.get(counter) : undefined);
     if (cached !== undefined) return cached;
     const path: BucketPath = ["walletdb", "waddrmgr", "scope", `last-${counter}`];
     const index = await viewBuckets(

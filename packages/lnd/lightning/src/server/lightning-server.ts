@@ -117,7 +117,7 @@ export function createLightningServer(
         random,
         log,
         isPartitioned,
-        isSettingUp: node.isSettingUp?.(),
+        isSettingUp: node.isSettingUp,
         lightning: lightning ?? createLightningNetwork(),
         blockHeight: () => getNodeInfo().tip.height,
       });
