@@ -109,16 +109,25 @@ describe("the Develop view's one-click payments", options, () => {
   });
 });
 
-test("both payments work in a lab without peers or channels", options, async () => {
-  const cluster = ["--nodes=1", "--etcd-port=0", "--ttl=10m"];
-  await using up = leaderlab(["up", "--json", ...freePorts, ...cluster]);
-  const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/));
-  await using browser = await openPage(`${webUrl}#develop`);
-  ({ page } = browser);
-  await button(/^Node lnd-1: ready/).waitFor();
-  await payButton().click();
-  await seeResult(/^Paid .*: a customer → lnd-1/);
-  await sendButton().click();
-  await seeResult(/^Paid .*“Test payment”: lnd-1 → /);
-  assert.deepEqual(browser.errors, []);
-});
+for (const [title, flags, payer] of [
+  ["of a plain up", [], "alice"],
+  [
+    "with direct payments and no peer",
+    ["--nodes=1", "--peers=", "--direct-payments"],
+    "a customer",
+  ],
+] as const) {
+  test(`both payments work in the lab ${title}`, options, async () => {
+    const cluster = ["--etcd-port=0", "--ttl=10m", ...flags];
+    await using up = leaderlab(["up", "--json", ...freePorts, ...cluster]);
+    const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/));
+    await using browser = await openPage(`${webUrl}#develop`);
+    ({ page } = browser);
+    await button(/^Node lnd-1: (ready|leader)/).waitFor();
+    await payButton().click();
+    await seeResult(new RegExp(`^Paid .*: ${payer} → lnd`));
+    await sendButton().click();
+    await seeResult(/^Paid .*“Test payment”: lnd(-1)? → /);
+    assert.deepEqual(browser.errors, []);
+  });
+}

@@ -125,7 +125,7 @@ describeInLooks("service in a running cluster", (look) => {
   });
 
   test("service is measured while the page watches, and leaves no invoice in the wallet", async () => {
-    await using lab = await openLab(look, "--nodes", "1", "--ttl", "60", "--peer");
+    await using lab = await openLab(look, "--nodes", "1", "--ttl", "60", "--direct-payments");
     const { page, ready, up } = lab;
     await up.line(/"kind":"invoiceAdded"/);
     await page.getByRole("button", { name: "Full timeline" }).click();

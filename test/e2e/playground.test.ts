@@ -50,8 +50,11 @@ describe("leaderlab up", { concurrency: 2 }, () => {
     await up.line(/lnd-1 +SERVER_ACTIVE/);
     // A busy machine adds a line for each stall.
     const lines = up.output.split("\n").filter((line) => !/^\s*$|suspended/.test(line));
-    assert.match(lines.slice(0, 4).join("\n"), /ready in.*\n.*Web UI.*\n.*Try next\n.* kill lnd-1/);
-    assert.ok(lines.length <= 13, up.output);
+    assert.match(
+      lines.slice(0, 6).join("\n"),
+      /ready in.*\n.*Web UI.*\n.*Try next\n.* addinvoice .*\n.* pay .*\n.* kill lnd-1/,
+    );
+    assert.ok(lines.length <= 16, up.output);
   });
 
   test("with --verbose, the start shows all addresses and events", async () => {
@@ -106,7 +109,7 @@ describe("leaderlab up", { concurrency: 2 }, () => {
 
   test("--json prints one numbered object per line, starting with the first event", async () => {
     await using up = leaderlab(["up", "--json", "--nodes", "2", ...freePorts]);
-    await up.line(/"state":"SERVER_ACTIVE"/);
+    await up.line(/"kind":"channelOpened"/);
     const [first, ...events] = up.output.split("\n").map((line) => JSON.parse(line));
     assert.equal(first.kind, "ready");
     assert.equal(first.nodes.length, 2);
