@@ -1,6 +1,5 @@
 import { describeApi } from "../../packages/lab/core/src/api/openapi/describe-api.ts";
-import { routes as routeTable } from "../../packages/lab/core/src/api/routes/api.ts";
-import { codeList, generatedBy, splitSentences, table, toMarkdown } from "./markdown.ts";
+import { generatedBy, splitSentences, table, toMarkdown } from "./markdown.ts";
 import { formatField, type Schema } from "./schema-table.ts";
 
 type Schemas = Readonly<Record<string, Schema>>;
@@ -27,9 +26,6 @@ export function renderHttpApi(): string {
       describeRoute(operation as Operation, components.schemas as Schemas),
     ]),
   );
-  const tolerantPaths = routeTable
-    .filter(({ unknownFields }) => unknownFields === "warn")
-    .map(({ path }) => path);
   return `# HTTP API
 
 ${generatedBy("write-reference.ts")}
@@ -51,9 +47,7 @@ An error is \`{"error": "…"}\`, usually with status 400 (invalid request, or e
 ## Request bodies
 
 A body is empty or a JSON object, whatever its \`Content-Type\`. Only \`PUT /api/etcd/dump\` takes JSON lines, up to 256 MiB.
-A route that takes a body answers 400 to any other kind, such as \`blocks=6\`. It also answers 400 to an unknown field, and to a field that is in the query string instead of the body.
-
-As an exception, these routes accept an unknown field unless it looks misspelled, and send a \`Warning\` header: ${codeList(tolerantPaths)}.
+A route answers 400 to any other kind, such as \`blocks=6\`, and to an unknown field or query parameter. It also answers 400 to a field that is in the query string instead of the body.
 
 ## Routes
 

@@ -51,7 +51,7 @@ test("every kind of command finds the project's lab, also after it has stopped",
     assert.equal((await run(line)).code, 0, line);
 });
 
-test("lncli never calls the lab in place of a node that the real lncli would call", async () => {
+test("lncli calls the lab, even beside a ~/.lnd, unless a flag or a variable names another node", async () => {
   await using project = await startProject();
   const assertNoLab = async (line: string, env = {}) =>
     assert.match((await project.run(line, env)).output, /could not load TLS cert file/, line);
@@ -59,10 +59,8 @@ test("lncli never calls the lab in place of a node that the real lncli would cal
   await assertNoLab(`lncli --lnddir=${project.home} getinfo`);
   await assertNoLab("lncli getinfo", { LNCLI_RPCSERVER: "localhost:1" });
   mkdirSync(join(project.home, ".lnd"));
-  await assertNoLab("lncli getinfo");
-  const notice = /^leaderlab: calling the node in \S+\.lnd\. Pass --dir \.\.\/\.\.\/\.lab /m;
-  assert.match((await project.run("lncli getinfo")).output, notice);
-  assert.doesNotMatch((await project.run("lncli --rpcserver=localhost:1 getinfo")).output, notice);
+  await assertNoLab("lncli --rpcserver=localhost:1 getinfo");
+  assert.match((await project.run("lncli --network=regtest getinfo")).output, /"identity_pubkey"/);
   assert.match((await project.run("lncli --node alice getinfo")).output, /"alias": +"alice"/);
 });
 

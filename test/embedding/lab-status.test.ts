@@ -2,31 +2,28 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Lab, startLab } from "@leaderlab/lab-core";
-import { runCommand } from "../../apps/cli/src/run-command.ts";
-import { createFakeTerminal } from "../../packages/lnd/lncli/src/testing/fake-terminal.ts";
 import { callRest } from "../harness/lab-app.ts";
-import { clock } from "../real-cluster/wait-for.ts";
-
-async function run(lab: Lab, line: string): Promise<string> {
-  const terminal = createFakeTerminal({ clock, env: { LEADERLAB_API: lab.apiUrl } });
-  await runCommand(line.split(" "), terminal);
-  return terminal.seen;
-}
+import { runLabCommand as run } from "../harness/run-lab-command.ts";
 
 const readCloseType = async (lab: Lab) =>
   (await callRest(lab, "/v1/channels/closed")).channels[0]?.close_type;
 
-test("close-channel --force closes a quiet channel cooperatively, and says so", async () => {
+test("remove-peer --force force closes a quiet channel", async () => {
   await using lab = await startLab({ clock: "virtual" });
-  const output = await run(lab, "close-channel lnd alice --force");
-  assert.match(output, /^closed \S+ cooperatively; .*--force-always/);
-  assert.equal(await readCloseType(lab), "COOPERATIVE_CLOSE");
-  assert.doesNotMatch(await run(lab, "status"), /pending close/);
+  assert.match(await run(lab, "remove-peer alice --force"), /^force closed /);
 });
 
-test("--force-always force closes it, and status shows the close until its coins are swept", async () => {
+test("pay refuses at once without bitcoind, and sends nothing", async () => {
   await using lab = await startLab({ clock: "virtual" });
-  assert.match(await run(lab, "close-channel lnd alice --force-always"), /^force closed /);
+  const { invoice } = await lab.counterparty.createInvoice({ satoshis: 100 });
+  await run(lab, "stop bitcoind");
+  await assert.rejects(lab.counterparty.pay(invoice), /cannot pay: bitcoind is stopped/);
+  assert.deepEqual((await callRest(lab, "/v1/payments?include_incomplete=true")).payments, []);
+});
+
+test("close-channel --force forces, and status shows the close until its coins are swept", async () => {
+  await using lab = await startLab({ clock: "virtual" });
+  assert.match(await run(lab, "close-channel lnd alice --force"), /^force closed /);
   assert.match(await run(lab, "status"), /^lnd → alice +force +in \d+ blocks /m);
   for (let step = 0; step < 5; step++)
     await lab.counterparty.mine(Math.min(1000, lab.status().pendingCloses[0]?.blocksLeft || 1));

@@ -6,10 +6,10 @@ import { accept, type Edit, runFlows, startExample, sweepWith } from "./copy-exa
 const impatient = sweepWith('patience: "4s", only: "kill in-flight"');
 
 describe("the standard flows", { concurrency: 2 }, () => {
-  test("warn about a setting that they do not know", async () => {
+  test("refuse a setting that they do not know", async () => {
     const { code, output } = await runFlows("transfer", { adapter: [["feeSats:", "feeSat:"]] });
-    assert.match(output, /settings.feeSat is not a setting/);
-    assert.equal(code, 0);
+    assert.match(output, /settings.feeSat is not a setting. Did you mean feeSats/);
+    assert.equal(code, 1);
   });
 
   const keepsTheExcess: Edit = ["Number(amt_paid_msat)", "Math.min(amt_paid_msat, 10_000_000)"];

@@ -36,7 +36,7 @@ const replayCommandLine: CommandLine<typeof flags, ReplayOptions> = {
   flags,
   examples: ["failure.jsonl", "--page run.jsonl", "--at 66s run.jsonl", "partition.report.json"],
   notes:
-    "Exit code 0: the timelines are identical; 1: they differ, or the web UI's port is in use; 2: inconclusive, or bad input. An intact recording from a release that simulated differently is inconclusive, but exits with 0 unless you pass --json. The first difference is always shown.",
+    "Exit code 0: the timelines are identical; 1: they differ, or the web UI's port is in use; 2: inconclusive, or bad input. A recording from a release that simulated differently is inconclusive. The first difference is always shown.",
   allowPositionals: true,
   read({ page, at, port: pagePort, json }, [path, ...extraArgs]) {
     if (path === undefined || extraArgs.length > 0)

@@ -16,7 +16,8 @@ function formatFaults(faults: readonly FaultSnapshot[]): string {
 
 /** Implements `leaderlab faults`, which lists the active faults. */
 export const faultsCommand: LabCommand = {
-  about: "Lists the lab's active faults.",
+  about:
+    "Lists the lab's active faults, including those from `withhold-replies`, `fail-at` and `fail-next-payment`.",
   flags: {},
   examples: [""],
   async run({ api, args }) {
@@ -31,7 +32,7 @@ const healFlags = { all: toggle("Undo all active faults.") };
 /** Implements `leaderlab heal`, which undoes faults. */
 export const healCommand: LabCommand<typeof healFlags> = {
   form: "ID ...",
-  about: "Undoes faults.",
+  about: "Undoes the faults that `faults` lists. To bring a node back, use `start` or `resume`.",
   flags: healFlags,
   examples: ["fault-1", "--all"],
   async run({ api, args, flags }) {

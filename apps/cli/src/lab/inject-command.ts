@@ -85,6 +85,9 @@ export const faultCommand: LabCommand<FieldFlags & { readonly for: Flag<number |
   examples: ["partition --link lnd-1:etcd --for 10s", "latency --link '*:etcd' --latency 200ms"],
   async run({ api, args, flags }) {
     const [kind, ...extraArgs] = args;
+    const known = resolveFaultName(kind ?? "");
+    if (known !== undefined && extraArgs.length > 0)
+      throw new UsageError(`${kind} takes no further arguments${flagHint(known)}`);
     if (kind === undefined || extraArgs.length > 0) {
       const kinds = faultNames.map(preferredFaultName).join(", ");
       throw new UsageError(`expected one kind of fault: ${kinds}`);

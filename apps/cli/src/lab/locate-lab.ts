@@ -90,12 +90,6 @@ async function needsUrl(dir: string, api: string, clock: Terminal["clock"]): Pro
   return answer.pid === info.pid && (info.apiUrl !== client.url || !existsSync(answer.dir ?? ""));
 }
 
-/** Returns the relative path of the project's lab if it is running. */
-export async function findRunningProjectLab(): Promise<string | undefined> {
-  const dir = findProjectLab();
-  return dir !== undefined && (await isLabRunning(dir)) ? dir : undefined;
-}
-
 /**
  * Returns the relative path of the lab folder that is nearest to the working directory: a `.lab`
  * there or above it, or the lab that contains it.

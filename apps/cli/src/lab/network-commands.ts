@@ -1,10 +1,4 @@
-import type {
-  ClosedChannel,
-  CloseOptions,
-  LabStatus,
-  NodeDetails,
-  RemovedPeer,
-} from "@leaderlab/lab-core";
+import type { ClosedChannel, LabStatus, NodeDetails, RemovedPeer } from "@leaderlab/lab-core";
 import { InputError, UsageError } from "@leaderlab/options";
 import { anyString, type FlagValues, flag, repeatedFlag, toggle } from "../command-line/flag.ts";
 import { parseAmount } from "./chain-commands.ts";
@@ -82,16 +76,9 @@ The flags replace the node's own earlier ones. An empty value, as in --lnd-versi
   },
 };
 
-const forceFlags = {
-  force: toggle("Force close, but only if payments are in flight or a side is offline."),
-};
+const forceFlags = { force: toggle("Force close, as `lncli closechannel --force` does.") };
 
-const closeFlags = {
-  ...forceFlags,
-  "force-always": toggle("Force close in any case, as `lncli closechannel --force` does."),
-};
-
-const toQuery = (force: CloseOptions["force"]) => (force ? `?force=${force}` : "");
+const toQuery = (force: boolean) => (force ? "?force=true" : "");
 
 function formatClosed({ channelPoint, isForced }: ClosedChannel): string {
   return isForced
@@ -151,11 +138,11 @@ async function readChannelOrder(args: readonly string[]) {
 }
 
 /** Implements `leaderlab close-channel`. */
-export const closeChannelCommand: LabCommand<typeof closeFlags> = {
+export const closeChannelCommand: LabCommand<typeof forceFlags> = {
   form: "NODE NODE|CHANNEL_POINT",
   about: `Closes the channel between two nodes, or at TXID:INDEX, and mines until the close confirms. ${worksWhenStopped}`,
-  flags: closeFlags,
-  examples: ["lnd bob --dir .lab", "lnd bob --force-always"],
+  flags: forceFlags,
+  examples: ["lnd bob --dir .lab", "lnd bob --force"],
   whenStopped: "start",
   async run({ api, args, flags }) {
     const [first = ""] = args;
@@ -163,11 +150,9 @@ export const closeChannelCommand: LabCommand<typeof closeFlags> = {
       throw new UsageError("expected two nodes, such as lnd bob, or a channel point");
     }
     const point = args.length === 1 ? first : await findChannelPoint(api, args);
-    const query = toQuery(flags["force-always"] ? "always" : flags.force);
+    const query = toQuery(flags.force);
     const json = await api.delete<ClosedChannel>(`channels/${encodeURIComponent(point)}${query}`);
-    const hint =
-      flags.force && !json.isForced ? "; to force close a quiet channel, pass --force-always" : "";
-    return { json, text: formatClosed(json) + hint };
+    return { json, text: formatClosed(json) };
   },
 };
 

@@ -8,7 +8,7 @@ export const withholdRepliesCommand: LabCommand = {
   form: "NODE METHOD",
   about: `Makes a node carry out your app's new calls of one method without replying. To lose a reply in a failover, use \`fail-at\` instead.
 
-The name lnd means the leader. METHOD is a gRPC name, and covers its REST route too. The setting survives a restart of the node; the METHOD none turns it off.`,
+The name lnd means the leader. METHOD is a gRPC name, and covers its REST route too. The setting survives a restart of the node; \`heal\` or the METHOD none turns it off.`,
   flags: {},
   examples: ["lnd SendPaymentV2", "lnd-1 none"],
   async run({ api, args }) {

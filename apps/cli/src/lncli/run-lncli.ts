@@ -3,7 +3,7 @@ import { thisMachine } from "@leaderlab/lncli/this-machine";
 import { CommandError } from "@leaderlab/options";
 import { toCommandError } from "../command-line/usage-error.ts";
 import { type ExitStatus, exitBySignal, firstSignal, type Terminal } from "../terminal/terminal.ts";
-import { findOwnTarget } from "./find-own-target.ts";
+import { namesOwnNode } from "./names-own-node.ts";
 
 /** Follows lncli's own help, which does not know these flags. */
 const labHelp = `LAB OPTIONS (anywhere on the line):
@@ -12,8 +12,8 @@ const labHelp = `LAB OPTIONS (anywhere on the line):
    --api value   The URL of a running lab, instead of --dir
    --node value  The node or peer to call (default: lnd, which is the leader)
 
-   Without --dir and --api, it finds the lab as other commands do. If you have a ~/.lnd, or pass a
-   connection flag of lncli's own, it does so only if --node precedes the command.
+   Without --dir and --api, it finds the lab as other commands do. With a connection flag of lncli's
+   own, it does so only if --node precedes the command. If it finds no lab, it calls the node in ~/.lnd.
 `;
 
 /** Runs `leaderlab lncli` for a user, who may name a lab's node with `--dir`, `--api` and `--node`. */
@@ -31,9 +31,7 @@ export async function runLncliCommand(
   const namesLab =
     ownArgs.some((text) => /^--(dir|api)(=|$)/.test(text)) ||
     splitGlobalFlags(argv).flags.some(({ words: [text = ""] }) => /^--node(=|$)/.test(text));
-  const target = namesLab ? undefined : findOwnTarget(argv, terminal.env);
-  if (typeof target === "object") await warnOfRunningLab(target.lndDir, terminal);
-  if (target !== undefined) return runLncli(argv, terminal);
+  if (!namesLab && namesOwnNode(argv, terminal.env)) return runLncli(argv, terminal);
   const { expandLabFlags } = await import("./lab-flags.ts");
   try {
     return await runLncli(
@@ -43,23 +41,13 @@ export async function runLncliCommand(
   } catch (thrown) {
     const error = toCommandError(thrown);
     if (!(error instanceof CommandError)) throw error;
-    // Help and offline commands need no lab. The others fail when they look for ~/.lnd/tls.cert.
+    // Help and offline commands need no lab. The others must fail, and not reach the node in ~/.lnd.
     const problem = `[lncli] ${error.message}\n`;
     const err = (text: string) => terminal.err(text.includes("TLS cert file") ? problem : text);
-    if (!namesLab) return runLncli(argv, { ...terminal, err });
+    if (!namesLab) return runLncli(["--tlscertpath=no-running-lab", ...argv], { ...terminal, err });
     terminal.err(problem);
     return { code: 1 };
   }
-}
-
-/** Tells a user who may mean the project's running lab that the command goes to a real node. */
-async function warnOfRunningLab(lndDir: string, terminal: Terminal): Promise<void> {
-  const { findRunningProjectLab } = await import("../lab/locate-lab.ts");
-  const dir = await findRunningProjectLab();
-  if (dir === undefined) return;
-  terminal.err(
-    `leaderlab: calling the node in ${lndDir}. Pass --dir ${dir} for this project's running lab.\n`,
-  );
 }
 
 /** Runs `leaderlab lncli`, which works with both simulated and real nodes. */

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -69,6 +69,7 @@ test("a race with a backend and a UTF-16 template is recorded, and only a fault'
   const { ending, out, err } = await race(...flags, ...config, ...node(worker));
   assert.deepEqual(ending, { code: 1 });
   assert.match(out, /^Skipped, because each needs control of the server: etcdDown, revoke, /m);
+  assert.equal(statSync(path).mode & 0o077, 0);
   const recording = readFileSync(path, "utf8");
   const rest = out.replace("server: etcdDown,", "") + err + recording;
   assert.doesNotMatch(rest.replaceAll(folder, ""), /etcd|hunter2/i);

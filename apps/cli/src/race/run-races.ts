@@ -80,7 +80,7 @@ export async function runRaces(
         smallest,
         reproduce,
       });
-      await writeOutput(timelinePath, text, clock).catch((error: Error) => {
+      await writeOutput(timelinePath, text, clock, { isPrivate: true }).catch((error: Error) => {
         warnings.push(`The timeline was not saved: ${error.message}`);
         log(`--timeline: ${error.message}`);
       });

@@ -43,9 +43,7 @@ export async function compareReplay(
   // Events that differ are printed as JSON, which stays on one line.
   const width = outcome.difference === undefined ? terminal.columns : undefined;
   terminal.out(`${wrapColumns(lines.join("\n"), width)}\n`);
-  // Without --json, an intact recording exits with 0 even if this release cannot verify it.
-  const isIntact = verdict === "inconclusive" && recordedEvents > 0;
-  return { code: isIntact ? 0 : verdictCodes[verdict] };
+  return { code: verdictCodes[verdict] };
 }
 
 function describe({ difference, result }: ReplayOutcome): readonly string[] {

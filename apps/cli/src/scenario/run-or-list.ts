@@ -18,7 +18,7 @@ const socketsSlackMs = 5000;
 
 const versionNote =
   "Note: in this file's format, version 1, nodes start quickly, so each takeover is about " +
-  '2.7 s shorter than on real lnd. Add "version: 2" to the file to include that time.\n';
+  '2.7 s shorter than on real lnd. Change it to "version: 2" to include that time.\n';
 
 /** Runs a scenario, lists the built-in ones, or prints the JSON schema of scenario files. */
 export async function runOrList(options: ScenarioOptions, terminal: Terminal): Promise<ExitStatus> {
@@ -75,7 +75,7 @@ async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus>
     const outcome = await runScenario(scenario, cluster, { slackMs });
     unsubscribe();
     print.outcome(outcome, events);
-    if (!isJson && scenario.version !== 2)
+    if (!isJson && scenario.version === 1)
       terminal.err(wrapColumns(versionNote, getStderrColumns(terminal)));
     const isSaved = (await saveTimeline?.(cluster, events)) ?? true;
     return { code: isSaved || outcome.verdict === "fail" ? verdictCodes[outcome.verdict] : 2 };

@@ -41,7 +41,7 @@ test("a simulation prints what happened, and its timeline is replayed event by e
   lines[0] = lines[0]?.replace(/"revision":\d+/, '"revision":1') ?? "";
   writeFileSync(path, lines.join("\n"));
   const older = await run("replay", path);
-  assert.deepEqual(older.ending, { code: 0 });
+  assert.deepEqual(older.ending, { code: 2 });
   assert.match(
     older.out,
     /^The recording is intact: \d+ events.*\nThe timelines differ at event 5:/,

@@ -9,6 +9,7 @@ export const lessonHeader = {
   title: "T",
   idea: "I",
   scenario: {
+    version: 1,
     nodes: 2,
     steps: [{ after: "2s", kill: "lnd-1" }, { await: { kind: "elected", node: "lnd-2" } }],
     expect: [],

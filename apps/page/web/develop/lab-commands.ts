@@ -53,7 +53,7 @@ export async function openChannel(draft: ChannelDraft): Promise<string> {
 
 /** Starts to close a channel, and mines nothing. `by` is the side that closes it, if that matters. */
 export async function closeChannel(channel: ChannelView, isForced: boolean, by?: string) {
-  const query = new URLSearchParams({ force: isForced ? "always" : "false", confirmed: "false" });
+  const query = new URLSearchParams({ force: String(isForced), confirmed: "false" });
   if (by !== undefined) query.set("by", by);
   const path = `channels/${encodeURIComponent(channel.channelPoint)}?${query}`;
   await request(path, undefined, "DELETE").catch(dropFlagAdvice);

@@ -11,7 +11,6 @@ export { launchLabWith } from "./launch-lab.ts";
 export { LabError } from "./messages/lab-error.ts";
 export type {
   ClosedChannel,
-  CloseOptions,
   LabStatus,
   NodeDetails,
   RemovedPeer,

@@ -24,6 +24,8 @@ const check = (options: unknown) => checkOptions("start", options, table);
 test("a mistyped option is refused with the one that was meant, also in an object or a list", () => {
   const refused = [
     [{ prot: 1 }, "prot; did you mean port?"],
+    [{ folder: "a" }, "folder; remove it"],
+    [{ list_of_hosts: [] }, "list_of_hosts; did you mean listen?"],
     [{ PORT: 1 }, "PORT; did you mean port?"],
     [{ ttl: 3 }, "ttl; did you mean sessionTtlSeconds?"],
     [{ history: { maxMesages: 3 } }, "history.maxMesages; did you mean history.maxMessages?"],
@@ -35,16 +37,13 @@ test("a mistyped option is refused with the one that was meant, also in an objec
   }
 });
 
-test("options that are right or undefined pass, and one that resembles none only causes a warning", async () => {
+test("options that are right or undefined pass", () => {
   check(undefined);
   check({ port: 1, prot: undefined, history: false, clock: { prot: 1 }, listen: [] });
-  const warned = new Promise<Error>((resolve) => process.once("warning", resolve));
-  check({ port: 1, folder: "/tmp" });
-  assert.equal((await warned).message, "start has no option folder: it has no effect");
 });
 
 test("an option that is given itself was not meant by another one", () => {
-  check({ port: 1, ports: [1, 2] });
+  assert.throws(() => check({ port: 1, ports: [1, 2] }), /no option ports; remove it$/);
 });
 
 test("options come back in their normal form, and the caller's object is not changed", () => {

@@ -21,8 +21,7 @@ export type AnyTable = { readonly [name: string]: true | Rule | AnyTable };
  * Validates `options`, and returns them in their normal form: durations are numbers, and an option
  * with a rule is left out if it is null. `options` is not changed.
  *
- * If an unknown name resembles a known option, throws a TypeError that suggests it. Other unknown
- * names only cause a warning, because callers may pass the same object to several functions.
+ * Throws a TypeError for an unknown name, and suggests the option that it resembles.
  */
 export function checkOptions<Options>(
   functionName: string,
@@ -70,7 +69,7 @@ function withInherited(options: Values, table: AnyTable): Values {
 
 function check(context: Context, original: Values, table: AnyTable): Values {
   const options = withInherited(original, table);
-  reportUnknownNames(context, options, table);
+  refuseUnknownNames(context, options, table);
   let result = options;
   for (const [name, entry] of Object.entries(table)) {
     if (entry === true) continue;
@@ -92,31 +91,31 @@ function readOption(entry: Rule | AnyTable, value: unknown, name: string): unkno
   return value === false ? value : applyEntry(entry, value, name);
 }
 
-function reportUnknownNames({ functionName, path }: Context, options: Values, table: AnyTable) {
+function refuseUnknownNames({ functionName, path }: Context, options: Values, table: AnyTable) {
   const given = Object.keys(options).filter((name) => options[name] !== undefined);
-  const unknown = given.filter((name) => !Object.hasOwn(table, name));
-  if (unknown.length === 0) return;
+  const unknown = given.find((name) => !Object.hasOwn(table, name));
+  if (unknown === undefined) return;
   const unused = Object.keys(table).filter((name) => !given.includes(name));
-  for (const name of unknown) {
-    const meant = suggestName(name, unused);
-    if (meant === undefined) continue;
-    const problem = `there is no option ${path}${name}; did you mean ${path}${meant}?`;
-    throw invalidType(`${functionName}: ${problem}`);
-  }
-  const names = unknown.map((name) => `${path}${formatInput(name)}`).join(", ");
-  // `process` does not exist in browsers.
-  globalThis.process?.emitWarning?.(`${functionName} has no option ${names}: it has no effect`);
+  const meant = suggestName(unknown, unused);
+  const advice = meant === undefined ? "remove it" : `did you mean ${path}${meant}?`;
+  throw invalidType(
+    `${functionName}: there is no option ${path}${formatInput(unknown)}; ${advice}`,
+  );
 }
 
 /**
  * Returns the name most similar to `typed`. Failing that, returns the only name that contains it,
- * such as `etcdMembers` for `members`.
+ * such as `etcdMembers` for `members`, or that begins like it, such as `pushed` for `push_sat`.
  */
-function suggestName(typed: string, names: readonly string[]): string | undefined {
+export function suggestName(typed: string, names: readonly string[]): string | undefined {
   const part = typed.toLowerCase();
-  const containing = names.filter((name) => name.toLowerCase().includes(part));
+  const findOnly = (matches: (name: string) => boolean) => {
+    const found = names.filter((name) => matches(name.toLowerCase()));
+    return typed.length > 2 && found.length === 1 ? found[0] : undefined;
+  };
   return (
     nearest(typed, names) ??
-    (typed.length > 2 && containing.length === 1 ? containing[0] : undefined)
+    findOnly((name) => name.includes(part)) ??
+    findOnly((name) => name.startsWith(part.slice(0, 4)))
   );
 }

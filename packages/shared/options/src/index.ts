@@ -6,7 +6,7 @@
  * @module
  */
 
-export { checkOptions, type OptionTable } from "./check-options.ts";
+export { checkOptions, type OptionTable, suggestName } from "./check-options.ts";
 export { convertDurations, type WithDurations } from "./durations.ts";
 export { CommandError, InputError, UsageError } from "./errors.ts";
 export { groupBy } from "./group-by.ts";

@@ -2,6 +2,7 @@ export { formatCommand, program } from "./format-command.ts";
 export { formatEnvLine, needsEnvEscapes } from "./format-env-line.ts";
 export { formatTable } from "./format-table.ts";
 export { nearest } from "./near-names.ts";
+export { findOddIndent, findOddSeparator } from "./odd-whitespace.ts";
 export { inflect, pluralize } from "./pluralize.ts";
 export { quoteForShell, singleQuote } from "./quote-for-shell.ts";
 export { formatInput, hasSecret, maskMessage, quoteInput, quoteValue } from "./quote-input.ts";

@@ -1,3 +1,4 @@
+import { findOddIndent, findOddSeparator } from "@leaderlab/text";
 import {
   Composer,
   type CST,
@@ -9,7 +10,6 @@ import {
   type ParsedNode,
   Parser,
 } from "yaml";
-import { assertNoOddWhitespace, explainOddWhitespace } from "./odd-whitespace.ts";
 import { SourceError, tryParse } from "./source-error.ts";
 import { SourcePositions } from "./source-positions.ts";
 import type { SourceText } from "./source-text.ts";
@@ -103,8 +103,9 @@ function parse({ text }: SourceText, positions: SourcePositions): readonly Parse
   for (const { errors } of documents) {
     const first = errors[0];
     if (first === undefined) continue;
-    const cause = explainOddWhitespace(text, first.pos[0], positions);
-    if (cause !== undefined) throw cause;
+    const cause = findOddIndent(text, first.pos[0]);
+    if (cause)
+      throw new SourceError(cause.message, positions.between(cause.offset, cause.offset + 1));
     // The parser quotes the offending text after a colon, and that may be an unquoted password.
     const reason = first.message.replace(/(?<=\w): .*/s, "");
     throw new SourceError(`invalid YAML: ${reason}`, positions.between(...first.pos));
@@ -194,9 +195,10 @@ class NodeConverter {
         : String(value);
     const text = typeof scalarValue === "string" ? scalarValue : source;
     const range = [start, end] as const;
-    const scalar: YamlScalar = { kind: "scalar", value: scalarValue, text, style, position, range };
-    assertNoOddWhitespace(this.#text, scalar, this.#positions);
-    return scalar;
+    const odd = style === "plain" ? findOddSeparator(this.#text, start, end) : undefined;
+    if (odd)
+      throw new SourceError(odd.message, this.#positions.between(odd.offset, odd.offset + 1));
+    return { kind: "scalar", value: scalarValue, text, style, position, range };
   }
 
   #convertEntries(map: Extract<ParsedNode, { items: unknown }>): readonly YamlEntry[] {

@@ -22,6 +22,11 @@ export abstract class ConnectableNode {
     this.lastMacaroon = undefined;
   }
 
+  /** @internal The overrides that the node's flags set. */
+  get configuredOverrides(): OverrideSettings {
+    return this.config.knobs;
+  }
+
   /** Lets a held node continue. */
   release(): void {
     this.override({ holdIn: null });

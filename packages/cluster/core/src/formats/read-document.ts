@@ -1,5 +1,14 @@
-import { formatInput, nearest } from "@leaderlab/text";
-import { type CST, type Document, isMap, isNode, LineCounter, Parser, parseDocument } from "yaml";
+import { findOddIndent, findOddSeparator, formatInput, nearest } from "@leaderlab/text";
+import {
+  type CST,
+  type Document,
+  isMap,
+  isNode,
+  LineCounter,
+  Parser,
+  parseDocument,
+  visit,
+} from "yaml";
 import * as z from "zod";
 
 /**
@@ -51,6 +60,8 @@ export function readDocument<Content>(
     const { line, col } = lineCounter.linePos(offset);
     return `${name}:${line}:${col}`;
   };
+  const odd = findOddWhitespace(document, text);
+  if (odd !== undefined) fail([`${formatPosition(odd.offset)}: ${odd.message}`]);
   if (document.errors.length > 0) {
     fail(
       document.errors.map(
@@ -82,6 +93,18 @@ export function readDocument<Content>(
         return `${locate(issue.path)}: ${path === "" ? "" : `${path}: `}${formatIssue(issue, schema, document)}`;
       }),
   );
+}
+
+/** Finds a character that looks like a space, and has caused a syntax error or changed a value. */
+function findOddWhitespace(document: Document.Parsed, text: string) {
+  const [error] = document.errors;
+  let found = error && findOddIndent(text, error.pos[0]);
+  visit(document, {
+    Scalar(_key, { type, range }) {
+      if (type === "PLAIN" && range) found ??= findOddSeparator(text, range[0], range[1]);
+    },
+  });
+  return found;
 }
 
 /** Removes the source text that the yaml library appends to a message, which may be a password. */

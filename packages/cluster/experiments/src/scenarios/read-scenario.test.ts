@@ -129,3 +129,12 @@ test("a text may have exactly 1 MiB and 50 levels, and a period exactly 10 ms", 
   const every = (period: string) => problemsOf(`${head}invoices: ${period}\nsteps: []\nexpect: []`);
   assert.deepEqual([every("10ms"), every("9ms")], [[], ["x:3:11: invoices: takes 10ms or longer"]]);
 });
+
+test("a no-break space is named, whether or not it breaks the syntax", () => {
+  const text = "version: 2\nscenario: a\ntitle: a\nsteps:\n  - kill: lnd-1\nexpect: []\n";
+  for (const field of ["version:", "kill:"])
+    assert.throws(
+      () => readScenario(text.replace(`${field} `, `${field}\u00a0`), "a.yaml"),
+      /a no-break space/,
+    );
+});

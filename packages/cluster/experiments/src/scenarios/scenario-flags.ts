@@ -16,7 +16,7 @@ export function scenarioFlags(scenario: Scenario, node: string): readonly string
   const version =
     typeof lndVersion === "object" ? (lndVersion[node] ?? lndVersion["*"]) : lndVersion;
   const flags = [
-    ...(scenario.version === 2 ? predictionFlags : []),
+    ...(scenario.version === 1 ? [] : predictionFlags),
     ...(version === undefined ? [] : [versionFlag + formatLndVersion(version)]),
     ...(lnd["*"] ?? []),
     ...(lnd[node] ?? []),

@@ -9,6 +9,6 @@ export function startSupervisor(scenario: Scenario, cluster: Cluster): () => voi
   const { supervised, restartDelay = "5s", version } = scenario;
   if (!supervised) return () => {};
   // In virtual time a process starts instantly, so a crash loop would run ahead of a real one.
-  const startMs = version === 2 && cluster.time.mode === "virtual" ? lndCosts.processStartMs : 0;
+  const startMs = version !== 1 && cluster.time.mode === "virtual" ? lndCosts.processStartMs : 0;
   return supervise(cluster, (parseDuration(restartDelay) ?? 0) + startMs);
 }

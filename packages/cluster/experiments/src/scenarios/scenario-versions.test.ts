@@ -7,7 +7,7 @@ import { scenarioFlags } from "./scenario-flags.ts";
 import { buildScenario, filterEvents, runUntil } from "./testing/run-until.ts";
 
 const read = (line: string) =>
-  readScenario(`scenario: a\ntitle: a\nsteps: []\nexpect: []\n${line}`, "a.yaml");
+  readScenario(`version: 1\nscenario: a\ntitle: a\nsteps: []\nexpect: []\n${line}`, "a.yaml");
 const firstLeads = { await: { kind: "state", node: "lnd-1", state: "SERVER_ACTIVE" } };
 const partition = { inject: { kind: "blackhole", link: "lnd-1:etcd" } };
 
@@ -19,7 +19,14 @@ test("a scenario chooses a version for all nodes or for each, quoted or not", ()
     "--healthcheck.leader.attempts=2",
     "--sim.version=master",
   ]);
-  assert.throws(() => read("lndVersion: 0.16"), /a.yaml:5:13: lndVersion: takes 0.17 to/);
+  assert.throws(() => read("lndVersion: 0.16"), /a.yaml:6:13: lndVersion: takes 0.17 to/);
+});
+
+test("a scenario without a version has lnd's real startup time", () => {
+  const { version: _, ...scenario } = read("");
+  const flags = scenarioFlags(scenario, "lnd-1");
+  assert.notDeepEqual(flags, []);
+  assert.deepEqual(flags, scenarioFlags({ ...scenario, version: 2 }, "lnd-1"));
 });
 
 test("a deposed leader steps down only since 0.18.3", async () => {

@@ -136,7 +136,7 @@ export const scenarioSchema = z.strictObject({
     .literal([1, 2], { error: "must be 1 or 2; upgrade leaderlab to read a later version" })
     .exactOptional()
     .describe(
-      "use 2, which simulates lnd's real startup time. With 1 (the default), takeovers are about 2.7 s too fast",
+      "2, the default, simulates lnd's real startup time. With 1, takeovers are about 2.7 s too fast",
     ),
   scenario: z
     .string()

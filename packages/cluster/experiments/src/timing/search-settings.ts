@@ -40,6 +40,8 @@ export function searchSettings(
     ...(kdfMs === lndCosts.kdfMs ? [] : [["sim.kdf-time", toSpan(kdfMs)]]),
   ];
   const scenario = scenarioSchema.parse({
+    // The flags and `takeover` set the startup time here.
+    version: 1,
     ...incident,
     ttl: toSpan(grantedTtlMs(settings)),
     ...(settings.database === "postgres" && { database: "postgres" }),

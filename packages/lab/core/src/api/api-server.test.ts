@@ -35,41 +35,14 @@ before(async () => {
 after(() => lab.stop());
 
 const routes = Object.entries(describeApi().paths).flatMap(([path, operations]) =>
-  Object.entries(operations).map(([method, operation]) => {
+  Object.entries(operations).map(([method]) => {
     const template = `${method.toUpperCase()} ${path}`;
     const route = template.replace("{action}", "start").replace(/\{\w+\}/, "lnd-1");
-    return { template, route, takesBody: "requestBody" in (operation as object) };
+    return { template, route };
   }),
 );
 
-/** Bodies that 0.3.0 accepted on every route that takes none, because it did not read them. */
-const unreadBodies = [
-  ["blocks=6"],
-  ["[6]"],
-  ["6"],
-  ['{"limit":"many","force":1,"formt":"jsonl","node":5}'],
-  [`"${"x".repeat(20_000)}"`],
-  ["{}", { "content-type": "application/json; charset=unknown" }],
-  ["{}", { "content-encoding": "gzip" }],
-] as const;
-
-for (const { template, route } of routes.filter(({ takesBody }) => !takesBody)) {
-  test(`${template} takes no body, and is not refused for one`, async (t) => {
-    t.mock.method(process, "emitWarning", () => {});
-    const foreign = { origin: "http://example.com" };
-    assert.match(await send(lab.apiUrl, route, "{}", foreign), /^403 /);
-    const isFinal = route === "POST /api/lab/stop";
-    await using own = isFinal ? await startLab() : undefined;
-    const getStatus = async (body: string, headers: object = {}) =>
-      (await send((own ?? lab).apiUrl, route, body, headers)).slice(0, 3);
-    if (isFinal) return assert.equal(await getStatus("now"), "200");
-    const expected = await getStatus("");
-    for (const [body, headers] of unreadBodies)
-      assert.equal(await getStatus(body, headers), expected, body.slice(0, 60));
-  });
-}
-
-for (const { template, route } of routes.filter(({ takesBody }) => takesBody)) {
+for (const { template, route } of routes) {
   test(`${template} refuses a body that it cannot use, however it is sent`, async () => {
     for (const headers of encodings) {
       for (const [body, refusal] of [
@@ -116,6 +89,11 @@ describe("a lab's API", () => {
       ["POST /api/chain/mine", { blocks: null }, /blocks is null/],
       ["POST /api/chain/mine?blocks=6", {}, /blocks belongs in the JSON body/],
       ["POST /api/invoices", { memo: "tea", note: 1 }, /unknown field note/],
+      ["POST /api/channels", { ...order, push_sat: 5 }, /push_sat \(did you mean pushed/],
+      ["POST /api/chain/mine", { blocks: 1, note: 1 }, /unknown field note/],
+      ["POST /api/peers/alice/start", { note: 1 }, /unknown field note; expected none/],
+      ["DELETE /api/peers/alice?forse=true", {}, /forse \(did you mean force/],
+      ["DELETE /api/peers/alice?force=false", { force: true }, /force differs/],
       ["POST /api/invoices/pay", {}, /"reason":"invalid_invoice"/],
       ["POST /api/payments", { invoice: 5 }, /"reason":"invalid_invoice"/],
     ] as const) {
@@ -126,37 +104,10 @@ describe("a lab's API", () => {
     assert.equal(lab.status().height, height);
   });
 
-  test("only warns of an unrelated field on the routes that tolerate one", async (t) => {
-    const { mock } = t.mock.method(process, "emitWarning", () => {});
-    for (const [route, body] of [
-      ["POST /api/peers/alice/start", {}],
-      ["DELETE /api/faults", {}],
-      ["POST /api/chain/mine", { blocks: 1 }],
-      ["POST /api/chain/fund", { to: "alice", satoshis: 1000 }],
-      ["POST /api/channels", { ...order, pushed: null, private: "true" }],
-      ["POST /api/payments", { from: "lnd", to: "alice", satoshis: 1 }],
-      ["POST /api/time", { action: "speed", speed: 1 }],
-      ["POST /api/programs", { name: "worker" }],
-      ["PUT /api/etcd/keys", { key: "a", value: "b" }],
-    ] as const) {
-      assert.match(await ask(route, { ...body, note: "x" }), /^20[01] /);
-      const warning = mock.calls.at(-1)?.arguments[0];
-      assert.equal(warning, `${route} has no option note: it has no effect`);
-    }
-  });
-
   test("reads the parameters of a DELETE from its body too", async () => {
     const { channelPoint } = await lab.openChannel(order);
-    const reply = await ask(`DELETE /api/channels/${channelPoint}`, { force: "always" });
+    const reply = await ask(`DELETE /api/channels/${channelPoint}`, { force: true });
     assert.match(reply, /^200 .*"isForced":true/);
-  });
-
-  test("prefers the query string to a body that contradicts it, and says so", async () => {
-    const { channelPoint } = await lab.openChannel(order);
-    const url = new URL(`api/channels/${channelPoint}?force=false`, lab.apiUrl);
-    const response = await fetch(url, { method: "DELETE", body: '{"force":"always"}' });
-    assert.match(await response.text(), /"isForced":false/);
-    assert.match(response.headers.get("warning") ?? "", /^299 .*had no effect/);
   });
 
   test("names an unknown path as it was typed, and where the routes are listed", async () => {

@@ -9,6 +9,7 @@ import {
   replaceFile,
 } from "@leaderlab/files";
 import { cleanAndExpandPath } from "@leaderlab/lnd-node/clean-path";
+import { isRunning } from "@leaderlab/lnd-node/process-identity";
 import { OptionError } from "../messages/lab-error.ts";
 import { generatedHeader, writeEnvFile } from "./env-file.ts";
 import { checkFolders, checkWritable } from "./folder-problem.ts";
@@ -20,12 +21,14 @@ import {
   readStart,
   setAside,
 } from "./inspect-file.ts";
-import { infoFormat, type LabInfo } from "./lab-info.ts";
+import { infoFormat, type LabInfo, readLabInfo } from "./lab-info.ts";
 import { isManifestFile, readJsonObject } from "./lab-manifest.ts";
 import { getLabPaths, LabFolderError, LabInUseError, type LabPaths } from "./lab-paths.ts";
 
 /** Long enough for a lab that was just stopped to release the folder. */
 const lockTimeoutMs = 1000;
+/** How long to wait for a process that does not serve the lab, such as an `add-peer` on a stopped one. */
+const busyTimeoutMs = 10_000;
 /** Matches the lock sockets, temporary files and exit reason that a crash can leave behind. */
 const leftoverPattern = /^\.leaderlab-\d+-\d+$|^leaderlab\.json\.lock-|^exit-reason$/;
 
@@ -37,6 +40,12 @@ const gitignore = `${generatedHeader} The lab's keys and state do not belong in 
 /nodes/
 /state/
 `;
+
+/** Returns the process ID in `lab.json`, unless that process has ended. */
+function findRunningPid(paths: LabPaths): number | undefined {
+  const pid = readLabInfo(paths)?.pid;
+  return typeof pid === "number" && pid > 0 && isRunning(pid) ? pid : undefined;
+}
 
 /** A lab folder that this process owns. It never replaces or deletes a file that is not the lab's. */
 export class LabFolder {
@@ -65,13 +74,18 @@ export class LabFolder {
     makeFolder(paths.dir);
     makeFolder(paths.state, 0o700);
     const lockPath = realPathForWriting(paths.manifest);
-    const lock = await lockForOwner(lockPath, { clock, timeoutMs: lockTimeoutMs });
-    if (lock !== undefined) return new LabFolder(paths, lock);
-    const { pid } = existsSync(paths.info) ? readJsonObject(paths.info) : {};
-    const owner = typeof pid === "number" ? ` as process ${pid}` : "";
+    const deadlineMs = clock.now() + busyTimeoutMs;
+    let pid: number | undefined;
+    while (pid === undefined && clock.now() < deadlineMs) {
+      const lock = await lockForOwner(lockPath, { clock, timeoutMs: lockTimeoutMs });
+      if (lock !== undefined) return new LabFolder(paths, lock);
+      pid = findRunningPid(paths);
+    }
+    const status =
+      pid === undefined ? "in use by another process" : `already running as process ${pid}`;
     throw new LabInUseError(
       (spell) =>
-        `the lab in ${paths.dir} is already running${owner}. Stop it first, or choose another ${spell("dir")}.`,
+        `the lab in ${paths.dir} is ${status}. Stop it first, or choose another ${spell("dir")}.`,
     );
   }
 

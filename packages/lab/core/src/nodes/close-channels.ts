@@ -11,15 +11,15 @@ import { takesCalls } from "./takes-calls.ts";
 export const isLive = ({ status }: Channel) => status === "open" || status === "pending";
 
 /**
- * Closes channels and confirms the closes, cooperatively wherever that is possible. Without `force`,
- * it rejects with a CounterpartyError before closing any if one would have to be forced.
+ * Closes channels and confirms the closes. Without `force`, it rejects with a CounterpartyError before
+ * closing any if one cannot be closed cooperatively.
  */
 export async function closeChannels(
   channels: readonly Channel[],
   nodes: LabNodes,
   options: CloseOptions,
 ): Promise<readonly ClosedChannel[]> {
-  const plan = (channel: Channel) => planClose(channel, nodes, options);
+  const plan = (channel: Channel) => chooseCloser(channel, nodes, options);
   for (const channel of channels) {
     // With `lag`, a node that has just started has yet to dial its peers.
     for (const side of listSides(channel)) nodes.deps.lightning.ledger?.nodeOf(side)?.catchUp?.();
@@ -29,10 +29,10 @@ export async function closeChannels(
   for (const channel of channels) {
     // The blocks that confirm one close can expire an HTLC, and thereby close another channel.
     if (!isLive(channel) || nodes.network === undefined) continue;
-    const { closer, isForced } = plan(channel);
+    const closer = plan(channel);
     const channelPoint = pointText(channel.terms.point);
     const closing = nodes.network.closeChannel(channel, closer, {
-      force: isForced,
+      force: options.force,
       confirmed: options.confirmed ?? true,
     });
     const closingTxid = await nodes.lifecycle.waits
@@ -47,7 +47,7 @@ export async function closeChannels(
           error,
         );
       });
-    closed.push({ channelPoint, closingTxid, isForced });
+    closed.push({ channelPoint, closingTxid, isForced: options.force });
   }
   return closed;
 }
@@ -91,7 +91,7 @@ function isOnline(pubkey: string, nodes: LabNodes): boolean {
   return nodes.deps.lightning.ledger?.isOnline(pubkey) === true && takesCalls(node);
 }
 
-function planClose(channel: Channel, nodes: LabNodes, { force, by }: CloseOptions) {
+function chooseCloser(channel: Channel, nodes: LabNodes, { force, by }: CloseOptions) {
   const sides = listSides(channel);
   const names = sides.map((side) => nodes.getName(side));
   const online = sides.filter((side) => isOnline(side, nodes) && !channel.lostBy.has(side));
@@ -104,11 +104,8 @@ function planClose(channel: Channel, nodes: LabNodes, { force, by }: CloseOption
   );
   if (closer === undefined)
     throw unavailable(`neither side can close ${subject}: ${problem ?? "both have lost it"}`);
-  if (force === "always") return { closer, isForced: true };
   const blocker = explainNonCooperative(channel);
-  if (force || (blocker ?? problem) === undefined) {
-    return { closer, isForced: (blocker ?? problem) !== undefined };
-  }
+  if (force || (blocker ?? problem) === undefined) return closer;
   if (channel.hasStalledClose) {
     throw conflict(
       (spell) => `${subject} ${blocker}. Pass ${spell("force", true)} to force close it.`,

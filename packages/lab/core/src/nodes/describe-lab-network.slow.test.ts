@@ -231,7 +231,7 @@ test("a channel is listed from its funding until its force close has been swept"
   assert.equal(refused.error, "only carol or dave can close this channel");
   const held = await api("POST invoices", { payee: "dave", satoshis: 50_000, outcome: "hold" });
   await api("POST invoices/pay", { invoice: held.invoice, from: "carol" });
-  await api(`DELETE channels/${channelPoint}?force=always&confirmed=false&by=carol`);
+  await api(`DELETE channels/${channelPoint}?force=true&confirmed=false&by=carol`);
   assertHas(await find(), { status: "closing", isForceClosed: true, confirmations: 0 });
   assertHas(await find(), { inFlight: 50_000 });
   await mineRest();

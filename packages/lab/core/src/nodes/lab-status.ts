@@ -67,8 +67,8 @@ export interface ClosedChannel {
 
 /** How to close a channel. */
 export interface CloseOptions {
-  /** With true, it is force closed if it cannot close cooperatively. With `always`, in any case. */
-  readonly force: boolean | "always";
+  /** Whether to force close it, as `lncli closechannel --force` does. Default: false. */
+  readonly force: boolean;
   /** The side that closes it. Default: the funder, if it is online. */
   readonly by?: string | undefined;
   /** With false, nothing is mined to confirm the close. Default: true. */

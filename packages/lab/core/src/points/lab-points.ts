@@ -64,14 +64,19 @@ export class LabPoints {
 
   /** Finishes the last fault, starts a new recording, and arms a fault if one is given. */
   async reset(fault?: ArmedFault): Promise<void> {
-    this.disarm();
-    this.injection?.endEarly();
-    await this.recovery.catch(() => {});
+    await this.end();
     this.#recording = new PointRecording(this.#activity);
     for (const { trace } of this.#openCalls.keys()) trace.lastState = undefined;
     this.injection = undefined;
     this.recovery = Promise.resolve();
     this.#armed = fault;
+  }
+
+  /** Disarms the point, and finishes the last fault. */
+  async end(): Promise<void> {
+    this.disarm();
+    this.injection?.endEarly();
+    await this.recovery.catch(() => {});
   }
 
   disarm(): void {

@@ -9,6 +9,7 @@ import {
 } from "@leaderlab/lnd-sim";
 import { getAvailability } from "../nodes/availability.ts";
 import { controlProcess } from "../nodes/control-node.ts";
+import { usesBitcoind } from "../nodes/lab-bitcoind.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 import { findDatabaseObstacle, findPauseObstacle, join, storesInEtcd } from "../nodes/obstacles.ts";
 import { takesCalls } from "../nodes/takes-calls.ts";
@@ -60,6 +61,7 @@ function attachToLab(node: CounterpartyNode, nodes: LabNodes): CounterpartyNode 
     isServing: isServing(),
     waitUntilStarted: (signal: AbortSignal) => waitFor(isServing, signal),
     findProblem: () => diagnose().problem,
+    requireBackend: () => requireBackend(nodes, name),
   };
   const control = {
     stop: () => controlProcess(lifecycle, cluster.node(name), "stop"),
@@ -70,6 +72,12 @@ function attachToLab(node: CounterpartyNode, nodes: LabNodes): CounterpartyNode 
     await waitFor(() => diagnose().isReady, signal);
   };
   return Object.assign(node, common, isPeer ? { control } : { waitForDatabase });
+}
+
+/** Throws a CounterpartyError if a node's payment would wait for the lab's bitcoind. */
+export function requireBackend(nodes: LabNodes, payer: string): void {
+  const { bitcoind, options } = nodes.deps;
+  if (usesBitcoind(options, nodes.findPeer(payer) !== undefined)) bitcoind.require("pay");
 }
 
 /** Includes paused peers, because a payment through one is neither forwarded nor failed. */

@@ -6,6 +6,7 @@ import type { ClosedChannel, CloseOptions, LabStatus, RemovedPeer } from "../nod
 import type { OpenChannelOptions } from "../nodes/open-channel.ts";
 import type { PointsStatus } from "../points/points-status.ts";
 import type { FailAtOptions, SweepOptions, SweepReport } from "../sweep/sweep-options.ts";
+import type { LabFault } from "./lab-faults.ts";
 
 /** What a client needs to connect to a node. */
 export interface Connection {
@@ -67,10 +68,9 @@ export interface NodeOptions {
  * A running lab. Its addresses and credentials are those of your node, and follow the leader. Its
  * methods are named after the commands, and those that pay, mine or fund are on `counterparty`.
  */
-export interface Lab
-  extends Connection,
-    AsyncDisposable,
-    Pick<Cluster, "faults" | "invariants" | "timeline"> {
+export interface Lab extends Connection, AsyncDisposable, Pick<Cluster, "invariants" | "timeline"> {
+  /** What `fault`, `override`, `failAt` and `failNextPayment` have injected, and is still in effect. */
+  readonly faults: readonly LabFault[];
   /**
    * The variables of the lab's `.env`, for an app in another process: `LND_GRPC_HOST`,
    * `LND_REST_URL`, `LND_CERT_PATH`, `LND_MACAROON_PATH`, `LEADERLAB_API` and more.
@@ -105,7 +105,7 @@ export interface Lab
 
   /** Starts a new peer with 1 BTC and no channel. */
   addPeer(name: string, options?: NodeOptions): Promise<LabNode>;
-  /** Closes a peer's channels, and removes it. `force` allows force closes. */
+  /** Closes a peer's channels, and removes it. With `force`, it force closes them. */
   removePeer(name: string, options?: { readonly force?: boolean }): Promise<RemovedPeer>;
   /** Restarts a node or peer with other settings. */
   setNode(name: string, options: NodeOptions): Promise<LabNode>;
@@ -131,7 +131,7 @@ export interface Lab
    * await lab.fault({ kind: "partition", link: "lnd:etcd" });
    */
   fault(...args: Parameters<Cluster["fault"]>): Promise<ActiveFault>;
-  /** Undoes all faults, newest first. */
+  /** Undoes all of `faults`. A node that was stopped, killed or paused stays so. */
   heal(): Promise<void>;
 
   /**

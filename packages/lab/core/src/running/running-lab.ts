@@ -21,7 +21,7 @@ import { notFound, unknownNode } from "../messages/refusals.ts";
 import { describeChainLimit } from "../nodes/chain-limit.ts";
 import { controlProcess, findNode, type NodeAction } from "../nodes/control-node.ts";
 import { describeLabNetwork } from "../nodes/describe-lab-network.ts";
-import { bitcoindName, usesBitcoind } from "../nodes/lab-bitcoind.ts";
+import { bitcoindName } from "../nodes/lab-bitcoind.ts";
 import type { LabLifecycle } from "../nodes/lab-lifecycle.ts";
 import type { LabManager } from "../nodes/lab-manager.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
@@ -36,6 +36,7 @@ import { LabSweeps } from "../sweep/lab-sweeps.ts";
 import type { SweepOptions } from "../sweep/sweep-options.ts";
 import type { Lab, LabNode, LabProcess, NodeOptions } from "./lab.ts";
 import { createLabCounterparty } from "./lab-counterparty.ts";
+import { listFaults } from "./lab-faults.ts";
 import { createLabNode, createLabProcess } from "./lab-node.ts";
 import type { LaunchedLab } from "./launched-lab.ts";
 
@@ -83,11 +84,7 @@ export class RunningLab implements LaunchedLab {
     this.#points = points;
     this.sweeps = new LabSweeps(nodes, points, deps.realClock);
     const counterparty = createLabCounterparty(nodes, deps.realClock, (name) => this.addPeer(name));
-    const pay: Counterparty["pay"] = async (...args) => {
-      if (usesBitcoind(this.settings, true)) nodes.deps.bitcoind.require("pay");
-      return counterparty.pay(...args);
-    };
-    this.counterparty = { ...counterparty, pay: points.wrapPay(pay) };
+    this.counterparty = { ...counterparty, pay: points.wrapPay(counterparty.pay) };
   }
 
   /** The leader, or else the first node or peer. */
@@ -137,7 +134,8 @@ export class RunningLab implements LaunchedLab {
   }
 
   get faults(): Lab["faults"] {
-    return this.cluster.faults;
+    const { failures } = this.nodes.deps.lightning;
+    return listFaults(this.cluster, { points: this.#points, failures });
   }
 
   get timeline(): Lab["timeline"] {
@@ -273,8 +271,8 @@ export class RunningLab implements LaunchedLab {
     // A stopped lab has undone its faults, and a test's hooks may run in any order.
     if (cluster.peers.signal.aborted) return;
     await lifecycle.run("heal", {
-      async act() {
-        for (const fault of cluster.faults.toReversed()) {
+      act: async () => {
+        for (const fault of this.faults.toReversed()) {
           await lifecycle.waits.finish(`undo ${fault.id}`, fault.undo());
         }
       },
@@ -321,7 +319,7 @@ function findLeaderWithKey(cluster: Cluster, state: ClusterState): string | unde
 }
 
 const closeOptionTable: OptionTable<Partial<CloseOptions>> = {
-  force: (value, name) => (value === "always" ? value : is.boolean(value, name)),
+  force: is.boolean,
   by: is.string,
   confirmed: is.boolean,
 };

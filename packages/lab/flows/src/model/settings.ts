@@ -1,4 +1,4 @@
-import { is } from "@leaderlab/options";
+import { is, suggestName } from "@leaderlab/options";
 import { nearest, quoteInput } from "@leaderlab/text";
 import { AdapterError, type FlowSettings } from "./adapter.ts";
 
@@ -23,8 +23,11 @@ export function readSettings(given: FlowSettings | undefined, flowNames: readonl
   }
   if (!Number.isFinite(feeSats) || feeSats < 0)
     throw new AdapterError("settings.feeSats must be a number, 0 or more.");
-  for (const key of Object.keys(rest))
-    process.emitWarning(`settings.${key} is not a setting.`, "leaderlab");
+  for (const key of Object.keys(rest)) {
+    const meant = suggestName(key, ["skip", "knownFailures", "feeSats", "lab", "sweep"]);
+    const advice = meant ? `Did you mean ${meant}?` : "Remove it.";
+    throw new AdapterError(`settings.${key} is not a setting. ${advice}`);
+  }
   return {
     skip,
     knownFailures,

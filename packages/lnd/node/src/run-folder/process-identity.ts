@@ -42,7 +42,8 @@ export function hasExited({
   return !isRunning(pid) || readStartTime(pid) !== began;
 }
 
-function isRunning(pid: number): boolean {
+/** Whether a process with this ID exists. */
+export function isRunning(pid: number): boolean {
   try {
     return process.kill(pid, 0);
   } catch (error) {

@@ -4,7 +4,15 @@ import { ScenarioRun, type ScenarioRunOptions } from "../scenario-run.ts";
 
 /** Builds a two-node scenario, overridden by `fields`. */
 export const buildScenario = (fields: object) =>
-  scenarioSchema.parse({ scenario: "a", title: "a", nodes: 2, steps: [], expect: [], ...fields });
+  scenarioSchema.parse({
+    version: 1,
+    scenario: "a",
+    title: "a",
+    nodes: 2,
+    steps: [],
+    expect: [],
+    ...fields,
+  });
 
 /** Scenario fields that start only etcd. */
 export const withoutLnd = { nodes: 1, startsNodes: false };

@@ -1,5 +1,5 @@
-import { checkOptions } from "@leaderlab/options";
-import { quoteValue, visibleText } from "@leaderlab/text";
+import { suggestName } from "@leaderlab/options";
+import { formatInput, quoteValue } from "@leaderlab/text";
 import type { Request } from "express";
 import * as z from "zod";
 import { invalid } from "../../messages/refusals.ts";
@@ -11,11 +11,8 @@ export interface InputSpec<Schema extends z.ZodObject = z.ZodObject> {
   readonly body?: Schema;
   /** The query parameters, which a client may also send in a JSON body. */
   readonly query?: Schema;
-  /**
-   * What to do with unknown fields in the body, instead of refusing them. With `warn`, only one that
-   * looks misspelled is refused. With `pass`, the handler validates them.
-   */
-  readonly unknownFields?: "warn" | "pass";
+  /** Whether the handler validates the fields that `body` does not list. Default: they are refused. */
+  readonly passesUnknownFields?: boolean;
   /** Whether null is invalid. By default, a field that is null counts as missing. */
   readonly refusesNull?: boolean;
 }
@@ -40,9 +37,13 @@ const noFields = z.object({});
 export function readInput(spec: InputSpec, request: Request, body: Fields): Fields {
   const schema = spec.body ?? spec.query ?? noFields;
   const names = Object.keys(schema.shape);
-  if (spec.unknownFields !== "pass") checkFieldNames(spec, names, request, body);
+  const { query, params } = request;
+  // A field that repeats a parameter of the path is not lost.
+  const inBody = Object.keys(body).filter((name) => body[name] !== params[name]);
+  // A probe or a scraper may add parameters of its own to /health or /metrics.
+  const inQuery = request.path.startsWith("/api/") ? Object.keys(query) : [];
+  refuseUnknown([...(spec.passesUnknownFields ? [] : inBody), ...inQuery], names);
   const fields = { ...body };
-  const { query } = request;
   for (const name of names) {
     if (fields[name] === null && !spec.refusesNull) delete fields[name];
     if (query[name] === undefined) continue;
@@ -62,24 +63,15 @@ export function readInput(spec: InputSpec, request: Request, body: Fields): Fiel
   throw invalid(result.error.issues.map(formatIssue)[0] ?? "");
 }
 
-function checkFieldNames(spec: InputSpec, names: string[], request: Request, body: Fields): void {
-  // A field that repeats a parameter of the path is not lost.
-  const given = Object.keys(body).filter((name) => body[name] !== request.params[name]);
-  const unknown = given.filter((name) => !names.includes(name));
-  if (unknown.length === 0) return;
-  // Reject a body without any known field. Otherwise the route would silently use its defaults.
-  const isTolerated =
-    spec.body === undefined || (spec.unknownFields === "warn" && unknown.length < given.length);
-  if (!isTolerated) throw invalid(`unknown field ${unknown[0]}; expected ${names.join(", ")}`);
-  request.res?.setHeader("Warning", '299 - "the body has unknown fields, which had no effect"');
-  // As in the library, a misspelled name throws, and an unrelated one prints a warning.
-  const toTable = (keys: string[]) =>
-    Object.fromEntries(keys.map((key) => [visibleText(key), true]));
-  try {
-    checkOptions<object>(`${request.method} ${request.path}`, toTable(given), toTable(names));
-  } catch (error) {
-    throw invalid((error as Error).message);
-  }
+function refuseUnknown(given: readonly string[], names: readonly string[]): void {
+  const unknown = given.find((name) => !names.includes(name));
+  if (unknown === undefined) return;
+  const unused = names.filter((name) => !given.includes(name));
+  const meant = suggestName(unknown, unused);
+  const hint = meant === undefined ? "" : ` (did you mean ${meant}?)`;
+  throw invalid(
+    `unknown field ${formatInput(unknown)}${hint}; expected ${names.join(", ") || "none"}`,
+  );
 }
 
 function describeExpected(issue: z.core.$ZodRawIssue): string | undefined {

@@ -65,23 +65,10 @@ async function serve(matched: Route, context: ApiContext, request: Request, resp
   const { actions } = matched;
   const params = request.params as Record<string, string>;
   if (actions && !actions.includes(params["action"] ?? "")) throw unknownRoute(request, actions);
-  const { route, input } = await readRequest(matched, request, response);
+  const { bodyType, maxBodySize } = matched;
+  const body = bodyType ? {} : parseBody(await readText(request, response, maxBodySize));
+  const route = matched.delegate?.(body) ?? matched;
+  const input = readInput(route, request, body);
   const reply = await route.handle({ ...context, params, request, response }, input);
   if (route.replyType === undefined) response.status(route.status ?? 200).json(reply);
-}
-
-/** Returns the route that serves a request, and its validated input. */
-async function readRequest(matched: Route, request: Request, response: Response) {
-  const { body: bodySchema, bodyType, maxBodySize } = matched;
-  try {
-    const body = bodyType ? {} : parseBody(await readText(request, response, maxBodySize));
-    const route = matched.delegate?.(body) ?? matched;
-    return { route, input: readInput(route, request, body) };
-  } catch (error) {
-    if (bodySchema !== undefined) throw error;
-    // A route that takes no body accepts any, so only its query string can be wrong.
-    const input = readInput(matched, request, {});
-    response.setHeader("Warning", '299 - "the body could not be used, and had no effect"');
-    return { route: matched, input };
-  }
 }

@@ -5,6 +5,7 @@ import { isLabRefusal } from "@leaderlab/lnd-sim";
 import * as z from "zod";
 import { conflict, invalid } from "../../messages/refusals.ts";
 import { openChannel, requireChain } from "../../nodes/open-channel.ts";
+import { requireBackend } from "../../running/lab-counterparty.ts";
 import { flag } from "../http/read-input.ts";
 import { listOf, number, object, text } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
@@ -31,7 +32,6 @@ export const chainRoutes = [
       blocks: z.int("a whole number").default(1),
       address: z.string().optional().describe("Gets the rewards."),
     }),
-    unknownFields: "warn",
     refusesNull: true,
     reply: ref("Block"),
     errors: [409],
@@ -41,7 +41,6 @@ export const chainRoutes = [
     summary:
       "Pays satoshis to a node or an address, and mines a block unless `confirmed` is false.",
     body: z.object({ to: z.string(), satoshis: amount, confirmed: z.boolean().default(true) }),
-    unknownFields: "warn",
     refusesNull: true,
     reply: object({ txid: text }),
     errors: [409],
@@ -72,7 +71,6 @@ export const chainRoutes = [
       confirmed: flag.default(true).describe("With false, it stays pending, and its id is 0."),
     }),
     bodyName: "ChannelOrder",
-    unknownFields: "warn",
     reply: object({ channelPoint: text, id: text }),
     status: 201,
     errors: [409],
@@ -88,11 +86,11 @@ export const chainRoutes = [
       satoshis: amount.min(1, "1 or more"),
     }),
     bodyName: "PaymentOrder",
-    unknownFields: "warn",
     reply: ref("PaymentResult"),
     errors: [404, 409],
     delegate: (body) => ("invoice" in body || !("to" in body) ? payInvoiceRoute : undefined),
-    handle({ cluster, clock, network }, order) {
+    handle({ cluster, clock, network, lab }, order) {
+      if (lab) requireBackend(lab.nodes, order.from);
       const payment = mapRefusalToBadRequest(() =>
         new ScenarioNetwork(cluster, requireChain(network)).pay(order),
       );

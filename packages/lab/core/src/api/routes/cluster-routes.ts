@@ -109,7 +109,7 @@ export const clusterRoutes = [
     summary: "Changes the simulation-only settings of a node or peer.",
     params: { name: "A node or peer, such as lnd-1 or alice, or lnd for the leader." },
     body: z.looseObject({}).describe("Some of a node's `knobs` in a snapshot."),
-    unknownFields: "pass",
+    passesUnknownFields: true,
     reply: ref("Snapshot"),
     errors: [404, 409],
     handle({ cluster, params }, knobs) {

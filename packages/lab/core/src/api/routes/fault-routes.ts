@@ -2,16 +2,21 @@ import { describeActive, withLeaderName } from "@leaderlab/cluster-core";
 import { faultKinds, faultNames, fieldsOfFault, parseFaultSpec } from "@leaderlab/cluster-faults";
 import * as z from "zod";
 import { notFound } from "../../messages/refusals.ts";
+import { describeLabFault, listFaults } from "../../running/lab-faults.ts";
 import { listOf } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
-import { route } from "./route.ts";
+import { type ApiDeps, route } from "./route.ts";
+
+const getFaults = ({ cluster, lab }: ApiDeps) => lab?.faults ?? listFaults(cluster);
+const describeFaults = (deps: ApiDeps) => getFaults(deps).map(describeLabFault);
 
 /** The routes for fault injection. */
 export const faultRoutes = [
   route("GET /api/faults", {
-    summary: "The active faults.",
+    summary:
+      "The active faults, including overrides, an armed point and a failure of the next payment.",
     reply: listOf(ref("Fault")),
-    handle: ({ cluster }) => cluster.faults.map(describeActive),
+    handle: describeFaults,
   }),
   route("POST /api/faults", {
     summary: "Injects a fault.",
@@ -22,7 +27,7 @@ export const faultRoutes = [
         .describe("Undo it after this much of the cluster's time."),
     }),
     bodyExtends: ref("FaultSpec"),
-    unknownFields: "pass",
+    passesUnknownFields: true,
     refusesNull: true,
     reply: ref("Fault"),
     status: 201,
@@ -35,9 +40,9 @@ export const faultRoutes = [
   route("DELETE /api/faults", {
     summary: "Undoes every fault.",
     reply: listOf(ref("Fault")),
-    async handle({ cluster }) {
-      for (const fault of cluster.faults.toReversed()) await fault.undo();
-      return cluster.faults.map(describeActive);
+    async handle(context) {
+      for (const fault of getFaults(context).toReversed()) await fault.undo();
+      return describeFaults(context);
     },
   }),
   route("DELETE /api/faults/{id}", {
@@ -45,11 +50,12 @@ export const faultRoutes = [
     params: { id: "Its id, such as fault-1." },
     reply: listOf(ref("Fault")),
     errors: [404],
-    async handle({ cluster, params: { id } }) {
-      const fault = cluster.faults.find((active) => active.id === id);
+    async handle(context) {
+      const { id } = context.params;
+      const fault = getFaults(context).find((active) => active.id === id);
       if (fault === undefined) throw notFound(`no active fault has the id ${id}`);
       await fault.undo();
-      return cluster.faults.map(describeActive);
+      return describeFaults(context);
     },
   }),
   route("GET /api/faults/kinds", {

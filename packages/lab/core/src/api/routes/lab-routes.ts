@@ -19,8 +19,7 @@ const nodeSettings = {
     .optional()
     .describe("lnd flags, which replace the node's own earlier ones."),
 };
-const forceText =
-  "With true, force closes a channel that has payments in flight or a side that is offline.";
+const force = flag.default(false).describe("Whether to force close, as lncli's --force does.");
 
 /** The routes that describe, change and stop the lab. A server without a lab returns 409. */
 export const labRoutes = [
@@ -76,7 +75,7 @@ export const labRoutes = [
   route("DELETE /api/peers/{name}", {
     summary: "Closes a peer's channels, and removes the peer with its credentials.",
     params: { name: "A peer, such as alice." },
-    query: z.object({ force: flag.default(false).describe(forceText) }),
+    query: z.object({ force }),
     reply: ref("RemovedPeer"),
     errors: [404, 409],
     handle: ({ lab, params }, options) => requireLab(lab).removePeer(params.name, options),
@@ -110,10 +109,7 @@ export const labRoutes = [
     summary: "Closes a channel, and mines the blocks that confirm the close.",
     params: { point: "The channel point, TXID:INDEX." },
     query: z.object({
-      force: z
-        .union([flag, z.literal("always")], "true, false or always")
-        .default(false)
-        .describe(`${forceText} With always, force closes any channel.`),
+      force,
       by: z
         .string()
         .optional()

@@ -15,7 +15,6 @@ export const programRoutes = [
   route("POST /api/programs", {
     summary: "Opens etcd addresses for a program, over the link NAME:etcd.",
     body: z.object({ name: z.string() }),
-    unknownFields: "warn",
     reply: ref("Program"),
     status: 201,
     async handle({ cluster, programs }, { name }) {

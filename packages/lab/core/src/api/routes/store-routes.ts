@@ -38,7 +38,6 @@ export const storeRoutes = [
   route("PUT /api/etcd/keys", {
     summary: "Writes a key.",
     body: z.object({ key, value: z.string() }),
-    unknownFields: "warn",
     maxBodySize: maxValueSize,
     reply: object({ revision: { type: "integer" } }),
     handle: ({ cluster }, { key, value }) => ({ revision: cluster.etcd.store.put(key, value) }),

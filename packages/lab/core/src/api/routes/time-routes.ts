@@ -26,7 +26,6 @@ export const timeRoutes = [
       speed: argument.describe(`With speed: from 0 to ${maxSpeed}.`),
     }),
     bodyName: "TimeAction",
-    unknownFields: "warn",
     reply: ref("Time"),
     errors: [409],
     async handle({ cluster: { time } }, { action, ms, speed }) {

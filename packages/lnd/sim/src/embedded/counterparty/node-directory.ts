@@ -22,6 +22,8 @@ export interface CounterpartyNode extends CallableNode {
   waitUntilStarted?(signal: AbortSignal): Promise<void>;
   /** @internal Resolves when the node can reach its database. Rejects if it cannot. */
   waitForDatabase?(signal: AbortSignal): Promise<void>;
+  /** @internal Throws if the node has lost its chain backend, without which its payment would hang. */
+  requireBackend?(): void;
   /** @internal Returns why the node does not serve or reach its database, and what to do. */
   findProblem?(): string | undefined;
   /** @internal The public key in hex, if the lab knows it. */

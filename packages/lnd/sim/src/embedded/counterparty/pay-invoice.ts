@@ -43,6 +43,7 @@ export async function pay(
   const payer = named
     ? directory.node("from", named.name)
     : await choosePayer(invoice, amountMsat, directory, signal);
+  payer?.requireBackend?.();
   const stuck = directory.deps.lightning.failures.stuck;
   const getsStuck = stuck.isArmed;
   // A held payment outlives this operation. A node keeps it in flight on its own, but a payment
