@@ -80,7 +80,7 @@ describeInLooks("service in a running cluster", (look) => {
     const title = page.locator("[data-part=title]");
     await title.getByText("Three lnd nodes share one wallet.").waitFor();
     const controls = page.locator(":is(a, button, select, summary, [tabindex='0']):visible");
-    assert.equal(await controls.count(), 20);
+    assert.equal(await controls.count(), 21);
     await page.getByRole("button", { name: "More", exact: true }).click();
     await page.locator("[data-part=save]").click();
     await page.keyboard.press("e");

@@ -83,7 +83,8 @@ function start(folder: string, flags: readonly string[]): Promise<LndNode> {
   const outcome = parseLndConfig([
     `--lnddir=${folder}`,
     "--bitcoin.regtest",
-    // The recorded node was a test build, in which anchors are off by default.
+    // The recorded node was a test build of master, in which anchors are off by default.
+    "--sim.version=master",
     "--protocol.no-anchors",
     ...(flags.includes("--bitcoin.node=neutrino") ? [] : ["--bitcoin.node=nochainbackend"]),
     "--rpclisten=127.0.0.1:0",

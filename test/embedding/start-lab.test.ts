@@ -24,7 +24,7 @@ for (const [action, db] of [["kill"], ["stop"], ["pause"], ["kill", "etcd"]] as 
   test(`after ${action} of the leader, its successor is paid over the channel (${db ?? "stored"})`, async () => {
     await using lab = await startLab({ ...cluster, ...(db && { db }) });
     const info = await callRest(lab, "/v1/getinfo");
-    assert.deepEqual([info.synced_to_chain, info.num_active_channels], [true, 1]);
+    assert.deepEqual([info.synced_to_chain, info.num_active_channels], [true, 2]);
     await assert.rejects(lab.counterparty.pay(await addInvoice(lab, 900_000_000)), {
       reason: "insufficient_balance",
     });
@@ -154,7 +154,7 @@ test("plain up has a chain, a .env and every command", async () => {
   for (const line of ["mine 1", "add-peer bob", "open-channel lnd bob 500000"])
     await run(apiUrl, line);
   const info = JSON.parse(await run(apiUrl, "lncli --node lnd getinfo"));
-  assert.deepEqual([info.synced_to_chain, info.num_active_channels], [true, 1]);
+  assert.deepEqual([info.synced_to_chain, info.num_active_channels], [true, 2]);
   assert.equal(Number(await run(apiUrl, "bitcoin-cli getblockcount")), info.block_height);
   assert.match(
     readFileSync(envPath, "utf8"),
