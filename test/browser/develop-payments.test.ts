@@ -123,7 +123,7 @@ for (const [title, flags, payer] of [
     const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/));
     await using browser = await openPage(`${webUrl}#develop`);
     ({ page } = browser);
-    await button(/^Node lnd-1: (ready|leader)/).waitFor();
+    await button(/^Node lnd(-1)?: /).waitFor();
     await payButton().click();
     await seeResult(new RegExp(`^Paid .*: ${payer} → lnd`));
     await sendButton().click();

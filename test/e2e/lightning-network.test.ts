@@ -85,7 +85,7 @@ describe("leaderlab up with a Lightning network", { timeout, concurrency: 2 }, (
     const network = ["--peers", "bob", "--channel", "lnd:bob=1000000"];
     await using up = leaderlab(["up", "--json", ...shape, ...network, ...freePorts]);
     const { nodes, peers, apiUrl } = JSON.parse(await up.line(/"kind":"ready"/)) as Places;
-    await up.line(/"node":"lnd-2".*"state":"SERVER_ACTIVE"/);
+    await up.line(/"kind":"state","node":"lnd-2","state":"SERVER_ACTIVE"/);
     const [bob] = peers;
     const macaroonPath = nodes[0]?.macaroonPath ?? "";
     const ask = async (node: Place | undefined, path: string, body?: object) => {

@@ -53,14 +53,14 @@ test("docs/guides/scale-out.md: three real etcd members with TLS and users, and 
   const { nodes } = JSON.parse(await up.line(/"kind":"ready"/));
   const [first, second] = nodes as readonly ReadyNode[];
   assert.ok(first !== undefined && second !== undefined);
-  await up.line(/"node":"lnd-1".*"state":"SERVER_ACTIVE"/);
+  await up.line(/"kind":"state","node":"lnd-1","state":"SERVER_ACTIVE"/);
   const { macaroonPath } = first;
   const added = await ask(first, macaroonPath, "/v1/invoices", { value: "21", memo: "kept" });
 
   // Without its etcd member, the first node's lease expires, and the second node takes over its
   // state.
   await etcd.members[0]?.process.kill("SIGKILL");
-  await up.line(/"node":"lnd-2".*"state":"SERVER_ACTIVE"/);
+  await up.line(/"kind":"state","node":"lnd-2","state":"SERVER_ACTIVE"/);
   const memos = async () => {
     const { invoices } = await ask(second, macaroonPath, "/v1/invoices");
     return (invoices as readonly { readonly memo: string }[]).map(({ memo }) => memo);
