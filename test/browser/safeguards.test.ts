@@ -61,7 +61,7 @@ describeInLooks("the fence and the watchdog", (look) => {
   });
 
   test("a live lab names its fence, and Develop says that its address is one node's", async () => {
-    await using lab = await startLab("--fence");
+    await using lab = await startLab("--fence", "--peers=");
     await lab.post("nodes/lnd-1/pause");
     await lab.line(/"kind":"failover"/);
     await lab.post("nodes/lnd-1/resume");
