@@ -35,22 +35,29 @@ export function testReadme(getCopy: () => InstalledCopy, options: TestOptions): 
     const freePorts = ["rpc", "rest", "etcd"].map((name) => `--${name}-port=0`);
     await using first = copy.leaderlab("up", ...freePorts);
     const hasDefaultPort = /ready/.test(await first.line(/ready in|is in use/));
+    await using other = hasDefaultPort
+      ? undefined
+      : copy.leaderlab("up", "--port=0", "--json", ...freePorts);
+    // The commands must never reach a lab of someone else's that has the default port.
+    const env = other ? `LEADERLAB_API=${JSON.parse(await other.line(/"apiUrl"/)).apiUrl} ` : "";
     t.after(() => run("npx --no leaderlab down --dir .lab"));
     assert.match((await run(find(readme, /^(npx .* help)$/m))).output, /Usage: leaderlab/);
 
     const exitCodes: (number | null)[] = [];
+    let invoice = "";
     for (const [index, { language, text }] of blocks.entries()) {
       if (language !== "sh" || text.startsWith("npm ")) continue;
       let output = "";
       for (const line of text.trim().split("\n")) {
-        const result = await run(line.replace("INVOICE", /lnbcrt\w+/.exec(output)?.[0] ?? ""));
+        const result = await run(env + line.replace("INVOICE", invoice));
         output = result.output;
+        invoice = /lnbcrt\w+/.exec(output)?.[0] ?? invoice;
         exitCodes.push(result.code);
       }
       assertShows(maskPorts(output), maskPorts(blocks[index + 1]?.text ?? ""));
     }
     // Only the check of the faulty probe fails.
-    assert.deepEqual(exitCodes, [0, 0, 0, 0, 1, 0]);
+    assert.deepEqual(exitCodes, [0, 0, 0, 0, 0, 0, 0, 1, 0]);
     assert.match((await run(find(readme, /`(npx [^`]* down)`/))).output, /\.lab has stopped/);
     if (!hasDefaultPort) return t.diagnostic("Another program had the default port.");
     const course = await fetch(find(readme, /<(http:[^>]*\/learn\/)>/));
