@@ -25,7 +25,8 @@ func StartLightningCluster(t testing.TB, nodes int, flags ...string) *LightningL
 }
 
 // Node returns an instance of your node, such as "lnd-2", or a peer, such as "alice". "lnd" is the instance that leads
-// at the time of this call. While none of several leads, that fails the test.
+// at the time of this call. While none of several leads, that fails the test. "postgres" is the database of a lab with
+// the flag --db=postgres.
 func (lab *LightningLab) Node(name string) LabNode {
 	lab.t.Helper()
 	snapshot := lab.snapshot()
@@ -42,6 +43,9 @@ func (lab *LightningLab) Node(name string) LabNode {
 	var names []string
 	for _, node := range append(snapshot.Nodes, snapshot.Peers...) {
 		names = append(names, node.Name)
+	}
+	if snapshot.Postgres != "" {
+		names = append(names, "postgres")
 	}
 	if !slices.Contains(names, name) {
 		lab.t.Fatalf("leaderlab: there is no node %s, only %s", name, strings.Join(names, ", "))
@@ -70,7 +74,7 @@ func (lab *LightningLab) WaitForLeader() LabNode {
 	return LabNode{snapshot.Leader, lab}
 }
 
-// LabNode is an instance of your node, or a peer. Values for the same node are equal.
+// LabNode is an instance of your node, a peer or Postgres. Values for the same node are equal.
 type LabNode struct {
 	Name string
 
@@ -134,7 +138,7 @@ func (node LabNode) control(action string) {
 
 // labSnapshot is the part of GET /api/snapshot that the client reads.
 type labSnapshot struct {
-	Leader            string
+	Leader, Postgres  string
 	SessionTTLSeconds int
 	Proxy             *struct{ Leader string }
 	Nodes, Peers      []nodeSnapshot

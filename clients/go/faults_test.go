@@ -34,3 +34,11 @@ func TestAPartitionedLeaderIsReplaced(t *testing.T) {
 	}
 	expectFatal(t, lab, "link is missing", func() { lab.Fault("partition", nil) })
 }
+
+func TestPostgresIsStoppedAndStarted(t *testing.T) {
+	lab := StartLightning(t, "--db=postgres")
+	lab.Node("postgres").Stop()
+	expectFatal(t, lab, "/v1/invoices", func() { newShop().checkout(lab) })
+	lab.Node("postgres").Start()
+	newShop().checkout(lab)
+}

@@ -39,7 +39,7 @@ export const lndDifferences: Differences = {
   "Calls to etcd":
     "Outside the start, the shutdown and GetInfo, a node makes fewer reads than lnd, over three connections instead of six.",
   Postgres:
-    "Transactions have fewer statements than lnd's, so a restart of Postgres under traffic shuts a node down with a different probability. With `--db.use-native-sql`, invoices and payments are in one key-value table, `nativesql_kv`, instead of lnd's relational tables, and the graph stays in `channeldb_kv`. The built-in Postgres (PGlite) runs one transaction at a time.",
+    "Transactions have fewer statements than lnd's, so a restart of Postgres under traffic shuts a node down with a different probability. With `--db.use-native-sql`, invoices and payments are in one key-value table, `nativesql_kv`, instead of lnd's relational tables, and the graph stays in `channeldb_kv`. The Postgres of a lab without a folder (PGlite) runs one transaction at a time. In a stored lab, each node's writing transactions take turns, so they never conflict.",
   "The migration to native SQL":
     "It keeps every index of an invoice or a payment. Real lnd [numbers them again](guides/native-sql.md#migrate-to-native-sql), and restarts `settle_index` at 1, so rehearse the migration on real lnd.",
   "Native SQL's invoices and payments":

@@ -7,10 +7,10 @@ export const scenarioDifferences: Differences = {
   "The simulated network":
     "Its latency is 0.5 ± 0.25 ms each way, unless you pass `startCluster` the option `network`. Up to a latency of 1 ms, a keep-alive on an idle connection without faults is answered at once.",
   "On sockets":
-    "When `advance` fast-forwards a healthy cluster, etcd's own timers do not run, so auth tokens do not expire and no progress notifications are sent. An etcd member exits at once after SIGTERM; in memory it keeps open streams for 7 s, as etcd does. `tableLock` is refused, because the built-in Postgres has one session.",
+    "When `advance` fast-forwards a healthy cluster, etcd's own timers do not run, so auth tokens do not expire and no progress notifications are sent. An etcd member exits at once after SIGTERM; in memory it keeps open streams for 7 s, as etcd does. `tableLock` is refused, except in a stored lab, because PGlite has one session.",
   etcd: "Without `--real`, `etcdFlags` may set only `--auth-token-ttl`, `--quota-backend-bytes` and `--max-txn-ops`. With an external etcd, `etcdFlags`, `admin` steps and signals to `etcd` are refused.",
   Postgres:
-    "Without `--real`, it starts and stops instantly, so clients never see `the database system is starting up`, and its links take no faults.",
+    "Without `--real`, it starts and stops instantly, so clients never see `the database system is starting up`.",
   "With `--real`":
     "The nodes have no chain, so there are no peers, channels or payments. Also refused are `fence`, `watchdog`, `handover`, `clockDrift`, `rpcDelay`, `rpcError`, `loss`, `reorder`, `duplicate`, faults on the link of a scripted etcd client, patterns for `deposedWrite`, `knobsTurned` and `stoodStill`, more than 20 nodes, an `lndVersion` other than the binary's, and flags that could name a file, address or network outside the run. Only the [invariants](reference/scenario-results.md#invariants) about the election's order and the proxy are checked. The `etcd-…` scenarios describe etcd 3.6; 3.4 has no pre-vote by default, and returns some other codes.",
   "With `--compare`":

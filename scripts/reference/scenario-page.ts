@@ -86,7 +86,7 @@ steps:
 The same objects work in \`inject\`, \`cluster.fault()\` and \`POST /api/faults\`. \`leaderlab fault KIND\` takes the fields as flags:
 \`latencyMs: 200\` is \`--latency 200ms\`.
 
-- \`link\` is \`FROM:TO\`, such as \`lnd-1:etcd\`, \`client:lnd-1\` or \`*:etcd\`. A fault with a link also takes a \`direction\`: \`both\` (the default), \`toServer\` or \`toClient\`.
+- \`link\` is \`FROM:TO\`, such as \`lnd-1:etcd\`, \`lnd-1:postgres\`, \`client:lnd-1\` or \`*:etcd\`. A fault with a link also takes a \`direction\`: \`both\` (the default), \`toServer\` or \`toClient\`.
 - \`node\` is a node, or for \`pause\` also an etcd member.
 - \`method\` is a method of etcd: \`Put\`, \`KV/Put\`, \`KV/*\` or \`*\`.
 - \`rate\` is a probability above 0 and up to 1. \`count\` limits the number of affected requests.
@@ -150,7 +150,7 @@ function faultRows(): readonly (readonly string[])[] {
     const runtimeNote = runtimes.length === 1 ? ` (${place} only)` : "";
     return [
       `\`${preferredFaultName(name)}\``,
-      `${toMarkdown(summary)}${on === "postgres" ? " (in scenarios only)" : runtimeNote}`,
+      `${toMarkdown(summary)}${on === "postgres" ? " (not on PGlite)" : runtimeNote}`,
       described.join("<br>"),
     ];
   });

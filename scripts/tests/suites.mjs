@@ -119,7 +119,10 @@ function listGate() {
     suite("", named("test/advice", "agreement.slow cluster-guides.slow")),
     suite(
       "",
-      named("test/embedding", "no-secrets start-lab fence lab-errors regtest-suites lost-backend"),
+      named(
+        "test/embedding",
+        "no-secrets start-lab fence lab-errors regtest-suites lost-backend lab-postgres",
+      ),
     ),
     kills(1, labCrashes),
     suite("etcd 3.4", named("test/e2e", "external-etcd"), on34),

@@ -147,7 +147,7 @@ test("flags that conflict or are incomplete are refused by name", async () => {
     "up --nodes 0 --proxy": /--proxy needs nodes/,
     "up --nodes 0 --db postgres": /--db postgres needs nodes/,
     "up --fresh": /--fresh needs --dir/,
-    "up --dir lab --db postgres": /--db cannot be combined with --dir/,
+    "up --dir lab --db etcd": /--db etcd cannot be combined with --dir/,
     "up --listen 0.0.0.0:10009": /--listen takes an IP address without a port/,
     "mine --dir lab --api http://127.0.0.1:1": /pass only one of them/,
     "up --no-election": /requires --db postgres/,

@@ -39,7 +39,7 @@ class PaymentError(LabError):
 
 @dataclasses.dataclass(frozen=True)
 class LabNode:
-    """An instance of your node, or a peer. Get one from `LightningLab.node` or `LightningLab.wait_for_leader`."""
+    """An instance of your node, a peer or Postgres. Get one from `LightningLab.node` or `LightningLab.wait_for_leader`."""
 
     name: str
     _lab: LightningLab = dataclasses.field(repr=False)
@@ -133,6 +133,7 @@ class LightningLab:
         """Return an instance of your node, such as "lnd-2", or a peer, such as "alice".
 
         "lnd" is the instance that leads at the time of this call. While none of several leads, that raises LabError.
+        "postgres" is the database of a lab with the flag --db=postgres.
         """
         snapshot = self._request("snapshot")
         if name == "lnd":
@@ -140,6 +141,8 @@ class LightningLab:
             if name is None:
                 raise LabError("no node leads now; call wait_for_leader first")
         names = [node["name"] for node in snapshot["nodes"] + snapshot.get("peers", [])]
+        if snapshot.get("postgres"):
+            names.append("postgres")
         if name not in names:
             raise LabError(f"there is no node {name}, only {', '.join(names)}")
         return LabNode(name, self)

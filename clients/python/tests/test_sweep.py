@@ -195,3 +195,11 @@ def test_a_partitioned_leader_is_replaced():
         assert lab._request("faults") == []
         with pytest.raises(LabError, match="link is missing"):
             lab.fault("partition")
+
+
+def test_postgres_is_stopped_and_started():
+    with LightningLab("--db=postgres") as lab:
+        lab.node("postgres").stop()
+        assert lab._request("lab")["postgres"] == "stopped"
+        lab.node("postgres").start()
+        Shop(lab).checkout()

@@ -33,7 +33,7 @@ const forFlag = flag({
 });
 
 const fieldHelp: { readonly [field: string]: string } = {
-  link: "lnd-1:etcd, client:lnd-1, or *:etcd for all nodes.",
+  link: "lnd-1:etcd, lnd-1:postgres, client:lnd-1, or *:etcd for all nodes.",
   direction: "both (default), toServer or toClient.",
 };
 

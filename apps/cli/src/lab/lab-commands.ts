@@ -29,11 +29,11 @@ export const labCommands = {
   ),
   stop: createNodeCommand(
     "stop",
-    "Stops a node gracefully, like SIGTERM. The lab keeps running; `leaderlab down` stops all of it. In a cluster, a leader resigns, and a standby's key stays until its lease expires. With up --handover, the watchdog kills a serving node instead, and revokes any node's lease.\n\nNODE may also be a peer, whose channels become inactive. Or it may be etcd, or one member such as etcd-1, which stops abruptly and keeps its data. Or it may be bitcoind, so that your node loses its chain backend.",
+    "Stops a node gracefully, like SIGTERM. The lab keeps running; `leaderlab down` stops all of it. In a cluster, a leader resigns, and a standby's key stays until its lease expires. With up --handover, the watchdog kills a serving node instead, and revokes any node's lease.\n\nNODE may also be a peer, whose channels become inactive. Or it may be etcd, or one member such as etcd-1, which stops abruptly and keeps its data. Or it may be bitcoind, so that your node loses its chain backend. Or it may be postgres, in a lab with --db postgres, which ends every session and keeps its data.",
   ),
   start: createNodeCommand(
     "start",
-    "Starts a stopped node. It joins the back of the election queue.\n\nNODE may also be a peer, bitcoind, a member such as etcd-1, or etcd. An etcd restart or leader change restores every lease's full TTL.",
+    "Starts a stopped node. It joins the back of the election queue.\n\nNODE may also be a peer, bitcoind, postgres, a member such as etcd-1, or etcd. An etcd restart or leader change restores every lease's full TTL.",
   ),
   restart: createNodeCommand("restart", "Restarts a running or stopped node."),
   pause: createNodeCommand("pause", "Pauses a node's process, like SIGSTOP."),

@@ -5,7 +5,7 @@ import { controlEtcd } from "./etcd-command.ts";
 import { LabError } from "./lab-api.ts";
 import type { LabCommand } from "./lab-command.ts";
 
-/** Creates a command that applies `action` to a node, a peer, an etcd member or all of etcd. */
+/** Creates a command that applies `action` to a node, a peer, Postgres, an etcd member or all of etcd. */
 export function createNodeCommand(action: string, description: string): LabCommand {
   return {
     form: "NODE",
@@ -35,6 +35,10 @@ export function createNodeCommand(action: string, description: string): LabComma
           json: { name, isRunning },
           text: `${name} is ${isRunning ? "running" : "stopped"}`,
         };
+      }
+      if (name === "postgres") {
+        const status = snapshot.postgresStatus;
+        return { json: { name, status }, text: `${name} is ${status}` };
       }
       const member = members.find((candidate) => candidate.name === name);
       if (member !== undefined) return { json: member, text: formatMember(member, members) };

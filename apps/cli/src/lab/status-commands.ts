@@ -55,6 +55,7 @@ export const statusCommand: LabCommand<typeof statusFlags> = {
         ...(logPath === undefined ? [] : [`logs    ${dirname(logPath)}`]),
         ...(envPath ? [`env     ${envPath}`] : []),
         ...(isCluster ? [`leader  ${leader ?? "none"}`] : []),
+        ...(status.postgres ? [`db      Postgres is ${status.postgres}`] : []),
         ...(height === null ? [] : [`height  ${height}`]),
       ],
       formatNodes(nodes, columns, isCluster ? await readRoles(api, style) : undefined),

@@ -31,7 +31,6 @@ test("the banner mentions a feature only when the lab has it", async () => {
     lightning: createLightningNetwork(),
     hasChannels: false,
     isEmbeddedEtcd: true,
-    isEmbeddedPostgres: true,
     electionPrefix: "leader",
     hasKeys: false,
   };

@@ -33,7 +33,6 @@ export interface BannerInfo {
   /** Whether the lab has a channel, or opens one as soon as a node serves. */
   readonly hasChannels: boolean;
   readonly isEmbeddedEtcd: boolean;
-  readonly isEmbeddedPostgres: boolean;
   readonly hasFence?: boolean;
   readonly hasWatchdog?: boolean;
   readonly hasHandover?: boolean;
@@ -129,12 +128,11 @@ function chosenRows(info: BannerInfo): Row[] {
     ? "with --seed, the certificates include host.docker.internal, and an address only if you name it"
     : "the nodes' certificates include it, and host.docker.internal";
   if (listen !== loopback) rows.push(["Listen", listen, certificates]);
-  if (postgres !== null) {
-    const kind = info.isEmbeddedPostgres
-      ? "the nodes' state, in memory, discarded on exit"
-      : "external";
-    rows.push(["State", postgres, kind]);
-  }
+  if (snapshot.postgresStatus === "external") rows.push(["State", postgres ?? "", "external"]);
+  else if (postgres !== null && info.stored)
+    rows.push(["State", "Postgres", "simulated, with its data in the lab's folder"]);
+  else if (postgres !== null)
+    rows.push(["State", postgres, "the nodes' state, in memory, discarded on exit"]);
   if (info.isLocked) rows.push(["Wallet", "locked", "each new leader waits for the password"]);
   if (info.hasFence)
     rows.push(["Fence", "on", "the database serves only the node that opened it last"]);

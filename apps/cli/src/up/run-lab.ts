@@ -105,7 +105,6 @@ function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): 
   }
   const style = createStyle(terminal.hasColor);
   const isEmbeddedEtcd = options.etcd.length === 0;
-  const isEmbeddedPostgres = options.postgres?.dsn === undefined;
   const info = {
     version,
     readyInMs,
@@ -114,7 +113,6 @@ function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): 
     bitcoindUrl,
     peers,
     isEmbeddedEtcd,
-    isEmbeddedPostgres,
     hasFence: lab.settings.hasFence,
     hasWatchdog: lab.settings.hasWatchdog,
     hasHandover: lab.settings.hasHandover,

@@ -78,7 +78,7 @@ export const upFlags = {
   "etcd-insecure-skip-verify": toggle("Do not verify etcd's TLS certificate."),
   db: choice({
     placeholder: "BACKEND",
-    help: "etcd or postgres: where the nodes store their state. The election always uses etcd. Default: etcd.",
+    help: "etcd or postgres: where the nodes store their state. The election always uses etcd. Default: etcd, or the folder with --dir, or postgres with lnd's --db.use-native-sql. A stored lab can only have postgres, and remembers it.",
     names: ["etcd", "postgres"],
   }),
   fence: toggle(

@@ -44,7 +44,6 @@ export {
 export { walletPassword } from "./cluster/start-cluster.ts";
 export { startMemoryCluster } from "./cluster/start-memory-cluster.ts";
 export { withLeaderName } from "./cluster/with-leader-name.ts";
-export type { PostgresOptions } from "./database/start-database.ts";
 export type {
   InvariantReport,
   InvariantStatus,
@@ -54,6 +53,7 @@ export type {
 export { networkOf } from "./lightning/network-of.ts";
 export { watchLedger } from "./lightning/watch-ledger.ts";
 export { watchPayments } from "./lightning/watch-payments.ts";
+export type { PostgresOptions } from "./runtimes/managed-postgres.ts";
 export type { EtcdEndpoint } from "./runtimes/node-flags.ts";
 export type { ProgramLink } from "./runtimes/program-link.ts";
 export type { ProxySettings } from "./runtimes/runtime-proxy.ts";

@@ -29,6 +29,7 @@ export type { RuntimeProxy, RuntimeProxyOptions } from "./runtimes/runtime-proxy
 export { DiskHost } from "./runtimes/sockets/disk-host.ts";
 export { HostLinks } from "./runtimes/sockets/host-links.ts";
 export { PendingWork } from "./runtimes/sockets/pending-work.ts";
+export { PostgresLinks } from "./runtimes/sockets/postgres-links.ts";
 export { etcdLimits } from "./runtimes/sockets/sockets-etcd.ts";
 export { SocketsTime } from "./runtimes/sockets/sockets-time.ts";
 export { type SocketsProxy, startSocketsProxy } from "./runtimes/sockets/start-sockets-proxy.ts";

@@ -8,4 +8,4 @@ export type {
   PostgresStatement,
 } from "./db/postgres-connection.ts";
 export { adminShutdownError } from "./db/postgres-failure.ts";
-export { scanMap } from "./db/scan-map.ts";
+export { SortedEntries } from "./db/sorted-entries.ts";

@@ -16,7 +16,7 @@ import type { Timeline } from "../timeline/timeline.ts";
 import type { AdminAction } from "./admin-action.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { ClusterPeers } from "./cluster-peers.ts";
-import type { ClusterProcess } from "./cluster-process.ts";
+import type { ClusterProcess, ServerProcess } from "./cluster-process.ts";
 import type { ClusterProxy } from "./cluster-proxy.ts";
 import type { EtcdProcess } from "./etcd-process.ts";
 import type { ClusterSnapshot } from "./snapshot.ts";
@@ -39,11 +39,13 @@ export interface Cluster extends AsyncDisposable {
   readonly counterparty: Counterparty;
   readonly etcdEndpoints: readonly string[];
   readonly sessionTtlSeconds: number;
+  /** @internal The cluster's own Postgres, if it has one. */
+  readonly postgres: ServerProcess | undefined;
   /** Returns the node or peer with this name, or for `lnd` the leader. Throws a NodeStateError if there is none. */
   node(name: string): ClusterNode;
   /**
    * Returns the node or etcd member with this name, or `etcd` or `postgres`. Throws a NodeStateError
-   * if there is none.
+   * if there is none, or a FaultError if the cluster has no Postgres of its own.
    */
   process(name: string): ClusterProcess;
   /** Returns the cluster's current state. */

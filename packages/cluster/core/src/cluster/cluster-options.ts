@@ -9,7 +9,7 @@ import {
   type Rule,
   type WithDurations,
 } from "@leaderlab/options";
-import type { PostgresOptions } from "../database/start-database.ts";
+import type { PostgresOptions } from "../runtimes/managed-postgres.ts";
 import type { NetworkLatency } from "../runtimes/memory/memory-network.ts";
 import type { EtcdEndpoint } from "../runtimes/node-flags.ts";
 import type { ProxySettings } from "../runtimes/runtime-proxy.ts";
@@ -155,5 +155,6 @@ export const clusterOptionTable: OptionTable<AllClusterOptions> = {
     dsn: is.string,
     port: is.port,
     hasElection: is.boolean,
+    store: is.object,
   } satisfies OptionTable<PostgresOptions>),
 };

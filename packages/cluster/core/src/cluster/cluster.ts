@@ -8,7 +8,6 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { createMemoryStore } from "@leaderlab/lnd-node";
 import { createRunFolder, removeRunFolder } from "@leaderlab/lnd-node/run-folder";
 import { checkOptions } from "@leaderlab/options";
-import { startDatabase } from "../database/start-database.ts";
 import { SocketsRuntime } from "../runtimes/sockets/sockets-runtime.ts";
 import type { Cluster } from "./cluster-api.ts";
 import {
@@ -90,12 +89,11 @@ async function startSocketsCluster(options: AllClusterOptions): Promise<Cluster>
 
 function chooseDatabase(options: AllClusterOptions): RuntimeSettings {
   const { etcd, postgres, nodes } = options;
-  if (options.openDatabase === undefined) {
-    return { etcd, openDatabase: postgres && ((timeline) => startDatabase(postgres, timeline)) };
-  }
+  if ((options.openDatabase ?? postgres?.store) === undefined)
+    return { etcd, database: postgres && { ...postgres, backend: "postgres" } };
   const hasElection = nodes === undefined || nodes > 1;
   return {
     etcd: hasElection ? etcd : [],
-    openDatabase: async () => ({ database: { backend: "bolt", hasElection }, postgres: undefined }),
+    database: { backend: postgres ? "postgres" : "bolt", hasElection },
   };
 }

@@ -11,19 +11,30 @@ export interface FaultTargetsDeps {
   readonly process: EtcdProcess;
   /** Undefined when etcd is external. */
   readonly etcd: ManagedEtcd | undefined;
-  readonly postgres: PostgresProcess | undefined;
+  /** Whether a name means Postgres, rather than a peer that is called so. */
+  isPostgres(name: string): boolean;
+  /** Throws a FaultError that says why the cluster has no Postgres of its own. */
+  requirePostgres(): PostgresProcess;
   /** Aborts when the cluster begins to stop. */
   readonly stopSignal: AbortSignal;
 }
 
 /** Connects the fault kinds to a cluster's nodes, links and etcd. */
 export function createFaultTargets(deps: FaultTargetsDeps): FaultTargets {
-  const { runtime, etcd, process, postgres } = deps;
+  const { runtime, etcd, process, isPostgres } = deps;
   return {
-    ...(postgres && { lockTable: postgres.lockTable }),
+    lockTable: (table) => deps.requirePostgres().lockTable(table),
     runtime: runtime.kind,
-    addToxic: (applied) => runtime.addToxic(applied),
+    addToxic(applied) {
+      if (isPostgres(applied.link.to)) deps.requirePostgres();
+      return runtime.addToxic(applied);
+    },
     async pauseNode(name) {
+      if (isPostgres(name)) {
+        const postgres = deps.requirePostgres();
+        await postgres.pause();
+        return async () => void (await postgres.resume());
+      }
       const member = process.members.find((candidate) => candidate.name === name);
       if (member !== undefined) {
         member.pause();

@@ -10,6 +10,25 @@ export interface PostgresProcess extends ServerProcess {
   lockTable(table: string): Promise<Undo>;
 }
 
+/** Whether the cluster's own Postgres answers, or that the nodes use one that it does not control. */
+export type PostgresStatus = "running" | "paused" | "stopped" | "external";
+
+/** Returns the status of the Postgres that the nodes use. `postgres` is the cluster's own. */
+export function getPostgresStatus(postgres: ServerProcess | undefined): PostgresStatus {
+  if (postgres === undefined) return "external";
+  if (postgres.isPaused) return "paused";
+  return postgres.isRunning ? "running" : "stopped";
+}
+
+/** Returns the error for an action on Postgres in a cluster that has none of its own. */
+export function refusePostgres(isExternal: boolean): FaultError {
+  return new FaultError(
+    isExternal
+      ? "this lab uses an external Postgres. Stop, start or partition it there."
+      : 'this lab has no Postgres. Start it with --db postgres, or with `db: "postgres"` in a test.',
+  );
+}
+
 /** Controls a running `postgres` and records its changes. Concurrent calls run one at a time. */
 export function createPostgresProcess(
   postgres: ManagedPostgres,

@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { toBytes } from "@leaderlab/election-core";
-import { startDatabase } from "../database/start-database.ts";
 import type { ClusterRuntime } from "../runtimes/cluster-runtime.ts";
 import type { RuntimeProxyOptions } from "../runtimes/runtime-proxy.ts";
 import { createTimeline } from "../timeline/timeline.ts";
@@ -11,6 +10,7 @@ import type { ClusterNode } from "./cluster-node.ts";
 import type { MemoryClusterOptions } from "./cluster-options.ts";
 import { ClusterProxy } from "./cluster-proxy.ts";
 import { findLeader } from "./find-leader.ts";
+import { openClusterDatabase } from "./open-cluster-database.ts";
 import { startMemoryCluster } from "./start-memory-cluster.ts";
 
 /** Two nodes, of which the first serves. */
@@ -42,6 +42,7 @@ test("a snapshot shows the leader, the queue with its leases, and each fault wit
     isOwnEtcd: true,
     safeguards: { fence: false, watchdog: false },
     postgres: null,
+    postgresStatus: null,
     proxy: null,
     members: [],
     links: ["lnd-1:etcd", "client:lnd-1", "lnd-2:etcd", "client:lnd-2"],
@@ -326,7 +327,7 @@ test("a request that the proxy passes to a follower is a violation, up to 100 ti
 test("a Postgres that is given is not started, has an election by default, and is recorded without its password", async () => {
   const timeline = createTimeline(createVirtualClock());
   const dsn = "host=db.example password=secret";
-  assert.deepEqual(await startDatabase({ dsn }, timeline), {
+  assert.deepEqual(await openClusterDatabase({}, { backend: "postgres", dsn }, timeline), {
     database: { backend: "postgres", dsn, hasElection: true },
     postgres: undefined,
   });

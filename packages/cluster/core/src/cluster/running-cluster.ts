@@ -25,7 +25,6 @@ import {
 } from "../runtimes/node-flags.ts";
 import type { ProgramLink } from "../runtimes/program-link.ts";
 import type { ProxySettings } from "../runtimes/runtime-proxy.ts";
-import type { EmbeddedPostgres } from "../runtimes/sockets/embedded-postgres.ts";
 import type { TimeControl } from "../time/time-control.ts";
 import { measureFailovers } from "../timeline/failovers.ts";
 import type { InvariantChecks } from "../timeline/invariant-table.ts";
@@ -46,7 +45,12 @@ import { createFaultTargets } from "./fault-targets.ts";
 import { findLeader } from "./find-leader.ts";
 import { createMembersServer } from "./members-server.ts";
 import { NodeStateError } from "./node-state-error.ts";
-import { createPostgresProcess } from "./postgres-process.ts";
+import {
+  createPostgresProcess,
+  getPostgresStatus,
+  type PostgresProcess,
+  refusePostgres,
+} from "./postgres-process.ts";
 import { createRecordingTimeControl } from "./recorded-time-control.ts";
 import { type ClusterSnapshot, describeCluster } from "./snapshot.ts";
 import { stopCluster } from "./stop-cluster.ts";
@@ -60,8 +64,7 @@ export interface RunningClusterDeps {
   readonly timeline: Timeline;
   /** The built-in etcd. Undefined when the cluster uses an external one. */
   readonly etcd: ManagedEtcd | undefined;
-  readonly postgres: EmbeddedPostgres | undefined;
-  readonly managedPostgres?: ManagedPostgres | undefined;
+  readonly postgres: ManagedPostgres | undefined;
   readonly database: DatabaseChoice;
   readonly endpoints: readonly EtcdEndpoint[];
   readonly nodes: readonly ClusterNode[];
@@ -92,12 +95,13 @@ export class RunningCluster implements Cluster {
   readonly etcdEndpoints: readonly string[];
   readonly sessionTtlSeconds: number;
   readonly etcd: EtcdProcess;
+  readonly postgres: PostgresProcess | undefined;
   readonly time: TimeControl;
   readonly invariants: () => InvariantReport;
   readonly #faultRegistry: FaultBoard;
   readonly #runtime: ClusterRuntime;
   readonly #etcd: ManagedEtcd | undefined;
-  readonly #postgres: EmbeddedPostgres | undefined;
+  readonly #postgres: ManagedPostgres | undefined;
   readonly #postgresDsn: string | null;
   readonly #hasElection: boolean;
   readonly #electionPrefix: string;
@@ -155,10 +159,12 @@ export class RunningCluster implements Cluster {
     );
     this.#servers.set(server.name, server);
     this.#admin = new EtcdAdmin({ ...deps, observer, server });
-    const postgres = deps.managedPostgres && createPostgresProcess(deps.managedPostgres, timeline);
+    const postgres = deps.postgres && createPostgresProcess(deps.postgres, timeline);
+    this.postgres = postgres;
     if (postgres !== undefined) this.#servers.set(postgres.name, postgres);
     const targets = createFaultTargets({
-      postgres,
+      isPostgres: (name) => this.#isPostgres(name),
+      requirePostgres: () => this.#requirePostgres(),
       runtime,
       etcd: deps.etcd,
       process: this.etcd,
@@ -309,7 +315,17 @@ export class RunningCluster implements Cluster {
     if (member !== undefined && !this.#servers.has(name)) {
       this.#servers.set(name, toServerProcess(member, this.timeline));
     }
+    if (this.#isPostgres(name)) return this.#requirePostgres();
     return this.#servers.get(name) ?? this.node(name);
+  }
+
+  #isPostgres(name: string): boolean {
+    return name === "postgres" && !this.peers.nodes.some((peer) => peer.name === name);
+  }
+
+  #requirePostgres(): PostgresProcess {
+    if (this.postgres === undefined) throw refusePostgres(this.#postgresDsn !== null);
+    return this.postgres;
   }
 
   snapshot(): ClusterSnapshot {
@@ -321,6 +337,7 @@ export class RunningCluster implements Cluster {
       etcdEndpoints,
       peers: this.peers.nodes,
       postgres: this.#postgresDsn,
+      postgresStatus: getPostgresStatus(this.postgres),
       sessionTtlSeconds,
       unixMs: this.#runtime.clock.unixNow(),
       atMs: this.#runtime.clock.now() - this.#startMs,

@@ -9,6 +9,7 @@ import type { ClusterNode } from "./cluster-node.ts";
 import type { ProxySnapshot } from "./cluster-proxy.ts";
 import type { ElectionKey } from "./election-queue.ts";
 import { findLeader } from "./find-leader.ts";
+import type { PostgresStatus } from "./postgres-process.ts";
 
 /** The state of one node, as plain JSON. */
 export interface NodeSnapshot {
@@ -91,8 +92,10 @@ export interface ClusterSnapshot {
   /** The election's key prefix, including the namespace. */
   readonly electionPrefix: string;
   readonly etcdEndpoints: readonly string[];
-  /** The DSN of the nodes' Postgres, without the password. Null if their state is in etcd. */
+  /** The DSN of the nodes' Postgres, without the password. Null if they have none. */
   readonly postgres: string | null;
+  /** The status of that Postgres. Null if there is none. */
+  readonly postgresStatus: PostgresStatus | null;
   readonly sessionTtlSeconds: number;
   /** The name of `Cluster.leader`. */
   readonly leader: string | null;
@@ -143,6 +146,7 @@ export interface SnapshotSources {
   readonly peers: readonly ClusterNode[];
   readonly etcdEndpoints: readonly string[];
   readonly postgres: string | null;
+  readonly postgresStatus: PostgresStatus;
   readonly sessionTtlSeconds: number;
   readonly faults: readonly ActiveFault[];
   readonly time: Pick<TimeControl, "mode" | "speed">;
@@ -174,11 +178,13 @@ export function describeCluster(
     electionPrefix: cluster.electionPrefix,
     etcdEndpoints: cluster.etcdEndpoints,
     postgres: cluster.postgres,
+    postgresStatus: cluster.postgres === null ? null : cluster.postgresStatus,
     sessionTtlSeconds: cluster.sessionTtlSeconds,
     leader: findLeader(cluster)?.name ?? null,
     faults: cluster.faults.map(describeActive),
     links: [
       ...nodes.flatMap(({ name }) => [...(hasEtcd ? [`${name}:etcd`] : []), `client:${name}`]),
+      ...(cluster.postgresStatus === "external" ? [] : nodes.map(({ name }) => `${name}:postgres`)),
       ...cluster.programs,
       ...listPeerLinks(cluster.members),
       ...(cluster.proxy === null ? [] : listProxyLinks(nodes, cluster.proxy)),

@@ -12,7 +12,6 @@ import {
   minWatchdogTtlSeconds,
 } from "@leaderlab/lnd-timing";
 import type { HistoryLimits } from "@leaderlab/rpc";
-import type { StartedDatabase } from "../database/start-database.ts";
 import { type CheckInvariantsOptions, checkInvariants } from "../invariants/check-invariants.ts";
 import type { PlantedBug } from "../invariants/planted-bug.ts";
 import type {
@@ -37,7 +36,11 @@ import {
 } from "./follow-timeline.ts";
 import { getNodeFlags } from "./get-node-flags.ts";
 import { toNodeName } from "./node-name.ts";
-import { type ClusterDatabase, openClusterDatabase } from "./open-cluster-database.ts";
+import {
+  type ClusterDatabase,
+  type DatabaseRequest,
+  openClusterDatabase,
+} from "./open-cluster-database.ts";
 import { RunningCluster } from "./running-cluster.ts";
 import { startInTurn } from "./start-in-turn.ts";
 import { listEndpoints, recordEndpoints, startManagedEtcd } from "./start-managed-etcd.ts";
@@ -124,8 +127,8 @@ const getTtlSeconds = ({ ttl, watchdog }: CommonClusterOptions) =>
 export interface RuntimeSettings {
   /** The endpoints of an external etcd. Default: the runtime starts its own. */
   readonly etcd?: readonly EtcdEndpoint[] | undefined;
-  /** Opens a database other than etcd for the nodes' state. */
-  readonly openDatabase?: ((timeline: Timeline) => Promise<StartedDatabase>) | undefined;
+  /** The database for the nodes' state. Default: the one that `db` names. */
+  readonly database?: DatabaseRequest | undefined;
   /** Whether to watch the election keys. Default: true. */
   readonly watchesElection?: boolean;
   /** Wraps etcd's state machine. Tests use this to inject a deliberate bug. */
@@ -145,11 +148,11 @@ export async function startClusterOn(
   options: CommonClusterOptions,
   settings: RuntimeSettings = {},
 ): Promise<Cluster> {
-  const { etcd: externalEndpoints, openDatabase, watchesElection = true, canCreateNode } = settings;
+  const { etcd: externalEndpoints, watchesElection = true, canCreateNode } = settings;
   const startMs = runtime.clock.now();
   const timeline = createTimeline(runtime.clock, startMs);
   const sessionTtlSeconds = getTtlSeconds(options);
-  const { backend, fence } = chooseStorage(options);
+  const { request, fence } = chooseStorage(options, settings.database);
   const prefix = `${options.namespace ?? ""}${options.electionPrefix ?? defaultElectionPrefix}`;
   const nodes: ClusterNode[] = [];
   const observed = { timeline, prefix, nodes: () => nodes };
@@ -162,14 +165,13 @@ export async function startClusterOn(
   let startedDatabase: ClusterDatabase | undefined;
   let cluster: RunningCluster | undefined;
   try {
-    startedDatabase = await (openDatabase?.(timeline) ??
-      openClusterDatabase(runtime, backend, timeline));
+    startedDatabase = await openClusterDatabase(runtime, request, timeline);
     const { database } = startedDatabase;
     if (options.watchdog) checkWatchdog(sessionTtlSeconds, database);
     const shared = options.lightning ?? (await options.createLightning?.(runtime.clock));
     const lightning = await chooseNetwork({ ...options, lightning: shared }, runtime.clock);
     if (options.history) lightning.deliveries?.start(getAppClock(runtime));
-    const createsWallet = createWalletPolicy(timeline, backend);
+    const createsWallet = createWalletPolicy(timeline, request.backend);
     const listLeaderReleases = trackLeaderReleases(timeline, nodes);
     const members = etcd?.members ?? [];
     const getFaults = () => cluster?.faults ?? [];
@@ -203,7 +205,7 @@ export async function startClusterOn(
       for (const node of nodes) await startInTurn(node, cluster, { database, campaignTimeoutMs });
     return cluster;
   } catch (error) {
-    const stops = cluster ? [cluster.stop()] : [startedDatabase?.postgres?.stop(), etcd?.close()];
+    const stops = cluster ? [cluster.stop()] : [startedDatabase?.postgres?.close(), etcd?.close()];
     // Ignore cleanup errors, so that they do not hide the startup error.
     await Promise.allSettled(stops);
     throw error;
@@ -247,7 +249,10 @@ function checkWatchdog(ttlSeconds: number, database: DatabaseChoice): void {
   }
 }
 
-function chooseStorage({ db, fence, watchdog, handover }: CommonClusterOptions) {
+function chooseStorage(
+  { db, fence, watchdog, handover }: CommonClusterOptions,
+  given: DatabaseRequest | undefined,
+) {
   if (handover && !allowsHandover({ watchdog, fence })) {
     throw new TypeError(
       `startCluster: the handover ${handoverRule.reason}. Pass watchdog: true and fence: true.`,
@@ -256,10 +261,11 @@ function chooseStorage({ db, fence, watchdog, handover }: CommonClusterOptions) 
   if (fence && db === "etcd") {
     throw new TypeError('startCluster: data in etcd cannot be fenced. Remove db: "etcd".');
   }
-  if (!fence) return { backend: db ?? "etcd", fence: undefined };
+  const request = given ?? { backend: db ?? (fence ? "postgres" : "etcd") };
+  if (!fence) return { request, fence: undefined };
   // Only a watchdog makes use of the wait, and programs without one count on a quick takeover.
   const graceMs = watchdog ? guardTimes.fenceGraceMs : 0;
-  return { backend: "postgres", fence: new DatabaseFence({ graceMs }) } as const;
+  return { request, fence: new DatabaseFence({ graceMs }) };
 }
 
 /** Creates the factory for peers. `context.index` is the index of the first peer. */

@@ -1,5 +1,5 @@
 import type { ClusterRuntime, ManagedEtcd } from "../runtimes/cluster-runtime.ts";
-import type { EmbeddedPostgres } from "../runtimes/sockets/embedded-postgres.ts";
+import type { ManagedPostgres } from "../runtimes/managed-postgres.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { ServerProcess } from "./cluster-process.ts";
 import type { EtcdProcess } from "./etcd-process.ts";
@@ -13,7 +13,7 @@ export interface StopClusterDeps {
   readonly process: EtcdProcess;
   readonly servers: readonly ServerProcess[];
   readonly etcd: Pick<ManagedEtcd, "close"> | undefined;
-  readonly postgres: EmbeddedPostgres | undefined;
+  readonly postgres: ManagedPostgres | undefined;
   readonly proxy: { stop(): Promise<void> } | undefined;
   undoFaults(): Promise<void>;
   /** Stops watching the election, and resolves once the watch has ended. */
@@ -49,7 +49,7 @@ export async function stopCluster(deps: StopClusterDeps): Promise<void> {
   for (const node of nodes) if (node.isUp) await attempt(() => node.kill());
   for (const node of nodes) node.handover?.cancel();
   await attempt(() => runtime.finish(watchEnded));
-  await attempt(() => deps.postgres?.stop());
+  await attempt(() => deps.postgres?.close());
   await attempt(() => deps.etcd?.close());
   await attempt(() => runtime.close?.());
   if (errors.length > 1) throw new AggregateError(errors, errors.map(String).join("; "));

@@ -7,9 +7,9 @@ import { createScaledClock, createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { startCluster } from "../cluster/cluster.ts";
 import type { Cluster } from "../cluster/cluster-api.ts";
+import type { PostgresOptions } from "../runtimes/managed-postgres.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
-import type { PostgresOptions } from "./start-database.ts";
 
 /** Without a timeout, a test that waits forever would keep its cluster running. */
 const timeout = 60_000;

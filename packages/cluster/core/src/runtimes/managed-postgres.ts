@@ -1,4 +1,24 @@
 import type { Undo } from "@leaderlab/cluster-faults";
+import type { KeyValueStore } from "@leaderlab/lnd-node";
+
+/** Selects the Postgres that stores the nodes' state. */
+export interface PostgresOptions {
+  /** The DSN of an external server. Default: an embedded, in-memory server. */
+  readonly dsn?: string;
+  /** The embedded server's port. Default: 0, which picks a free port. */
+  readonly port?: number;
+  /**
+   * Whether the nodes elect a leader. Without an election, all nodes run at once on the same
+   * database, as real lnd nodes would. Default: true.
+   */
+  readonly hasElection?: boolean;
+  /**
+   * Replaces the embedded server with a simulated one that keeps its rows here. A cluster of fewer
+   * than two nodes then has neither an election nor an etcd.
+   * @internal
+   */
+  readonly store?: KeyValueStore;
+}
 
 /**
  * A Postgres whose life cycle the cluster manages. The cluster calls one method at a time, only in a

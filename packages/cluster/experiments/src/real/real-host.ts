@@ -53,7 +53,7 @@ export class RealHost extends DiskHost implements Host {
     this.folder = nodeFolder(folder, name);
     this.passwordFile = join(folder, `wallet-password-of-${name}`);
     writeFileSync(this.passwordFile, `${unlockPassword}\n`, { mode: 0o600 });
-    options.postgres?.addLink(name, registry);
+    options.postgres?.links.add(name, registry);
   }
 
   readConfig(flags: readonly string[]): LndConfig {

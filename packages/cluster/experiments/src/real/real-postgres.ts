@@ -1,9 +1,8 @@
 import { chmodSync, chownSync, existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ignoreTimeout, withTimeout } from "@leaderlab/clock";
-import type { ManagedPostgres } from "@leaderlab/cluster-core/runtime";
+import { type ManagedPostgres, PostgresLinks } from "@leaderlab/cluster-core/runtime";
 import { FaultError, type Undo } from "@leaderlab/cluster-faults";
-import { Link, type LinkRegistry, type Relay } from "@leaderlab/cluster-faults/links";
 import { findFreePort } from "@leaderlab/rpc/ports";
 import type { PostgresPrograms } from "./find-programs.ts";
 import { type Environment, type LaunchOptions, type Program, toFailure } from "./launcher.ts";
@@ -20,17 +19,18 @@ export class RealPostgres implements ManagedPostgres {
   readonly dsn: string;
   /** Holds the password, which keeps the machine's other users out and is on no command line. */
   readonly clientEnv: Environment;
+  readonly links: PostgresLinks;
   readonly #deps: RealDeps;
   readonly #programs: PostgresPrograms;
   readonly #port: number;
   readonly #folder: string;
   readonly #account: Pick<LaunchOptions, "user" | "cwd">;
-  readonly #links = new Map<string, { readonly link: Link; relay?: Relay }>();
   #server: Program | undefined;
   #isExitExpected = false;
 
   private constructor(deps: RealDeps, programs: PostgresPrograms, port: number) {
     this.#deps = deps;
+    this.links = new PostgresLinks(deps);
     this.#programs = programs;
     this.#port = port;
     this.dsn = toDsn(port);
@@ -54,23 +54,9 @@ export class RealPostgres implements ManagedPostgres {
     return postgres;
   }
 
-  /** Adds the link `NODE:postgres`. */
-  addLink(node: string, registry: LinkRegistry): void {
-    const { clock, random } = this.#deps;
-    const name = { from: node, to: "postgres" };
-    const link = new Link({ name, clock, random, readsGrpc: false });
-    registry.add(link);
-    this.#links.set(node, { link });
-  }
-
   /** Returns the DSN that leads over a node's link. */
   async connect(node: string): Promise<string> {
-    const route = this.#links.get(node);
-    if (route === undefined) return this.dsn;
-    const to = { host: loopback, port: this.#port };
-    route.relay ??= await route.link.startRelay({ to: () => to });
-    if (this.#server === undefined) route.relay.shut();
-    return toDsn(route.relay.address.port);
+    return toDsn(await this.links.relay(node, this.#port));
   }
 
   async start(): Promise<void> {
@@ -110,7 +96,7 @@ export class RealPostgres implements ManagedPostgres {
       if (!this.#isExitExpected)
         this.#deps.abort(toFailure(`Postgres exited on its own with code ${code}`, server));
     });
-    for (const { relay } of this.#links.values()) await relay?.open();
+    await this.links.open();
   }
 
   kill(): Promise<void> {
@@ -168,6 +154,6 @@ export class RealPostgres implements ManagedPostgres {
     );
     if (code === undefined) throw new FaultError(`Postgres did not exit after ${signal}`);
     this.#server = undefined;
-    for (const { relay } of this.#links.values()) relay?.shut();
+    this.links.shut();
   }
 }

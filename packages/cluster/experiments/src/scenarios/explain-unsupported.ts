@@ -45,14 +45,13 @@ function explainFault({ inject }: ScenarioStep, runtime: RuntimeKind): string | 
   return `${inject.kind} only works ${runtime === "memory" ? "on real sockets" : "in a simulation"}`;
 }
 
-/** Refuses a link to Postgres, or with an end that is not in the scenario. The runtime checks the rest. */
+/** Refuses a link with an end that is not in the scenario. The runtime checks the rest. */
 function explainLink({ inject }: ScenarioStep, scenario: Scenario): string | undefined {
   const name = inject !== undefined && "link" in inject ? String(inject.link) : "";
   const link = parseLinkName(name);
   if (link === undefined) return undefined;
-  if (link.to === "postgres") {
-    return `the link ${name} exists only with --real and \`database: postgres\`; otherwise use \`pause: postgres\` or \`stop: postgres\`, which affect every node`;
-  }
+  if (link.to === "postgres" && scenario.database !== "postgres")
+    return `the link ${name} needs \`database: postgres\``;
   const { nodes, etcdMembers = 1, proxy, peers = [] } = scenario;
   const listNames = (prefix: string, length: number) =>
     Array.from({ length }, (_, index) => `${prefix}-${index + 1}`);
@@ -60,6 +59,7 @@ function explainLink({ inject }: ScenarioStep, scenario: Scenario): string | und
     ...listNames("lnd", nodes),
     ...peers,
     "etcd",
+    ...(scenario.database === "postgres" ? ["postgres"] : []),
     ...(etcdMembers > 1 ? listNames("etcd", etcdMembers) : []),
     "client",
     ...(proxy ? ["proxy"] : []),

@@ -156,8 +156,10 @@ test("what a runtime cannot do is named before the start", () => {
   const cut = (link: string) =>
     ({ nodes: 2, steps: [{ inject: { kind: "partition", link } }] }) as const;
   assert.equal(explainUnsupported(buildScenario(cut("*:lnd-2")), memory), undefined);
+  const onPostgres = buildScenario({ ...cut("lnd-1:postgres"), database: "postgres" });
+  assert.equal(explainUnsupported(onPostgres, memory), undefined);
   const cases = [
-    [{ ...cut("lnd-1:postgres"), database: "postgres" }, memory, /^step 1: .* only with --real/],
+    [cut("lnd-1:postgres"), memory, /^step 1: .* needs `database: postgres`/],
     [cut("lnd-3:etcd"), memory, /names lnd-3, which is not in this scenario; use lnd-1, lnd-2,/],
     [cut("client:proxy"), external, /names proxy/],
     [lock, { runtime: "sockets" }, /^step 1: tableLock does not work on sockets/],

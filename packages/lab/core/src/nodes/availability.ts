@@ -6,6 +6,7 @@ import {
   findLeaderObstacle,
   findNodeObstacle,
   findPauseObstacle,
+  findPostgresObstacle,
   join,
 } from "./obstacles.ts";
 import { takesCalls } from "./takes-calls.ts";
@@ -14,7 +15,10 @@ import { takesCalls } from "./takes-calls.ts";
 export interface Availability {
   /** Whether it serves, and reaches its database. */
   readonly isReady: boolean;
-  /** Whether each of its processes is down or paused. A call then rejects without waiting. */
+  /**
+   * Whether each of its processes is down or paused, or its leader has lost Postgres, which causes no
+   * failover. A call then rejects without waiting.
+   */
   readonly isOffline: boolean;
   /** What keeps it from becoming ready. Undefined if it is ready, or if time alone may suffice. */
   readonly obstacle: string | undefined;
@@ -38,9 +42,11 @@ export function getAvailability(cluster: ClusterView, name: string): Availabilit
   const obstacle = peer
     ? findNodeObstacle(cluster, peer, "database")
     : findLeaderObstacle(cluster, "database");
-  const isOffline = (peer ? [peer] : cluster.nodes).every(
-    (each) => !each.isUp || findPauseObstacle(cluster, each) !== undefined,
-  );
+  const isOffline =
+    (obstacle !== undefined && findPostgresObstacle(cluster, node) !== undefined) ||
+    (peer ? [peer] : cluster.nodes).every(
+      (each) => !each.isUp || findPauseObstacle(cluster, each) !== undefined,
+    );
   const pending = peer ? `${name} does not serve yet` : "no leader serves yet";
   const problem = obstacle ?? databaseObstacle ?? `${pending} (wait for it)`;
   return { isReady: false, isOffline, obstacle, problem };

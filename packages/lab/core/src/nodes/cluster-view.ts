@@ -20,7 +20,7 @@ export type NodeView = Pick<
   readonly overrides: Pick<ClusterNode["overrides"], "holdIn" | "stateDelayMs" | "migrationMs">;
 };
 
-/** etcd, or one of its members. */
+/** etcd, one of its members, or Postgres. */
 export interface ServerView {
   readonly name: string;
   readonly isRunning?: boolean;
@@ -32,6 +32,8 @@ export interface ClusterView {
   readonly nodes: readonly NodeView[];
   readonly peers: { readonly nodes: readonly NodeView[]; readonly signal: AbortSignal };
   readonly etcd: { readonly isRunning: boolean; readonly members: readonly ServerView[] };
+  /** @internal The lab's own Postgres. */
+  readonly postgres: ServerView | undefined;
   readonly proxy: { readonly leader: string | null } | undefined;
   readonly faults: readonly Pick<ActiveFault, "id" | "spec" | "remainingMs">[];
   readonly timeline: { readonly events: readonly Pick<TimelineEvent, "kind">[] };

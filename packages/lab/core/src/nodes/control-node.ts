@@ -2,11 +2,17 @@ import type { Cluster, ClusterNode, ClusterProcess } from "@leaderlab/cluster-co
 import { clusterName } from "@leaderlab/lnd-sim";
 import { conflict } from "../messages/refusals.ts";
 import type { LabLifecycle } from "./lab-lifecycle.ts";
-import { findPauseObstacle } from "./obstacles.ts";
+import { findPauseObstacle, findPostgresObstacle } from "./obstacles.ts";
 
 /** The actions on a process. Each has a CLI command, an HTTP route and a method. */
 export const nodeActions = ["kill", "stop", "start", "restart", "pause", "resume"] as const;
 export type NodeAction = (typeof nodeActions)[number];
+
+/**
+ * How long Postgres takes to start. A node checks only connections that were idle for over a second,
+ * so after a quicker restart the lab's own calls would fail on those that the stop has broken.
+ */
+const postgresStartMs = 1001;
 
 /** Finds a node or peer. `lnd` is the leader, and throws a NodeStateError while there is none. */
 export function findNode(cluster: Cluster, name: string): ClusterNode | undefined {
@@ -24,7 +30,7 @@ export interface ControlOptions {
 }
 
 /**
- * Applies an action to a node, a peer, or the etcd or etcd member of this name. Rejects with a
+ * Applies an action to a node, a peer, or the etcd, etcd member or Postgres of this name. Rejects with a
  * NodeStateError if a node's state forbids the action.
  */
 export async function controlProcess(
@@ -63,7 +69,7 @@ export async function controlProcess(
 interface Control {
   readonly lifecycle: LabLifecycle;
   readonly process: ClusterProcess;
-  /** Undefined for etcd and its members. */
+  /** Undefined for etcd, its members and Postgres. */
   readonly node: ClusterNode | undefined;
   readonly isPeer: boolean;
   /** Whether it is a no-op, rather than an error, to start a running node or stop a stopped one. */
@@ -76,9 +82,13 @@ async function stopProcess(control: Control, endTurn: () => void): Promise<void>
   const { lifecycle, process, node, isLenient, description } = control;
   const exited = node && isLenient ? node.end(new Promise(() => {})) : process.stop();
   endTurn();
+  const { cluster } = lifecycle;
   const situation = await lifecycle.waits.settle(exited, {
     description,
-    findObstacle: () => node && findPauseObstacle(lifecycle.cluster, node),
+    // A shutdown waits for a frozen Postgres. An obstacle would hold a paused clock, which it needs.
+    findObstacle: () =>
+      (node && findPauseObstacle(cluster, node)) ??
+      (cluster.time.speed > 0 ? findPostgresObstacle(cluster, node) : undefined),
     // etcd gives its clients real time to disconnect.
     keepsPace: node === undefined,
   });
@@ -90,6 +100,9 @@ async function stopProcess(control: Control, endTurn: () => void): Promise<void>
 async function startProcess(control: Control, endTurn: () => void): Promise<void> {
   const { lifecycle, process, node, isPeer, isLenient, awaitsElection, description } = control;
   if (node && isPeer) return startPeer(lifecycle, node);
+  const { postgres, clock } = lifecycle.cluster;
+  if (process === postgres && !postgres.isRunning)
+    await lifecycle.waits.finish(description, clock.sleep(postgresStartMs));
   if (!(isLenient && node?.isUp)) await lifecycle.waits.finish(description, process.start());
   endTurn();
   if (node && awaitsElection) await lifecycle.waits.forStart(node);

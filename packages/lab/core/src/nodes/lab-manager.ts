@@ -19,7 +19,7 @@ import type {
   RemovedPeer,
 } from "./lab-status.ts";
 import { applyChanges, checkPeerName } from "./node-settings.ts";
-import { findEtcdObstacle, join, reachesEtcd } from "./obstacles.ts";
+import { findEtcdObstacle, findPostgresObstacle, join, reachesEtcd } from "./obstacles.ts";
 import { restartNode } from "./restart-node.ts";
 
 const maxPeers = 50;
@@ -125,9 +125,11 @@ export class LabManager {
     const change = async () => {
       const { layout, logs } = deps;
       const { name, before, after } = planned ?? plan();
-      // Without bitcoind, the node would stop, and then fail to start with either settings.
+      // Without bitcoind or Postgres, the node would stop, and then fail to start with either settings.
       if (usesBitcoind(deps.options, before.slot !== undefined))
         deps.bitcoind.require(`restart ${name}`);
+      const obstacle = findPostgresObstacle(cluster, findNode(cluster, name));
+      if (obstacle !== undefined) throw unavailable(`cannot restart ${name}: ${obstacle}`);
       try {
         await this.#restart(after);
       } catch (error) {

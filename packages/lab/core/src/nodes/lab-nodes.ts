@@ -73,7 +73,7 @@ export function getHostOptions(deps: LabNodesDeps, name: string, index: number):
     monitor: logs.createMonitor(name, !isPeer && options.nodes > 1),
     labEnvironment: {
       isSettingUp,
-      hasExternalDatabase: options.etcd.length > 0 || options.postgres !== undefined,
+      hasExternalDatabase: options.etcd.length > 0 || (options.postgres && !deps.stored),
       startsQuickly,
       fixedRandom,
       onMacaroonsChanged,

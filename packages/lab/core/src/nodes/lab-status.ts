@@ -1,3 +1,4 @@
+import type { ClusterSnapshot } from "@leaderlab/cluster-core";
 import type { ChannelBalances } from "@leaderlab/cluster-core/state";
 import type { NetworkChannel, NetworkStatus } from "@leaderlab/lnd-sim";
 
@@ -42,6 +43,8 @@ export interface LabStatus extends Pick<NetworkStatus, "missedEvents" | "eventCo
   readonly height: number | null;
   /** The node that leads, or null if none does. A node that has lost its election key does not lead. */
   readonly leader: string | null;
+  /** The status of your node's Postgres, or null if it has none. */
+  readonly postgres: ClusterSnapshot["postgresStatus"];
   /** The path of `.env`. */
   readonly envPath: string;
   /** The nodes, then the peers. */

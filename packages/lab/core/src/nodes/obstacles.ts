@@ -34,12 +34,22 @@ export function findNodeObstacle(
   return join(listObstacles(cluster, node, need));
 }
 
-/** Returns why a node cannot reach its data in etcd, or undefined if it can. */
+/** Returns why a node cannot reach its data in etcd or Postgres, or undefined if it can. */
 export function findDatabaseObstacle(
   cluster: ClusterView,
   node: NodeView | undefined,
 ): string | undefined {
-  return node && storesInEtcd(node) ? findEtcdObstacle(cluster, node) : undefined;
+  return node && storesInEtcd(node)
+    ? findEtcdObstacle(cluster, node)
+    : findPostgresObstacle(cluster, node);
+}
+
+/** Returns what keeps a node from the lab's Postgres, unless that ends by itself. */
+export function findPostgresObstacle(
+  cluster: ClusterView,
+  node: NodeView | undefined,
+): string | undefined {
+  return node && join(listPostgresObstacles(cluster, node));
 }
 
 /** Whether a node of the cluster can reach etcd now. Faults with a duration count too. */
@@ -53,20 +63,25 @@ export function findEtcdObstacle(cluster: ClusterView, node: NodeView): string |
   return join(listEtcdObstacles(cluster, node));
 }
 
-/** Whether a node keeps its data in etcd. */
-export const storesInEtcd = ({ flags }: NodeView) => flags.includes("--db.backend=etcd");
+const storesInEtcd = ({ flags }: NodeView) => flags.includes("--db.backend=etcd");
+
+/** Whether the nodes reach their data over links, on which faults can delay them. */
+export const hasLinkedDatabase = ({ nodes, postgres }: ClusterView) =>
+  postgres !== undefined || nodes.some(storesInEtcd);
 
 /** Returns an obstacle if a node or peer is paused. */
 export function findPauseObstacle(
   { faults }: ClusterView,
   { name, isPaused }: NodeView,
 ): string | undefined {
-  const resumesByItself = faults.some(
+  return isPaused && !resumesByItself(faults, name) ? `${name} is paused (resume it)` : undefined;
+}
+
+const resumesByItself = (faults: ClusterView["faults"], name: string) =>
+  faults.some(
     ({ spec, remainingMs }) =>
       spec.kind === "pause" && spec.node === name && remainingMs !== undefined,
   );
-  return isPaused && !resumesByItself ? `${name} is paused (resume it)` : undefined;
-}
 
 /** Lists each obstacle once. Returns undefined if there is none. */
 export function join(obstacles: readonly (string | undefined)[]): string | undefined {
@@ -86,9 +101,21 @@ function listObstacles(cluster: ClusterView, node: NodeView, need: Need): readon
   if (isPeer || status === "stopping") return own;
   if (need === "proxy" && isServing(node)) return listPartitions(cluster.faults, "proxy", name);
   const isPastElection = isUp && (node.isElected || state === "SERVER_ACTIVE");
-  return isPastElection && !storesInEtcd(node)
-    ? own
-    : [...own, ...listEtcdObstacles(cluster, node)];
+  const etcd = isPastElection && !storesInEtcd(node) ? [] : listEtcdObstacles(cluster, node);
+  // Postgres comes first, because a node that is started before it exits again.
+  return [...listPostgresObstacles(cluster, node), ...own, ...etcd];
+}
+
+function listPostgresObstacles(
+  { postgres, nodes, faults }: ClusterView,
+  node: NodeView,
+): readonly string[] {
+  if (postgres === undefined || !nodes.includes(node)) return [];
+  const endsByItself = postgres.isPaused && resumesByItself(faults, postgres.name);
+  return [
+    ...(endsByItself ? [] : listServerObstacles(postgres)),
+    ...listPartitions(faults, node.name, postgres.name),
+  ];
 }
 
 function listEtcdObstacles(
@@ -133,8 +160,9 @@ function listPartitions(
   return isCut ? [`the link ${from}:${to} is partitioned (heal it)`] : [];
 }
 
-/** Describes the nodes, etcd and the faults, for a wait that timed out without a known obstacle. */
-export function describeSituation({ nodes, etcd, faults, timeline }: ClusterView): string {
+/** Describes the nodes, the servers and the faults, for a wait that timed out without a known obstacle. */
+export function describeSituation(cluster: ClusterView): string {
+  const { nodes, etcd, postgres, faults, timeline } = cluster;
   const lastEvent = timeline.events.findLast(({ kind }) =>
     /^(etcd|member)Stopped$|^elected$/.test(kind),
   );
@@ -149,6 +177,7 @@ export function describeSituation({ nodes, etcd, faults, timeline }: ClusterView
     ...(hasEtcdRestarted
       ? ["etcd was down since the last election (lnd backs off for up to 2 minutes)"]
       : []),
+    ...(postgres ? listServerObstacles(postgres) : []),
     ...faults.map(({ id, spec }) => `${id} (${spec.kind}) is active`),
   ].join(", ");
 }

@@ -1,6 +1,6 @@
 import type { PostgresOptions } from "@leaderlab/cluster-core";
 import { OptionError } from "../messages/lab-error.ts";
-import type { LabOptions } from "./lab-options.ts";
+import { type LabOptions, toLndFlag } from "./lab-options.ts";
 
 /** Where the nodes keep their data. */
 export interface DatabaseSettings {
@@ -11,11 +11,17 @@ export interface DatabaseSettings {
   readonly hasFence: boolean;
 }
 
+/** Whether an lnd flag turns native SQL on. */
+export const isNativeSqlFlag = (flag: string) => /^--db\.use-native-sql(=|$)/.test(flag);
+
 /** Reads the options that choose the database. Throws an OptionError if they contradict each other. */
 export function readDatabaseOptions(given: LabOptions, nodes: number): DatabaseSettings {
   const dsns = [given.postgres ?? []].flat();
   const [dsn] = dsns;
-  const { db = dsn === undefined ? "etcd" : "postgres", election: hasElection = true } = given;
+  // lnd has native SQL neither on bolt nor on etcd.
+  const usesNativeSql = nodes > 0 && given.lndFlags?.map(toLndFlag).some(isNativeSqlFlag);
+  const needsPostgres = dsn !== undefined || (usesNativeSql && given.etcd === undefined);
+  const { db = needsPostgres ? "postgres" : "etcd", election: hasElection = true } = given;
   if (db === "etcd" && dsn !== undefined)
     throw new OptionError((spell) => `${spell("postgres")} requires ${spell("db", "postgres")}`);
   if (db === "etcd" && !hasElection)

@@ -73,7 +73,11 @@ export interface LabOptions {
    * so that every new lab has the same ones. They are then no secret. Default: they are random.
    */
   readonly seed?: number;
-  /** Keeps your node's data in etcd or Postgres, where faults affect it. Default: in the folder. */
+  /**
+   * Keeps your node's data in etcd or Postgres, where faults affect it. With `dir`, only Postgres is
+   * possible, and the lab remembers it. Default: in the folder, or Postgres with lnd's
+   * `--db.use-native-sql`.
+   */
   readonly db?: "etcd" | "postgres";
   /** The DSN of an external Postgres for your node's data, or one DSN for each node. */
   readonly postgres?: string | readonly string[];

@@ -95,7 +95,9 @@ export const describesNetwork = ({ peers, channels, network }: LabOptions) =>
 /** Returns an option that keeps part of the lab's state outside its folder, if there is one. */
 export function findExternalState(given: LabOptions): keyof LabOptions | undefined {
   if (given.election === false) return "election";
-  const options = ["etcd", "db", "postgres", "lightningNetwork"] as const;
+  // A lab's folder can hold the data of Postgres, but not that of etcd.
+  if (given.db === "etcd" || (given.db && given.dir === undefined)) return "db";
+  const options = ["etcd", "postgres", "lightningNetwork"] as const;
   return options.find((option) => given[option] !== undefined);
 }
 
@@ -171,7 +173,7 @@ function checkCombinations(given: LabOptions): void {
   if (dir !== undefined && external !== undefined) {
     throw new OptionError(
       (spell) =>
-        `${spell(external, external === "election" ? false : undefined)} cannot be combined with ${spell("dir")}, which keeps the whole lab in its folder`,
+        `${spell(external, external === "election" ? false : external === "db" ? given.db : undefined)} cannot be combined with ${spell("dir")}, which keeps the whole lab in its folder`,
     );
   }
   const chainOption = (["channels", "bitcoindPort", "feeRate", "empty"] as const).find(

@@ -22,8 +22,7 @@ test("a lab on Postgres accepts native SQL for its nodes, and its peers stay on 
 
 test("a lab refuses the flags that lnd refuses with the database of its nodes", async () => {
   for (const [options, message] of [
-    // `upgrade`, which has no --db, prints all that follows "failed to load config".
-    [{ lndFlags }, /`db: "postgres"` and no `dir`: failed to load config: [\w ]+ bolt backend$/],
+    [{ lndFlags, nodes: 0 }, /rejects its flags: failed to load config: [\w ]+ bolt backend$/],
     [{ lndFlags, db: "etcd" }, /`db: "postgres"`.* native SQL with etcd backend$/],
     [{ lndFlags: ["--db.no-graph-cache"], db: "postgres" }, /rejects its flags: .*'postgres'$/],
   ] as const) {
@@ -31,7 +30,7 @@ test("a lab refuses the flags that lnd refuses with the database of its nodes", 
   }
 });
 
-test("setNode cannot change the database, so its refusal does not suggest another", async () => {
+test("setNode cannot change the database, and says which one the lab needs", async () => {
   await using lab = await startLab({ web: false });
-  await assert.rejects(lab.setNode("lnd", { lndFlags }), /rejects its flags: [\w :]+ backend$/);
+  await assert.rejects(lab.setNode("lnd", { lndFlags }), /lab has .*postgres.* bolt backend$/);
 });

@@ -1,6 +1,7 @@
 import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-node";
 import { maskMessage } from "@leaderlab/text";
 import { OptionError } from "../messages/lab-error.ts";
+import { isNativeSqlFlag } from "./database-options.ts";
 import type { LabSettings } from "./lab-settings.ts";
 
 /** Flags that name one wallet's files. Wallets that shared them would overwrite each other's. */
@@ -8,8 +9,6 @@ const pathFlags = /^(lnddir|datadir|b|tls(cert|key)path|.*macaroonpath|backupfil
 /** Further flags for what a lab folder determines. */
 const storedFlags =
   /^(configfile|C|(rpc|rest)listen|norest|noseedbackup|wallet-unlock-.*|db\.backend|cluster\..*|bitcoin\.(mainnet|testnet4?|simnet|signet)|sim\.lightning-network)$/;
-
-const nativeSqlFlag = /^--db\.use-native-sql(=|$)/;
 
 /** Flags that stand in for those with which the lab chooses a node's database. */
 const databaseFlags = {
@@ -28,7 +27,7 @@ function getBackend({ nodes, postgres, dir, hasFence }: LabSettings): Backend {
 
 /** Returns the lab's lnd flags for a peer, which is on bolt even if the nodes use native SQL. */
 export function listPeerFlags({ lndFlags, postgres }: LabSettings): readonly string[] {
-  return postgres ? lndFlags.filter((flag) => !nativeSqlFlag.test(flag)) : lndFlags;
+  return postgres ? lndFlags.filter((flag) => !isNativeSqlFlag(flag)) : lndFlags;
 }
 
 /**
@@ -45,7 +44,8 @@ export function checkLndFlags(
     const [, long, short] = /^--([\w.-]+)|^-(.)/.exec(flag) ?? [];
     const name = long ?? short ?? "";
     const text = long === undefined ? `-${name}` : `--${name}`;
-    if (dir !== undefined && (pathFlags.test(name) || storedFlags.test(name))) {
+    const isOwnDsn = name === "db.postgres.dsn" && settings.postgres !== undefined;
+    if (dir !== undefined && (pathFlags.test(name) || storedFlags.test(name) || isOwnDsn)) {
       throw new OptionError(
         `lnd's ${text} cannot be used, because the lab sets it for each node. Leave it out.`,
       );
@@ -60,12 +60,10 @@ export function checkLndFlags(
   const parsed = parseFlags(lndFlags, folder, scope === "peer" ? "bolt" : getBackend(settings));
   if (parsed.outcome === "config") return parsed.config;
   const reason = maskMessage(parsed.stderr.at(-1) ?? "it exits at once with them", lndFlags);
-  if (scope !== "lab" || !reason.includes("cannot use native SQL"))
+  if (scope === "peer" || settings.nodes === 0 || !reason.includes("cannot use native SQL"))
     throw new OptionError(`lnd rejects its flags: ${reason}`);
-  // lnd's own words come last, because a command that has no --db prints only those.
   throw new OptionError(
-    (spell) =>
-      `lnd rejects its flags unless the lab has ${spell("db", "postgres")} and no ${spell("dir")}: ${reason}`,
+    (spell) => `lnd rejects its flags unless the lab has ${spell("db", "postgres")}: ${reason}`,
   );
 }
 

@@ -7,11 +7,18 @@ import {
   createCounterparty,
   payWithWaitTimeoutMs,
 } from "@leaderlab/lnd-sim";
+import { unavailable } from "../messages/refusals.ts";
 import { getAvailability } from "../nodes/availability.ts";
 import { controlProcess } from "../nodes/control-node.ts";
 import { usesBitcoind } from "../nodes/lab-bitcoind.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
-import { findDatabaseObstacle, findPauseObstacle, join, storesInEtcd } from "../nodes/obstacles.ts";
+import {
+  findDatabaseObstacle,
+  findPauseObstacle,
+  findPostgresObstacle,
+  hasLinkedDatabase,
+  join,
+} from "../nodes/obstacles.ts";
 import { takesCalls } from "../nodes/takes-calls.ts";
 
 /** The operations that no obstacle delays, or that wait through the lab's life cycle. */
@@ -70,6 +77,8 @@ function attachToLab(node: CounterpartyNode, nodes: LabNodes): CounterpartyNode 
   const waitForDatabase = async (signal: AbortSignal) => {
     if (findDatabaseObstacle(cluster, findLeader(cluster)) === undefined) return;
     await waitFor(() => diagnose().isReady, signal);
+    const obstacle = findPostgresObstacle(cluster, findLeader(cluster));
+    if (obstacle !== undefined) throw unavailable(`cannot call ${name}: ${obstacle}`);
   };
   return Object.assign(node, common, isPeer ? { control } : { waitForDatabase });
 }
@@ -102,8 +111,8 @@ async function finishOperation<T>(
     const description = `finish ${operation}`;
     waits.settle(work, { description, findObstacle, holdsClock: true, timeoutMs }).catch(() => {});
   }
-  if (isVerdict || !cluster.nodes.some(storesInEtcd)) return work;
-  // Requests to etcd need time to pass after an outage, and on a slow link.
+  if (isVerdict || !hasLinkedDatabase(cluster)) return work;
+  // Requests to the database need time to pass after an outage, and on a slow link.
   const findObstacle = () => getAvailability(cluster, clusterName).obstacle;
   await waits.settle(work, { findObstacle, keepsPace: true, timeoutMs });
   return work;

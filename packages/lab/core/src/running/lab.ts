@@ -81,8 +81,8 @@ export interface Lab extends Connection, AsyncDisposable, Pick<Cluster, "invaria
   /** Acts as everyone but your app: it pays and creates invoices, mines, and funds wallets. */
   readonly counterparty: Counterparty;
 
-  /** Returns a cluster's etcd, or one of its members. */
-  node(name: "etcd" | `etcd-${number}`): LabProcess;
+  /** Returns the Postgres of a lab with `db: "postgres"`, a cluster's etcd, or one of its members. */
+  node(name: "postgres" | "etcd" | `etcd-${number}`): LabProcess;
   /**
    * Returns an instance of your node, such as `lnd-2`, or a peer, such as `alice`. `lnd` is the
    * instance that leads at the time of this call. While none of several leads, that throws.

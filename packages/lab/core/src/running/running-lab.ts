@@ -146,7 +146,7 @@ export class RunningLab implements LaunchedLab {
     return this.cluster.time;
   }
 
-  node(name: "etcd" | `etcd-${number}`): LabProcess;
+  node(name: "postgres" | "etcd" | `etcd-${number}`): LabProcess;
   node(name: string): LabNode;
   node(name: string): LabProcess {
     const { cluster, nodes } = this;
@@ -160,7 +160,9 @@ export class RunningLab implements LaunchedLab {
       return createLabProcess(name, (action) => this.controlBitcoind(action));
     const servers =
       cluster.etcdEndpoints.length === 0 ? [] : [{ name: "etcd" }, ...cluster.etcd.members];
-    const names = [...cluster.nodes, ...nodes.peers, ...servers].map((each) => each.name);
+    const postgres = name === "postgres" ? cluster.process(name) : (cluster.postgres ?? []);
+    const processes = [cluster.nodes, nodes.peers, servers, postgres].flat();
+    const names = processes.map((each) => each.name);
     if (!names.includes(name)) throw unknownNode(name, names);
     return createLabProcess(name, (action) => controlProcess(this.lifecycle, name, action));
   }
@@ -193,6 +195,7 @@ export class RunningLab implements LaunchedLab {
       dir: deps.stored?.paths.dir ?? null,
       height: network?.height ?? null,
       leader: findLeaderWithKey(this.cluster, state) ?? null,
+      postgres: this.cluster.snapshot().postgresStatus,
       envPath: deps.paths.env,
       nodes: this.nodes.describe(),
       channels: state.channels,

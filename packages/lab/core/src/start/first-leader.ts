@@ -101,6 +101,12 @@ export async function waitForFirstLeader(
 
 function createExitError(node: string, message: string | undefined): LabFolderError {
   const problem = `${node} exited: ${message}`;
+  if (message?.includes("switch back to native SQL")) {
+    return new LabFolderError(
+      (spell) =>
+        `${problem}. The migration is one-way, so add --db.use-native-sql to ${spell("lndFlags")}, or start over with ${spell("fresh", true)}.`,
+    );
+  }
   if (!message?.includes("invalid passphrase")) return new LabFolderError(problem);
   return new LabFolderError(
     (spell) =>

@@ -147,6 +147,7 @@ function startLabCluster(deps: LabNodesDeps): Promise<Cluster> {
   const { options, layout, lightning, clock, random, folder, stored } = deps;
   const { etcd, listen: host, postgres, proxy, isTransient, isLocked } = options;
   const contract = isLocked ? "leader" : "serving";
+  const openDatabase = stored && (() => stored.store.openDatabase(clusterName));
   return startCluster({
     clock,
     random,
@@ -158,11 +159,11 @@ function startLabCluster(deps: LabNodesDeps): Promise<Cluster> {
     etcdPort: isTransient ? 0 : options.etcdPort,
     etcdMembers: options.etcdMembers,
     namespace: options.namespace,
-    ...(postgres && { postgres }),
+    ...(postgres && { postgres: { ...postgres, ...(openDatabase && { store: openDatabase() }) } }),
     fence: options.hasFence,
     watchdog: options.hasWatchdog,
     handover: options.hasHandover,
-    ...(stored && { openDatabase: () => stored.store.openDatabase(clusterName) }),
+    ...(openDatabase && !postgres && { openDatabase }),
     hosts: (index) => ({
       ...getHostOptions(deps, toNodeName(index), index),
       hasPasswordFile: !isLocked,

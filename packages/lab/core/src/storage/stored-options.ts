@@ -25,6 +25,7 @@ const inheritedOptions = [
   ["ttl"],
   ["etcdMembers"],
   ["proxy"],
+  ["db"],
   ["fence"],
   ["watchdog"],
   ["handover"],

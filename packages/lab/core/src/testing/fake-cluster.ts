@@ -48,6 +48,7 @@ export class FakeCluster implements ClusterView {
     isPaused: false,
     members: [] as Writable<ServerView>[],
   };
+  postgres: Writable<ServerView> | undefined;
   proxy: { leader: string | null } | undefined;
   readonly faults: ClusterView["faults"][number][] = [];
   readonly timeline = { events: [] as ClusterView["timeline"]["events"][number][] };

@@ -52,13 +52,21 @@ export class SortedEntries implements KeyValueView {
   }
 
   async get(key: Buffer): Promise<Buffer | undefined> {
+    return this.getSync(key);
+  }
+
+  async scan(start: Buffer, end: Buffer, options: ScanOptions): Promise<readonly KeyValue[]> {
+    return this.scanSync(start, end, options);
+  }
+
+  getSync(key: Buffer): Buffer | undefined {
     const name = key.toString("latin1");
     const leaf = this.#leaves[findLeaf(this.#leaves, name)] ?? [];
     const found = leaf[findPosition(leaf, name)];
     return found?.name === name ? toBytes(found.text) : undefined;
   }
 
-  async scan(start: Buffer, end: Buffer, options: ScanOptions): Promise<readonly KeyValue[]> {
+  scanSync(start: Buffer, end: Buffer, options: ScanOptions): readonly KeyValue[] {
     const { limit, isReversed = false } = options;
     const [first, last] = [start.toString("latin1"), end.toString("latin1")];
     const isOutOfRange = isReversed

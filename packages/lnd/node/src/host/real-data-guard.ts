@@ -37,10 +37,12 @@ type EtcdReader = Pick<EtcdClient, "get" | "timeToLive">;
 export class RealDataGuard {
   readonly #config: GuardedConfig;
   readonly #checksEtcd: boolean;
+  readonly #checksPostgres: boolean;
   #hasPassed = false;
 
-  /** `isOwnEtcd` says that the node's etcd belongs to its lab, and needs no check. */
-  constructor({ db, cluster }: GuardedConfig, isOwnEtcd = false) {
+  /** An etcd or a Postgres that is the lab's own needs no check. */
+  constructor({ db, cluster }: GuardedConfig, isOwnEtcd = false, isOwnPostgres = false) {
+    this.#checksPostgres = !isOwnPostgres && db.backend === "postgres";
     this.#config = { db, cluster };
     this.#checksEtcd = !isOwnEtcd && (db.backend === "etcd" || cluster.enableLeaderElection);
   }
@@ -98,7 +100,7 @@ export class RealDataGuard {
 
   async #check(etcd: EtcdReader | undefined, clock: Clock, signal?: AbortSignal): Promise<void> {
     const { db } = this.#config;
-    if (db.backend === "postgres") await refuseRealDatabase(db.postgres.dsn, clock);
+    if (this.#checksPostgres) await refuseRealDatabase(db.postgres.dsn, clock);
     if (etcd !== undefined && this.#checksEtcd) {
       await refuseRealBuckets(etcd, this.#config, signal);
       await refuseRealElection(etcd, this.#config, clock, signal);

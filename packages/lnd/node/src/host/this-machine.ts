@@ -17,7 +17,7 @@ const createValidCertificate: CreateCertificate = (request) =>
   });
 
 /** The real machine. The TLS certificate is loaded or generated before any port opens. */
-export const thisMachine: HostEnvironment = {
+export const thisMachine: HostEnvironment & Required<Pick<HostEnvironment, "openLocalStore">> = {
   files: diskFiles,
   deriveKey: scryptKey,
   connectEtcd,

@@ -5,6 +5,7 @@ import { updateBuckets } from "../db/buckets.ts";
 import { routeByDatabase } from "../db/etcd-clients.ts";
 import { createEtcdStore } from "../db/etcd-store.ts";
 import { DatabaseError, type KeyValueStore } from "../db/key-value-store.ts";
+import { moveToNativeSql } from "../db/native-sql.ts";
 import { ForeignDataError } from "../errors/foreign-data-error.ts";
 import { startupTexts } from "../errors/index.ts";
 import type { HostEnvironment } from "../host/host-environment.ts";
@@ -101,11 +102,22 @@ async function createStore(
       if (machine.openLocalStore !== undefined) {
         const storeDeps = { clock, random, signal, log, requestShutdown };
         const store = await machine.openLocalStore(config, storeDeps);
+        if (config.db.backend === "bolt") await refuseNativeSql(store);
         return machine.fence?.takeOver(store, deps, signal) ?? store;
       }
       throw new DatabaseError(startupTexts.backendNotSimulated(config.db.backend));
     case "sqlite":
       throw new DatabaseError(startupTexts.backendNotSimulated(config.db.backend));
+  }
+}
+
+/** A stored lab's database may have been migrated while its node was on Postgres. */
+async function refuseNativeSql(store: KeyValueStore): Promise<void> {
+  try {
+    await moveToNativeSql(store, false);
+  } catch (error) {
+    await store.close();
+    throw new DatabaseError(startupTexts.databases((error as Error).message), { cause: error });
   }
 }
 

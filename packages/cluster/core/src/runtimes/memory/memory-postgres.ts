@@ -8,13 +8,23 @@ import {
 import type { ManagedPostgres } from "../managed-postgres.ts";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
 import type { MemoryNetwork } from "./memory-network.ts";
-import { PostgresTables, SqlError } from "./postgres-tables.ts";
+import { PostgresTables, SqlError, type Writes } from "./postgres-tables.ts";
 
 const address = "10.0.1.1:5432";
+/** The SQLSTATE of a failed write. */
+const ioError = "58030";
 
 /** The response to the oldest unanswered statement. A FATAL error can also come unasked. */
 export type PostgresResponse =
   { readonly rows: readonly KeyValue[] } | { readonly error: SqlError };
+
+/** Where a Postgres keeps its rows between runs. */
+export interface PostgresDisk {
+  /** The rows with which the server starts. */
+  readonly rows: readonly KeyValue[];
+  /** Saves a transaction. Its COMMIT is answered afterwards, and fails if this rejects. */
+  write(writes: Writes): Promise<void>;
+}
 
 /** A Postgres on the in-memory network. It keeps its data across restarts. */
 export class MemoryPostgres implements ManagedPostgres {
@@ -24,14 +34,24 @@ export class MemoryPostgres implements ManagedPostgres {
   /** The statements that each session has yet to run. The first one waits for a lock. */
   readonly #sessions = new Map<ConnectionEnd, PostgresStatement[]>();
   readonly #locks = new Set<{ readonly table: string }>();
-  #tables = new PostgresTables();
+  #tables: PostgresTables;
+  /** The write to the disk that the latest statement began. */
+  #write: Promise<void> | undefined;
   #stopListening: () => void;
 
-  /** Starts the server. */
-  constructor(network: MemoryNetwork, clock: Clock) {
+  /** Starts the server. Without a disk, it starts empty. */
+  constructor(network: MemoryNetwork, clock: Clock, disk?: PostgresDisk) {
+    this.#tables = new PostgresTables(disk?.rows, (writes) => {
+      this.#write = disk?.write(writes);
+    });
     this.#network = network;
     this.#host = { name: "postgres", clock: createHostClock(clock) };
     this.#stopListening = this.#listen();
+  }
+
+  /** Whether any table is locked. */
+  get hasLocks(): boolean {
+    return this.#locks.size > 0;
   }
 
   async start(): Promise<void> {
@@ -105,7 +125,16 @@ export class MemoryPostgres implements ManagedPostgres {
     const pending = this.#sessions.get(session) ?? [];
     for (let next = pending[0]; next !== undefined && !this.#isBlocked(next); next = pending[0]) {
       pending.shift();
-      session.send(this.#respond(session, next));
+      const response = this.#respond(session, next);
+      const write = this.#write;
+      this.#write = undefined;
+      if (write === undefined) session.send(response);
+      else {
+        write.then(
+          () => session.send(response),
+          ({ message }: Error) => session.send({ error: new SqlError("ERROR", ioError, message) }),
+        );
+      }
     }
   }
 

@@ -74,6 +74,7 @@ export class MemoryRuntime implements ClusterRuntime {
   /** Returns the etcd process that listens on an address. */
   #findEtcd: (address: string) => AdministeredEtcd | undefined = () => undefined;
   #hasProxy = false;
+  #hasPostgres = false;
   #members: readonly ManagedMember[] = [];
   /** The host that the lab's own observer runs on. */
   readonly #observerHost: NetworkHost;
@@ -152,6 +153,7 @@ export class MemoryRuntime implements ClusterRuntime {
   }
 
   async startPostgres(): Promise<MemoryPostgres> {
+    this.#hasPostgres = true;
     return new MemoryPostgres(this.#network, this.clock);
   }
 
@@ -228,10 +230,12 @@ export class MemoryRuntime implements ClusterRuntime {
         : isNode(to)
           ? ["*", "client"].includes(from) || isProxy(from)
           : isProxy(to) && ["*", "client"].includes(from);
-    if (isUsed) return;
+    if (isUsed || (to === "postgres" && this.#hasPostgres && (from === "*" || isNode(from))))
+      return;
+    const postgresLinks = this.#hasPostgres ? ", NODE:postgres" : "";
     const proxyLinks = this.#hasProxy ? ", proxy:etcd, proxy:NODE, client:proxy" : "";
     throw new FaultError(
-      `unknown link ${formatLinkName(link)}; in memory the links are NODE:etcd, client:NODE${proxyLinks}, and * for ` +
+      `unknown link ${formatLinkName(link)}; in memory the links are NODE:etcd, client:NODE${postgresLinks}${proxyLinks}, and * for ` +
         `every client of one; the nodes are ${formatNodeNames([...this.#hosts.keys()])}${describePeerLinks(this.#members)}`,
     );
   }

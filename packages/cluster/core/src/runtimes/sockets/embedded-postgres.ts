@@ -23,13 +23,13 @@ const maxConnections = 200;
 
 /**
  * Starts an in-memory PGlite server on 127.0.0.1. It has a single session, so transactions that
- * would conflict on a real server are serialized instead. Port 0 picks a free port. Rejects with
- * Node's error if the port is in use, or with a {@link MissingPackageError}.
+ * would conflict on a real server are serialized instead. Rejects with a
+ * {@link MissingPackageError} if PGlite is not installed.
  */
-export async function startEmbeddedPostgres(port = 0): Promise<EmbeddedPostgres> {
+export async function startEmbeddedPostgres(): Promise<EmbeddedPostgres> {
   const [{ PGlite }, { PGLiteSocketServer }] = await loadPglite();
   const db = await PGlite.create();
-  const server = new PGLiteSocketServer({ db, host: "127.0.0.1", port, maxConnections });
+  const server = new PGLiteSocketServer({ db, host: "127.0.0.1", port: 0, maxConnections });
   const listening = new Promise<AddressInfo>((resolve) => {
     server.addEventListener("listening", (event) =>
       resolve((event as CustomEvent<AddressInfo>).detail),

@@ -9,6 +9,7 @@ import {
 import type { LabEnvironment } from "../cluster-runtime.ts";
 import { HostLinks, type HostLinksOptions } from "./host-links.ts";
 import type { LabCertificate } from "./lab-certificate.ts";
+import type { LinkedPostgres } from "./linked-postgres.ts";
 import { LocalServer } from "./local-client.ts";
 import type { PendingWork } from "./pending-work.ts";
 
@@ -22,6 +23,8 @@ export interface LinkedMachineOptions extends HostLinksOptions {
   readonly isOwnEtcd: (address: string) => boolean;
   /** Opens the node's database instead of its own file. */
   readonly openDatabase?: (() => KeyValueStore) | undefined;
+  /** The cluster's own Postgres. */
+  readonly postgres?: LinkedPostgres | undefined;
   readonly labEnvironment?: LabEnvironment | undefined;
 }
 
@@ -53,7 +56,10 @@ export class LinkedMachine extends HostLinks {
       ...thisMachine,
       ...labEnvironment,
       trackReply: (peer, onSent) => this.trackReply(peer, onSent),
-      ...(openDatabase && { openLocalStore: async () => openDatabase() }),
+      openLocalStore: async (config, deps) =>
+        openDatabase?.() ??
+        this.findOwnPostgres(config)?.openStore(options.name, config, deps) ??
+        thisMachine.openLocalStore(config, deps),
       deriveKey: (...secret) =>
         work.track((startsQuickly?.() ? deriveCachedKey : thisMachine.deriveKey)(...secret)),
       openPorts: (router, portOptions) => this.#openPorts(router, portOptions),
@@ -67,9 +73,16 @@ export class LinkedMachine extends HostLinks {
     };
   }
 
-  /** Reads the etcd address and the TLS host names from the node's configuration. */
+  /** Returns the cluster's own Postgres, if the node's configuration names it. */
+  findOwnPostgres({ db }: Pick<LndConfig, "db">): LinkedPostgres | undefined {
+    const { postgres } = this.#options;
+    return db.backend === "postgres" && db.postgres.dsn === postgres?.dsn ? postgres : undefined;
+  }
+
+  /** Reads the servers' addresses and the TLS host names from the node's configuration. */
   override configure(config: Pick<LndConfig, "db" | "cluster" | "tls">): void {
     this.#options.certificate?.setNode(this.#options.name, config.tls);
+    this.findOwnPostgres(config)?.addLink(this.#options.name);
     super.configure(config);
   }
 

@@ -56,8 +56,10 @@ export class SocketsHost extends DiskHost implements Host {
     const { config } = options;
     const { isOwnEtcd, stopSignal } = this.#options;
     // Only the first start is checked, so that other programs can join the lab's election.
-    if (!this.#guard?.covers(config))
-      this.#guard = new RealDataGuard(config, isOwnEtcd(config.db.etcd.host));
+    if (!this.#guard?.covers(config)) {
+      const isOwnPostgres = this.machine.findOwnPostgres(config) !== undefined;
+      this.#guard = new RealDataGuard(config, isOwnEtcd(config.db.etcd.host), isOwnPostgres);
+    }
     const guard = this.#guard;
     await guard.checkNow(createRealClock(), stopSignal);
     if (stopSignal.aborted) {

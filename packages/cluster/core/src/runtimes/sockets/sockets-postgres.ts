@@ -1,12 +1,26 @@
 import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
+import type { Clock, Random } from "@leaderlab/clock";
 import { FaultError } from "@leaderlab/cluster-faults";
+import type { LinkRegistry } from "@leaderlab/cluster-faults/links";
+import { type KeyValueStore, type LndConfig, thisMachine } from "@leaderlab/lnd-node";
 import { adminShutdownError } from "@leaderlab/lnd-node/postgres";
 import { PortReservations } from "@leaderlab/rpc/ports";
-import type { ManagedPostgres } from "../managed-postgres.ts";
 import { type EmbeddedPostgres, startEmbeddedPostgres } from "./embedded-postgres.ts";
+import type { LinkedPostgres, StoreDeps } from "./linked-postgres.ts";
+import { PostgresLinks } from "./postgres-links.ts";
 
 const host = "127.0.0.1";
+
+const toDsn = (port: number) => `postgres://postgres@${host}:${port}/postgres?sslmode=disable`;
+
+export interface SocketsPostgresOptions {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly registry: LinkRegistry;
+  /** 0 picks a free port. */
+  readonly port: number;
+}
 
 /** A client's connection, and the one that carries it on to the embedded Postgres. */
 interface Session {
@@ -18,32 +32,56 @@ interface Session {
  * The embedded Postgres with a life cycle. It has no process to signal, so a relay in front of it
  * does to the connections what a stopped or paused server would.
  */
-export class SocketsPostgres implements ManagedPostgres {
+export class SocketsPostgres implements LinkedPostgres {
   readonly #server = createServer({ noDelay: true }, (client) => this.#accept(client));
   readonly #sessions = new Set<Session>();
   readonly #reservations = new PortReservations();
+  readonly #links: PostgresLinks;
+  readonly #registry: LinkRegistry;
   #embedded: EmbeddedPostgres;
-  #port = 0;
+  #port: number;
   #isPaused = false;
 
-  private constructor(embedded: EmbeddedPostgres) {
+  private constructor(embedded: EmbeddedPostgres, options: SocketsPostgresOptions) {
     this.#embedded = embedded;
+    this.#links = new PostgresLinks(options);
+    this.#registry = options.registry;
+    this.#port = options.port;
   }
 
-  /** Starts the server on a free port. Rejects with a `MissingPackageError` without PGlite. */
-  static async start(): Promise<SocketsPostgres> {
-    const postgres = new SocketsPostgres(await startEmbeddedPostgres());
-    await postgres.start();
+  /**
+   * Starts the server. Rejects with Node's error if the port is in use, or with a
+   * `MissingPackageError` without PGlite.
+   */
+  static async start(options: SocketsPostgresOptions): Promise<SocketsPostgres> {
+    const postgres = new SocketsPostgres(await startEmbeddedPostgres(), options);
+    try {
+      await postgres.start();
+    } catch (error) {
+      await postgres.close();
+      throw error;
+    }
     return postgres;
   }
 
   get dsn(): string {
-    return `postgres://postgres@${host}:${this.#port}/postgres?sslmode=disable`;
+    return toDsn(this.#port);
+  }
+
+  addLink(node: string): void {
+    this.#links.add(node, this.#registry);
+  }
+
+  async openStore(node: string, config: LndConfig, deps: StoreDeps): Promise<KeyValueStore> {
+    const dsn = toDsn(await this.#links.relay(node, this.#port));
+    const db = { ...config.db, postgres: { ...config.db.postgres, dsn } };
+    return thisMachine.openLocalStore({ ...config, db }, deps);
   }
 
   async start(): Promise<void> {
     this.#port ||= await this.#reservations.reserve(host);
     await once(this.#server.listen(this.#port, host), "listening");
+    await this.#links.open();
   }
 
   async stop(): Promise<void> {
@@ -56,6 +94,7 @@ export class SocketsPostgres implements ManagedPostgres {
 
   async kill(): Promise<void> {
     this.#isPaused = false;
+    this.#links.shut();
     for (const { client } of this.#sessions) client.destroy();
     if (this.#server.listening) await once(this.#server.close(), "close");
   }
@@ -80,7 +119,7 @@ export class SocketsPostgres implements ManagedPostgres {
 
   lockTable(): never {
     throw new FaultError(
-      "tableLock is not available on sockets, where Postgres has only one session. Run it in memory.",
+      "tableLock is not available on PGlite, which has only one session. Use a stored lab, or a scenario in memory.",
     );
   }
 

@@ -23,12 +23,14 @@ import type { EtcdAdminClient } from "../etcd-admin-client.ts";
 import { parseEtcdFlags } from "../etcd-flags.ts";
 import { createGrpcAdminClient } from "../grpc-admin-client.ts";
 import { joinHostPort } from "../listen-address.ts";
+import type { PostgresOptions } from "../managed-postgres.ts";
 import { describePeerLinks, requirePeerLink } from "../members/require-peer-link.ts";
 import { MemoryNetwork } from "../memory/memory-network.ts";
 import { type EtcdEndpoint, nodeFolder } from "../node-flags.ts";
 import type { ProgramLink } from "../program-link.ts";
 import type { RuntimeProxy, RuntimeProxyOptions } from "../runtime-proxy.ts";
 import { LabCertificate } from "./lab-certificate.ts";
+import type { LinkedPostgres } from "./linked-postgres.ts";
 import { PendingWork } from "./pending-work.ts";
 import { ProgramLinks } from "./program-links.ts";
 import { ServersClock } from "./servers-clock.ts";
@@ -38,6 +40,7 @@ import { SocketsMembers } from "./sockets-members.ts";
 import { SocketsPostgres } from "./sockets-postgres.ts";
 import { isScaled, SocketsTime } from "./sockets-time.ts";
 import { type SocketsProxy, startSocketsProxy } from "./start-sockets-proxy.ts";
+import { StoredPostgres } from "./stored-postgres.ts";
 
 export interface SocketsRuntimeOptions {
   /** The cluster's clock. It must be a `ScaledClock` for time control to work. */
@@ -61,6 +64,7 @@ export interface SocketsRuntimeOptions {
   readonly etcdHost?: string;
   /** Opens the database of nodes with `--db.backend=bolt`. Default: a file in the node's folder. */
   readonly openDatabase?: () => KeyValueStore;
+  readonly postgres?: PostgresOptions;
   /** Called when everything has stopped. */
   readonly onClose?: () => void;
 }
@@ -91,6 +95,7 @@ export class SocketsRuntime implements ClusterRuntime {
   #members: SocketsMembers | undefined;
   /** The built-in etcd, if it has a single member. */
   #etcd: ManagedEtcd | undefined;
+  #postgres: SocketsPostgres | StoredPostgres | undefined;
 
   constructor(options: SocketsRuntimeOptions) {
     const { clock, folder } = options;
@@ -98,7 +103,7 @@ export class SocketsRuntime implements ClusterRuntime {
     this.autoFinish = options.autoFinish ?? false;
     this.time = new SocketsTime({
       clock,
-      traffic: () => this.#registry.traffic,
+      traffic: () => this.#registry.traffic + (this.#storedPostgres?.traffic ?? 0),
       work: this.#work,
       hasExternalEtcd: options.etcd !== undefined,
     });
@@ -190,8 +195,18 @@ export class SocketsRuntime implements ClusterRuntime {
     return this.#options.customEtcd || !isScaled(this.clock) ? this.clock : this.#heartbeatClock;
   }
 
-  startPostgres(): Promise<SocketsPostgres> {
-    return SocketsPostgres.start();
+  async startPostgres(): Promise<LinkedPostgres> {
+    const { clock, random, postgres: { store, port = 0 } = {} } = this.#options;
+    const work = this.#work;
+    this.#postgres = await (store === undefined
+      ? SocketsPostgres.start({ clock, random, registry: this.#registry, port })
+      : StoredPostgres.start(store, { clock: this.#promptClock, seed: random.nextUint32(), work }));
+    return this.#postgres;
+  }
+
+  /** Its links are not on sockets, so the registry does not have them. */
+  get #storedPostgres(): StoredPostgres | undefined {
+    return this.#postgres instanceof StoredPostgres ? this.#postgres : undefined;
   }
 
   openProgramLink(name: string, etcd: readonly EtcdEndpoint[]): Promise<ProgramLink> {
@@ -225,6 +240,7 @@ export class SocketsRuntime implements ClusterRuntime {
         stopSignal: this.#stopping.signal,
         certificate: options.hasOwnCertificate ? new LabCertificate() : this.#certificate,
         openDatabase: options.openDatabase ?? this.#options.openDatabase,
+        postgres: this.#postgres,
         labEnvironment: options.labEnvironment,
         hasIdleEtcdLink: options.hasIdleEtcdLink,
       },
@@ -287,6 +303,8 @@ export class SocketsRuntime implements ClusterRuntime {
       requirePeerLink(applied, members);
       return this.#peerNetwork?.addToxic(applied) ?? (() => {});
     }
+    if (applied.link.to === "postgres" && this.#storedPostgres)
+      return this.#storedPostgres.addToxic(applied);
     return this.#registry.addToxic(applied, describePeerLinks(members));
   }
 

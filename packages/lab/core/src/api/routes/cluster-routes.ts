@@ -86,9 +86,9 @@ export const clusterRoutes = [
   }),
   route("POST /api/nodes/{name}/{action}", {
     summary:
-      "Controls a node, a peer, bitcoind or an etcd member. The name `lnd` means the leader (409 while none leads), or the only node. The reply is the snapshot, with the target's name in `node`.",
+      "Controls a node, a peer, bitcoind, Postgres or an etcd member. The name `lnd` means the leader (409 while none leads), or the only node. The reply is the snapshot, with the target's name in `node`.",
     params: {
-      name: "A node, peer or member, such as lnd-1, alice or etcd-1, lnd for the leader, or bitcoind.",
+      name: "A node, peer or member, such as lnd-1, alice or etcd-1, lnd for the leader, bitcoind or postgres.",
       action:
         "kill, stop, start, restart, pause or resume; for a member of etcd also lead, wipe (erase its disk) or join (start with --initial-cluster-state=existing).",
     },
@@ -119,9 +119,10 @@ export const clusterRoutes = [
   }),
 ];
 
-/** Applies an action to a node or peer, or to the etcd member with this name. */
+/** Applies an action to a node or peer, or to Postgres or the etcd member with this name. */
 async function runNodeAction(lifecycle: LabLifecycle, target: ClusterNode | string, verb: string) {
-  const member = typeof target === "string" ? requireMember(lifecycle.cluster, target) : undefined;
+  const isMember = typeof target === "string" && target !== "postgres";
+  const member = isMember ? requireMember(lifecycle.cluster, target) : undefined;
   if (member && Object.hasOwn(memberActions, verb)) return runMemberAction(member, verb);
   await controlProcess(lifecycle, target, toNodeAction(verb));
 }
@@ -148,9 +149,10 @@ function findNodeWithKnobs(cluster: Cluster, name: string): ClusterNode {
   throw notFound(`${name} is not a node or peer; ${hint}`);
 }
 
-function requireMember({ nodes, peers, etcd }: Cluster, name: string): EtcdMember {
+function requireMember({ nodes, peers, etcd, postgres }: Cluster, name: string): EtcdMember {
   const member = etcd.members.find((candidate) => candidate.name === name);
   if (member !== undefined) return member;
-  const names = [...nodes, ...peers.nodes, ...etcd.members].map((target) => target.name).join(", ");
+  const targets = [nodes, peers.nodes, etcd.members, postgres ?? []].flat();
+  const names = targets.map((target) => target.name).join(", ");
   throw notFound(`unknown node ${formatInput(name)}; there are ${names}`);
 }

@@ -37,6 +37,7 @@ export const labSchemas = {
     dir: orNull(text),
     height: orNull(number),
     leader: orNull(text),
+    postgres: { ...orNull(text), description: "running, paused, stopped or external." },
     envPath: text,
     nodes: listOf(nodeDetails),
     channels: listOf(channel),

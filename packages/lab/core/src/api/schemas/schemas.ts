@@ -71,6 +71,7 @@ export const schemas = {
     },
     {
       atMs: { ...number, description: "The time on the timeline." },
+      postgresStatus: { ...orNull(text), description: "running, paused, stopped or external." },
       safeguards: object({ fence: boolean, watchdog: boolean }, { handover: boolean }),
       peers: listOf({ $ref: "#/components/schemas/Peer" }),
       node: {
