@@ -1,4 +1,5 @@
 import { unsupportedCommands } from "../../packages/lnd/lncli/src/commands/unsupported.ts";
+import { unsimulatedValues } from "../../packages/lnd/node/src/config/unsimulated-flags.ts";
 import { codeList } from "../reference/markdown.ts";
 import type { Differences } from "./differences.ts";
 
@@ -25,7 +26,7 @@ export const lndDifferences: Differences = {
   SubscribeTransactions:
     "The event for a confirmation always has `num_confirmations` 1. If blocks arrive in a burst, lnd can report 2 or more, so test for at least 1. Whether lnd's event already has the transaction's label is a race. A block reward is always announced twice, first as unconfirmed. lnd with bitcoind does so only sometimes.",
   GetTransactions:
-    "A node's own force close stays listed as unconfirmed. By its source, lnd drops it when it restarts after the confirmation.",
+    "A node's own force close stays listed as unconfirmed. By its source, lnd drops it when it restarts after the confirmation. The transactions of a block are always in the block's order. By its source, lnd can shuffle them if a response has more than 12.",
   GetNetworkInfo:
     "Every channel counts. lnd skips some at random, so its counts and sums can be too low.",
   QueryProbability:
@@ -66,6 +67,9 @@ export const lndDifferences: Differences = {
     "Responses may differ where a negative number, NaN or a value above 2^53 makes lnd's arithmetic wrap around or lose precision.",
   Configuration:
     "`--db.etcd.certfile` and `--db.etcd.keyfile` (as lnd's election guide spells them), the flags of lnd's test builds and a missing network only cause a warning; `--sim.strict` rejects them. Host names are not resolved while flags are parsed.",
+  "Refused flags":
+    `These values would change the outcome of a payment, and are not simulated, so a node refuses to start with them: ${unsimulatedValues.map(({ name, range }) => `\`--${name}\` ${range}`).join(", ")}. ` +
+    "A lab that was stored with one runs without it, and says so. A setting of mission control that is out of range is refused at once; lnd exits after it is unlocked. Any other flag without effect only prints a notice.",
   lncli:
     `These commands are refused: ${codeList([...unsupportedCommands.keys()].sort())}. ` +
     "So are `--profile`, `--socksproxy`, the backup flags of `create`, and addresses other than regtest's in `wallet psbt fundtemplate`. The help and the PSBT prompts are our own. The spacing of its JSON does not follow the version, so read it with `jq`. The real lncli works too, but 0.18 reports every refused call as `Wallet is encrypted`.",
@@ -75,7 +79,7 @@ export const lndDifferences: Differences = {
 export const paymentDifferences: Differences = {
   Onions: "There are none. `onion_blob` and the signatures of channel updates are zeros.",
   "Blinded paths":
-    "They are masked, not encrypted, so only simulated nodes can pay them. They have at most 5 hops, the shortest are offered instead of the most probable, and `--routing.blinding.*` has no effect.",
+    "They are masked, not encrypted, so only simulated nodes can pay them. They have at most 5 hops, and the shortest are offered instead of the most probable. A payment over a path that [states too low a fee](reference/payments.md#send-a-payment) fails at once; on lnd it stayed in flight.",
   "Offline nodes":
     "An HTLC is resolved only while its payer and payee (or their successors) run, or on chain. A channel to an offline peer is never disabled in the graph; lnd disables it after 20 minutes.",
   "Repeated forwards":
@@ -86,6 +90,8 @@ export const paymentDifferences: Differences = {
     "Mission control is rebuilt from the stored payments, so it forgets deleted ones.",
   "Mission control":
     "QueryMissionControl lists its pairs in a fixed order. By its source, lnd's order varies.",
+  "Fee exposure":
+    "No HTLC fails because a channel's commitment fee and dust HTLCs add up to too much. lnd's default limit is 500,000 satoshis.",
   Limits:
     "A payment has at most 1,100 attempts, and an invoice at most 2,000 HTLCs. ForwardingHistory has the latest 100,000 forwards of the whole lab.",
 };

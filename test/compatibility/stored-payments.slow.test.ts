@@ -74,12 +74,21 @@ async function assertIntact(sample: Sample, lab: RunningLab): Promise<void> {
     const [, name = "", requestName = ""] = /^(\S+) (.*)/.exec(key) ?? [];
     const request = storedRequests[requestName] ?? assert.fail(`no request for ${key}`);
     const node = await sample.connect(lab, name);
+    const expected = sortTransactions(stored);
     await assertEventually(
-      async () => dropNewFields(await node.call(...request), stored),
-      stored,
+      async () => dropNewFields(sortTransactions(await node.call(...request)), expected),
+      expected,
       key,
     );
   }
+}
+
+/** Sorts a list of transactions, because 0.10.0 did not have lnd's order within a block. */
+function sortTransactions(reply: unknown): unknown {
+  const { transactions } = reply as { transactions?: readonly { tx_hash: string }[] };
+  if (transactions === undefined) return reply;
+  const sorted = transactions.toSorted((a, b) => a.tx_hash.localeCompare(b.tx_hash));
+  return { ...(reply as object), transactions: sorted };
 }
 
 /** Checks a lab on two starts, because the first may migrate it, and passes the second to `use`. */

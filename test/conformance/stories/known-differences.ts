@@ -133,6 +133,9 @@ export const knownDifferences: Readonly<Record<string, readonly KnownDifference[
     },
   ],
   "regtest-closes": [],
+  "keysend-hold": [],
+  apriori: [],
+  bimodal: [],
   "sequence-findings": [],
   "sequence-sample": [],
 };

@@ -5,6 +5,7 @@ import { forceClosesStory } from "./chain/force-closes.ts";
 import { lifecycleStory } from "./chain/lifecycle.ts";
 import { repeatedForwardsStory } from "./chain/repeated-forwards.ts";
 import { stuckPaymentsStory } from "./chain/stuck-payments.ts";
+import { flagStories } from "./flags/index.ts";
 import { mainStory } from "./main/index.ts";
 import { networkStory } from "./network/index.ts";
 import { paymentsStory } from "./payments/index.ts";
@@ -27,5 +28,6 @@ export const stories: Readonly<Record<string, StoryDefinition>> = {
   "repeated-forwards": repeatedForwardsStory,
   ...storeStories,
   ...regtestStories,
+  ...flagStories,
   ...sequenceStories,
 };

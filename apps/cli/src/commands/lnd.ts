@@ -1,4 +1,5 @@
 import {
+  applyRefusals,
   createTextLog,
   ListenError,
   type LndConfig,
@@ -29,7 +30,7 @@ export async function runLnd(argv: readonly string[], terminal: Terminal): Promi
     terminal.err(`leaderlab lnd: ${problem}\n`);
     return { code: 1 };
   }
-  const outcome = parseLndConfig(flags);
+  const outcome = applyRefusals(parseLndConfig(flags));
   const log = createTextLog(terminal.out, clock);
   for (const line of outcome.stdout) terminal.out(`${line}\n`);
   for (const { level, subsystem, text } of outcome.log) log(level, subsystem, text);

@@ -36,10 +36,10 @@ test("a method's error names no flag of the command, but its route's error does"
 
 test("a lab warns of each lnd flag that has no effect here, and of no other", async (t) => {
   const { mock } = t.mock.method(process, "emitWarning", () => {});
-  const lab = await startLab({ acceptKeysend: true, lndFlags: ["--keysend-hold-time=1m"] });
+  const lab = await startLab({ acceptKeysend: true, lndFlags: ["--maxbackoff=1m"] });
   await lab.stop();
   assert.deepEqual(
     mock.calls.map((call) => call.arguments[0]),
-    ["--keysend-hold-time is an lnd flag that has no effect here."],
+    ["--maxbackoff is an lnd flag that has no effect here."],
   );
 });

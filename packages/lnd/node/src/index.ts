@@ -35,7 +35,7 @@ export {
   versionChoices,
   versionText,
 } from "./config/lnd-release.ts";
-export { loadLndConfig } from "./config/load-lnd-config.ts";
+export { applyRefusals, loadLndConfig } from "./config/load-lnd-config.ts";
 export type { Network } from "./config/network.ts";
 export {
   OverrideError,
@@ -45,6 +45,12 @@ export {
 export type { PaymentConfig } from "./config/payment-config.ts";
 export { leaderSettingFlags, readLeaderSettings } from "./config/read-leader-settings.ts";
 export { explainMissingFlag, getReleaseFlags, lndFlagRows } from "./config/release-flags.ts";
+export {
+  type AprioriConfig,
+  type BimodalConfig,
+  defaultRoutingConfig,
+  type RoutingConfig,
+} from "./config/routing-config.ts";
 export {
   recoverPublicKey,
   type SignDigest,

@@ -9,6 +9,8 @@ export interface ChannelPolicy {
    */
   readonly inboundBaseFeeMsat?: bigint;
   readonly inboundFeeRate?: bigint;
+  /** Whether an inbound fee was ever set. lnd then announces it, even if it is zero. */
+  readonly hasInboundFee?: boolean;
   readonly timeLockDelta: number;
   readonly minHtlcMsat: bigint;
   readonly maxHtlcMsat: bigint;

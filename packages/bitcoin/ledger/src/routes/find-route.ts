@@ -24,6 +24,8 @@ export interface RouteOrder extends GraphScope {
   readonly probability?: EdgeProbability | undefined;
   /** Routes with a lower success probability are not used. Default: 0. */
   readonly minProbability?: number;
+  /** The fee that is worth as much as avoiding one failed attempt. Default: 100 sat plus 0.1%. */
+  readonly attemptCost?: { readonly baseMsat: number; readonly ppm: number };
   /** From -1, which optimizes for fees, to 1, which optimizes for reliability. */
   readonly timePreference?: number | undefined;
 }
@@ -108,11 +110,9 @@ function extend(candidate: Candidate, edge: RouteEdge, order: RouteOrder): Candi
   return { node: edge.from, tail, probability, cost };
 }
 
-/**
- * Returns the virtual cost of a failed attempt: lnd's 100 sat plus 0.1%, scaled by the time
- * preference.
- */
-function attemptCostMsat({ amountMsat, timePreference = 0 }: RouteOrder): number {
+/** Returns the virtual cost of a failed attempt, scaled by the time preference. */
+function attemptCostMsat({ amountMsat, attemptCost, timePreference = 0 }: RouteOrder): number {
+  const { baseMsat = 100_000, ppm = 1000 } = attemptCost ?? {};
   const preference = 0.9 * timePreference;
-  return ((100_000 + Number(amountMsat) / 1000) * (1 + preference)) / (1 - preference);
+  return ((baseMsat + (Number(amountMsat) * ppm) / 1e6) * (1 + preference)) / (1 - preference);
 }

@@ -121,8 +121,8 @@ export class LabLayout {
    * Returns the default, lab-wide and per-node flags, in that order, so that later ones override.
    */
   #listLndFlags(settings: NodeSettings): readonly string[] {
-    const { defaults, lndFlags } = this.#options;
-    const ownFlags = listOwnFlags(settings);
+    const { defaults, lndFlags, ignoredLndFlags = [] } = this.#options;
+    const ownFlags = listOwnFlags(settings).filter((flag) => !ignoredLndFlags.includes(flag));
     if (settings.slot !== undefined) return [...listPeerFlags(this.#options), ...ownFlags];
     return [...(defaults.alias ? [`--alias=${defaults.alias}`] : []), ...lndFlags, ...ownFlags];
   }

@@ -79,6 +79,8 @@ export interface LabSettings extends DatabaseSettings {
   readonly directPayments: boolean;
   /** lnd flags for every node and peer. */
   readonly lndFlags: readonly string[];
+  /** The stored flags that a new lab would refuse. They are not passed to any node. */
+  readonly ignoredLndFlags?: readonly string[];
   readonly hasWeb: boolean;
 }
 

@@ -9,11 +9,11 @@ test("a lab on Postgres accepts native SQL for its nodes, and its peers stay on 
   await using lab = await startLab({
     web: false,
     db: "postgres",
-    lndFlags: [...lndFlags, "--keysend-hold-time=1m"],
+    lndFlags: [...lndFlags, "--maxbackoff=1m"],
   });
   assert.deepEqual(
     mock.calls.map((call) => call.arguments[0]),
-    ["--keysend-hold-time is an lnd flag that has no effect here."],
+    ["--maxbackoff is an lnd flag that has no effect here."],
   );
   await lab.addPeer("bob");
   await lab.setNode("lnd-1", { alias: "shop" });

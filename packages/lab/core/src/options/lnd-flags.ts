@@ -58,7 +58,10 @@ export function checkLndFlags(
     }
   }
   const parsed = parseFlags(lndFlags, folder, scope === "peer" ? "bolt" : getBackend(settings));
-  if (parsed.outcome === "config") return parsed.config;
+  if (parsed.outcome === "config") {
+    if (parsed.refusals.length === 0) return parsed.config;
+    throw new OptionError(parsed.refusals.map((message) => `lnd's ${message}`).join(" "));
+  }
   const reason = maskMessage(parsed.stderr.at(-1) ?? "it exits at once with them", lndFlags);
   if (scope === "peer" || settings.nodes === 0 || !reason.includes("cannot use native SQL"))
     throw new OptionError(`lnd rejects its flags: ${reason}`);
@@ -70,7 +73,20 @@ export function checkLndFlags(
 /** Returns a notice for each of a lab's lnd flags that is accepted, but has no effect here. */
 export function listFlagNotices(settings: LabSettings, folder: string): readonly string[] {
   const parsed = parseFlags(settings.lndFlags, folder, getBackend(settings));
-  return parsed.outcome === "config" ? parsed.notices : [];
+  const ignored = (settings.ignoredLndFlags ?? []).map(
+    (flag) => `the lab was stored with ${flag}, which is not simulated. Its nodes run without it.`,
+  );
+  return [...ignored, ...(parsed.outcome === "config" ? parsed.notices : [])];
+}
+
+/** Returns those of a stored lab's flags that a new lab would refuse. */
+export function findRefusedFlags(flags: readonly string[], folder: string): readonly string[] {
+  // Each flag is parsed alone, so an estimator's setting has to select its estimator.
+  return [...new Set(flags)].filter((flag) => {
+    const estimator = flag.startsWith("--routerrpc.bimodal.") ? "bimodal" : "apriori";
+    const parsed = parseFlags([`--routerrpc.estimator=${estimator}`, flag], folder, "bolt");
+    return parsed.outcome === "config" && parsed.refusals.length > 0;
+  });
 }
 
 /** Whether a flag sets one of a node's files, ports or databases, which the lab determines. */

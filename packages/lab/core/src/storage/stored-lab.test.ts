@@ -10,6 +10,7 @@ import { formatEnvFile } from "../folder/env-file.ts";
 import { infoFormat, type LabInfo, readRunningLab } from "../folder/lab-info.ts";
 import type { LabOptions } from "../options/lab-options.ts";
 import { freePorts, openFolder } from "../testing/open-folder.ts";
+import { mergeStoredOptions } from "./stored-options.ts";
 
 const info = {
   format: infoFormat,
@@ -202,4 +203,19 @@ test(".env keeps paths with spaces, quotes and comment signs", () => {
     EMPTY: "",
   };
   assert.deepEqual({ ...parseEnv(formatEnvFile(variables)) }, variables);
+});
+
+test("a flag that is not simulated is refused, unless the lab was stored with it", async (context) => {
+  const { open } = createFolder(context);
+  const [flag, ownFlag] = ["--chan-disable-timeout=5m", "--dust-threshold=1"];
+  await assert.rejects(open({ lndFlags: [flag] }), /--chan-disable-timeout below 20m is not simul/);
+  const lab = await open();
+  const flags = { "lnd-flag": [flag.slice(2), "--rejectpush"] };
+  const manifest = { ...lab.manifest, flags, nodeSettings: [{ name: "alice", flags: [ownFlag] }] };
+  await lab.close();
+  for (const given of [{}, { lndFlags: [flag, "--rejectpush"] }]) {
+    const { options } = mergeStoredOptions({ ...lab.options, given }, manifest);
+    assert.deepEqual(options.lndFlags, ["--rejectpush"]);
+    assert.deepEqual(options.ignoredLndFlags, [flag, ownFlag]);
+  }
 });

@@ -3,8 +3,15 @@ import { checkOptions } from "@leaderlab/options";
 import { getPeerSlot, type LabManifest } from "../folder/lab-manifest.ts";
 import { OptionError } from "../messages/lab-error.ts";
 import { toFlagName } from "../messages/lab-message.ts";
-import { type LabOptions, labOptionTable, loopback, toOptionName } from "../options/lab-options.ts";
+import {
+  type LabOptions,
+  labOptionTable,
+  loopback,
+  toLndFlag,
+  toOptionName,
+} from "../options/lab-options.ts";
 import { type LabSettings, resolveSettings } from "../options/lab-settings.ts";
+import { findRefusedFlags } from "../options/lnd-flags.ts";
 import { buildNetworkPlan, planNewNetwork } from "../options/network-plan.ts";
 import {
   checkOwnPorts,
@@ -69,12 +76,17 @@ export function mergeStoredOptions(
   const options = resolveSettings({ ...current, ...parseInheritedFlags(flags), nodes }, defaults);
   if (nodes < 2) rejectClusterOptions(options);
   checkHandover(options.given);
+  const ignoredLndFlags = stored
+    ? findRefusedFlags(listStoredLndFlags(stored), given.dir ?? ".")
+    : [];
   const network = { ...options.network, peers, channels };
   const directPayments = given.directPayments ?? (stored !== undefined && !stored.requiresChannels);
   return {
     options: {
       ...options,
       given,
+      lndFlags: options.lndFlags.filter((flag) => !ignoredLndFlags.includes(flag)),
+      ignoredLndFlags,
       network,
       ownPorts: [...requested.ownPorts, ...inheritOwnPorts(stored?.ports ?? {}, given)],
       isTransient: requested.isTransient,
@@ -90,6 +102,11 @@ export function mergeStoredOptions(
       ...(stored === undefined && isEmpty && { ignoresPeerPorts: true }),
     },
   };
+}
+
+function listStoredLndFlags({ flags, nodeSettings = [] }: LabManifest): readonly string[] {
+  const ownFlags = nodeSettings.flatMap((node) => node.flags ?? []);
+  return [...(flags["lnd-flag"] ?? []).map(toLndFlag), ...ownFlags];
 }
 
 /** Throws an OptionError if an option differs from what only a new lab can choose. */

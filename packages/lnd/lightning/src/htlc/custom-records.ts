@@ -1,4 +1,4 @@
-import type { CustomRecords } from "@leaderlab/ledger";
+import type { ChannelPolicy, CustomRecords } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
 import { bigSize } from "../encoding/big-size.ts";
 
@@ -10,6 +10,9 @@ export const accountableRecord = { "106823": "00" } as const;
 
 /** The TLV type that carries the preimage of a keysend payment. */
 export const keysendType = "5482373484";
+
+/** The TLV type that carries the inbound fee in a channel update. */
+const inboundFeeType = "55555";
 
 /** Converts custom records to the map in RPC messages. */
 export function toRpcRecords(records: CustomRecords): Record<string, Buffer> {
@@ -40,4 +43,12 @@ export function encodeRecords(records: CustomRecords): Buffer {
       return [bigSize(BigInt(type)), bigSize(BigInt(value.length)), value];
     }),
   );
+}
+
+/** Returns the TLV records of a policy's channel update: its inbound fee, if it has one. */
+export function toPolicyRecords(policy: ChannelPolicy): CustomRecords {
+  const { hasInboundFee, inboundBaseFeeMsat = 0n, inboundFeeRate = 0n } = policy;
+  if (!hasInboundFee && inboundBaseFeeMsat === 0n && inboundFeeRate === 0n) return {};
+  const toInt32 = (value: bigint) => BigInt.asUintN(32, value).toString(16).padStart(8, "0");
+  return { [inboundFeeType]: toInt32(inboundBaseFeeMsat) + toInt32(inboundFeeRate) };
 }

@@ -41,7 +41,11 @@ export interface AttemptFailure {
   readonly sourceIndex: number;
   readonly height: number;
   /** The policy of the channel that rejected the HTLC. */
-  readonly update?: Omit<lnd.ChannelUpdateInput, "signature" | "chain_hash"> | undefined;
+  readonly update?:
+    | Omit<lnd.ChannelUpdateInput, "signature" | "chain_hash" | "extra_opaque_data">
+    | undefined;
+  /** The TLV records of `update`. */
+  readonly updateRecords?: CustomRecords | undefined;
 }
 
 /** One attempt to send a payment, or a part of it, over a route. */

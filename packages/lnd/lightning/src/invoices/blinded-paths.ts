@@ -1,6 +1,6 @@
 import type { Random } from "@leaderlab/clock";
 import type { Channel, ChannelPolicy, Ledger } from "@leaderlab/ledger";
-import { LndError } from "@leaderlab/lnd-node";
+import { LndError, type RoutingConfig } from "@leaderlab/lnd-node";
 import { publicKeyOf } from "@leaderlab/lnd-node/crypto";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { readVertex } from "../htlc/check-limits.ts";
@@ -15,6 +15,8 @@ export interface BlindedPathOptions {
   readonly ledger: Ledger | undefined;
   readonly random: Pick<Random, "nextBytes">;
   readonly config: lnd.BlindedPathConfig | null;
+  /** The node's settings, which `config` overrides. */
+  readonly blinding: RoutingConfig["blinding"];
   readonly amountMsat: bigint;
   readonly paymentAddr: Buffer;
   readonly finalCltvDelta: number;
@@ -35,7 +37,7 @@ const maxCandidates = 2000;
  * Mirrors: lnd BuildBlindedPaymentPaths.
  */
 export function buildBlindedPaths(options: BlindedPathOptions): readonly BlindedPaymentPath[] {
-  const limits = readLimits(options.config);
+  const limits = readLimits(options);
   const relayPaths = findRelays(options, limits).slice(0, limits.maxPaths);
   if (relayPaths.length === 0) throw new LndError("noBlindedRoutes");
   const paths = relayPaths.flatMap((relays) => {
@@ -43,6 +45,7 @@ export function buildBlindedPaths(options: BlindedPathOptions): readonly Blinded
       relays.map(({ policy }) => policy),
       limits.hops,
       options.amountMsat,
+      options.blinding.margin,
     );
     return policies === undefined ? [] : [blind(relays, policies, options)];
   });
@@ -50,8 +53,12 @@ export function buildBlindedPaths(options: BlindedPathOptions): readonly Blinded
   return paths;
 }
 
-function readLimits(config: lnd.BlindedPathConfig | null) {
-  const { min_num_real_hops = 1, num_hops = 2, max_num_paths = 3 } = config ?? {};
+function readLimits({ config, blinding }: BlindedPathOptions) {
+  const {
+    min_num_real_hops = blinding.minRealHops,
+    num_hops = blinding.hops,
+    max_num_paths = blinding.maxPaths,
+  } = config ?? {};
   const incomingChannels = config?.incoming_channel_list ?? [];
   if (max_num_paths === 0) throw new LndError("noBlindedPathsWanted");
   const omitted = config?.node_omission_list.map(readVertex) ?? [];
@@ -124,11 +131,12 @@ function blind(
       cltvExpiryDelta: policy.timeLockDelta,
     }),
   );
+  // lnd adds millionths in 32 bits, so a total above 4,294 wraps around, and the path asks too little.
   const aggregateFee = (getFee: (hint: HopHint) => number) =>
-    hints.reduceRight(
-      (sum, hint) => getFee(hint) + sum + Math.ceil((sum * hint.feeProportionalMillionths) / 1e6),
-      0,
-    );
+    hints.reduceRight((sum, hint) => {
+      const millionths = (getFee(hint) + sum) * 1e6 + sum * hint.feeProportionalMillionths;
+      return Math.floor(((millionths + 999_999) >>> 0) / 1e6);
+    }, 0);
   const blindingPoint = randomKey();
   const finalHopData = Buffer.concat([Buffer.from(identity, "hex"), options.paymentAddr]);
   return {

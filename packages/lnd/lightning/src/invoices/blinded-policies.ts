@@ -1,12 +1,13 @@
 import type { ChannelPolicy } from "@leaderlab/ledger";
+import type { RoutingConfig } from "@leaderlab/lnd-node";
 
 const fields = ["baseFeeMsat", "feeRate", "timeLockDelta", "minHtlcMsat", "maxHtlcMsat"] as const;
 
 /** The policy that a blinded path states for one hop. */
 export type HopPolicy = Readonly<Record<(typeof fields)[number], number>>;
 
-/** lnd scales policies by these factors, so that they do not identify the channels. */
-const margin = { up: 1.1, down: 0.9 } as const;
+type Margin = RoutingConfig["blinding"]["margin"];
+
 /** The policy of dummy hops in a path without real ones. */
 const defaultPolicy: HopPolicy = {
   baseFeeMsat: 1000,
@@ -24,6 +25,7 @@ export function planBlindedPolicies(
   real: readonly ChannelPolicy[],
   length: number,
   amountMsat: bigint,
+  margin: Margin,
 ): readonly HopPolicy[] | undefined {
   const dummy = real.length === 0 ? defaultPolicy : average(real);
   const policies = Array.from({ length }, (_, index) =>
@@ -31,7 +33,7 @@ export function planBlindedPolicies(
   );
   if (policies.some(({ minHtlcMsat }) => minHtlcMsat > amountMsat)) return undefined;
   return policies.map((policy) => {
-    const buffered = addMargin(policy);
+    const buffered = addMargin(policy, margin);
     return buffered.minHtlcMsat <= amountMsat ? buffered : policy;
   });
 }
@@ -45,7 +47,7 @@ function average(policies: readonly ChannelPolicy[]): HopPolicy {
 }
 
 /** Mirrors: lnd blindedpath.AddPolicyBuffer. */
-function addMargin(policy: HopPolicy): HopPolicy {
+function addMargin(policy: HopPolicy, margin: Margin): HopPolicy {
   const scaleUp = (value: number) => Math.min(Math.floor(value * margin.up), 2 ** 32 - 1);
   const minHtlcMsat = Math.floor(policy.minHtlcMsat * margin.up);
   const maxHtlcMsat = Math.floor(policy.maxHtlcMsat * margin.down);

@@ -3,11 +3,13 @@ import type { Ledger } from "@leaderlab/ledger";
 import {
   ampInvoiceFeatures,
   blindedInvoiceFeatures,
+  defaultRoutingConfig,
   featuresInRelease,
   invoiceFeatures,
   LndError,
   type LndRelease,
   type NodeKeys,
+  type RoutingConfig,
   signDigest,
 } from "@leaderlab/lnd-node";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
@@ -47,6 +49,7 @@ export interface InvoiceDependencies {
   readonly release?: LndRelease | undefined;
   /** `--bitcoin.timelockdelta`. Default: 80. */
   readonly defaultCltvDelta?: number;
+  readonly routing?: RoutingConfig | undefined;
 }
 
 /** The request fields that AddInvoice and AddHoldInvoice have in common. */
@@ -149,7 +152,14 @@ export function draftInvoice(
 function buildRoutingFields(
   options: InvoiceOptions,
   invoice: { routeHints: HopHint[][]; paymentAddr: Buffer; valueMsat: bigint; cltvDelta: number },
-  { keys, ledger, random, release, connections }: InvoiceDependencies,
+  {
+    keys,
+    ledger,
+    random,
+    release,
+    connections,
+    routing = defaultRoutingConfig,
+  }: InvoiceDependencies,
 ): Pick<PaymentRequest, "routeHints" | "features"> & Partial<PaymentRequest> {
   const { routeHints, paymentAddr, valueMsat: amountMsat, cltvDelta } = invoice;
   const identity = keys.identity.toString("hex");
@@ -160,7 +170,7 @@ function buildRoutingFields(
     const request = { identity, ledger, random, config, amountMsat, paymentAddr, finalCltvDelta };
     return {
       routeHints,
-      blindedPaths: buildBlindedPaths(request),
+      blindedPaths: buildBlindedPaths({ ...request, blinding: routing.blinding }),
       features: blindedInvoiceFeatures,
     };
   }

@@ -96,7 +96,7 @@ export function expiresAtUnixMs({
   expirySeconds,
   paymentRequest,
 }: InvoiceRecord): number {
-  // The invoice of a spontaneous payment is paid as soon as it is created, so it never expires.
+  // The invoice of a spontaneous payment is open only for a moment. `KeysendTimers` ends a hold.
   if (paymentRequest === "") return Number.MAX_SAFE_INTEGER;
   return createdUnixMs + expirySeconds * 1000;
 }

@@ -4,10 +4,11 @@ import type { IncomingPayment } from "../htlc/incoming-payment.ts";
 import { isValidKeysend, rejectDelta } from "./htlc-sets.ts";
 import type { NewInvoice } from "./invoice-record.ts";
 
-/** The values of `--accept-keysend` and `--accept-amp`. */
+/** The values of `--accept-keysend`, `--accept-amp` and `--keysend-hold-time`. */
 export interface SpontaneousSettings {
   readonly acceptsKeysend: boolean;
   readonly acceptsAmp: boolean;
+  readonly keysendHoldMs?: number | undefined;
 }
 
 /**
@@ -16,7 +17,7 @@ export interface SpontaneousSettings {
  */
 export function spontaneousInvoice(
   payment: IncomingPayment,
-  { acceptsKeysend, acceptsAmp }: SpontaneousSettings,
+  { acceptsKeysend, acceptsAmp, keysendHoldMs = 0 }: SpontaneousSettings,
   nowUnixMs: number,
 ): NewInvoice | InvoiceRefusal | undefined {
   const { hash, paymentAddr, htlc, rejectDelta: minDelta = rejectDelta } = payment;
@@ -27,6 +28,7 @@ export function spontaneousInvoice(
   if (!isValid || htlc.expiryHeight < htlc.acceptHeight + minDelta) {
     return isKeysend ? "INVALID_KEYSEND" : "AMP_ERROR";
   }
+  const holdMs = isKeysend ? keysendHoldMs : 0;
   return {
     hash,
     preimage,
@@ -38,10 +40,10 @@ export function spontaneousInvoice(
     settleIndex: 0,
     createdUnixMs: nowUnixMs,
     settledUnix: 0,
-    expirySeconds: 0,
+    expirySeconds: Math.trunc(holdMs / 1000),
     finalCltvDelta: minDelta,
     features: isKeysend ? [8] : [8, 15, 30],
-    isHold: false,
+    isHold: holdMs !== 0,
     isKeysend,
     state: "OPEN",
     htlcs: [],

@@ -117,7 +117,8 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   if (activity) trackWallet(channels.coins, ledger, activity);
   const { release } = config;
   const defaultCltvDelta = config.channelSettings.policy.timeLockDelta;
-  const invoiceDeps = { keys, network, clock, random, ledger, release, defaultCltvDelta };
+  const { routing } = config.payments;
+  const invoiceDeps = { keys, network, clock, random, ledger, release, defaultCltvDelta, routing };
   let accepting: Promise<void> | undefined;
   const onConnected = (connected: AbortSignal) => {
     accepting = acceptPayments(lightning, identity, paymentServices, connected);

@@ -16,6 +16,7 @@ import { HtlcModifier } from "../invoices/htlc-modifier.ts";
 import { deletingCanceledInvoices } from "../invoices/invoice-gc.ts";
 import { InvoiceRegistry } from "../invoices/invoice-registry.ts";
 import { createInvoiceStore, type InvoiceStore } from "../invoices/invoice-store.ts";
+import { KeysendTimers } from "../invoices/keysend-timers.ts";
 import { HtlcInterceptor } from "../payments/htlc-interceptor.ts";
 import { HtlcSender, type HtlcSenderDeps } from "../payments/htlc-sender.ts";
 import { PaymentRegistry, type PaymentRegistryDeps } from "../payments/payment-registry.ts";
@@ -77,6 +78,12 @@ function openInvoiceStore(deps: PaymentServicesDeps): InvoiceStore {
     : invoices;
 }
 
+function openPaymentStore({ store, config, blockHeight, activity }: PaymentServicesDeps) {
+  const rules = selectStoreRules(config).payments;
+  const untracked = createPaymentStore(selectPaymentsStore(store, config.db), blockHeight, rules);
+  return activity ? trackPayments(untracked, activity) : untracked;
+}
+
 /**
  * Adds one invoice at a time, as lnd's invoice registry does. On Postgres, concurrent additions would
  * conflict over the add index and back off.
@@ -100,8 +107,8 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
     holdCutoff,
     (invoice) => deliveries?.noteInvoice(invoice, config.cluster.id),
   );
-  const paths = new Pathfinder(deps);
-  const missionControl = new MissionControl(identity, clock);
+  const paths = new Pathfinder(deps, config.payments.routing);
+  const missionControl = new MissionControl(identity, clock, config.payments.routing?.estimator);
   const rejectDelta = finalCltvRejectDelta(config.release);
   const htlcInterceptor = new HtlcInterceptor({
     rejectDelta,
@@ -112,14 +119,10 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
   });
   const htlcModifier = new HtlcModifier(networkParams(config.network));
   const onFault = (error: unknown) => log("ERR", "INVC", String(error));
-  const paymentStore = createPaymentStore(
-    selectPaymentsStore(store, config.db),
-    deps.blockHeight,
-    selectStoreRules(config).payments,
-  );
+  const keysendTimers = new KeysendTimers({ invoices, clock, signal, onFault });
   const payments = new PaymentRegistry({
     ...deps,
-    store: activity ? trackPayments(paymentStore, activity) : paymentStore,
+    store: openPaymentStore(deps),
     paths,
     missionControl,
     keepsFailedAttempts: config.payments.keepsFailedAttempts,
@@ -147,6 +150,8 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
         rejectDelta,
         acceptsKeysend: config.acceptsKeysend,
         acceptsAmp: config.payments.acceptsAmp,
+        keysendHoldMs: config.payments.keysendHoldMs,
+        keysendTimers,
         log,
         onFault,
       }),

@@ -20,6 +20,7 @@ import { type AddressBook, type IssuedAddress, purposes } from "./addresses.ts";
 import { checkOutput } from "./check-output.ts";
 import { checkSpendable, isLedgerError } from "./check-spendable.ts";
 import { PublishedTransactions } from "./published-transactions.ts";
+import { inWalletOrder } from "./transaction-order.ts";
 import { WalletScripts } from "./wallet-scripts.ts";
 
 /** The dependencies of the on-chain wallet. */
@@ -211,8 +212,7 @@ export class Coins {
       // The wallet does not watch these transactions, so it never sees them confirm.
       if (!found.has(tx.txid)) found.set(tx.txid, { ...tx, height: undefined });
     }
-    const sortHeight = ({ height = Number.MAX_SAFE_INTEGER }: ChainTransaction) => height;
-    return [...found.values()].sort((a, b) => sortHeight(a) - sortHeight(b));
+    return inWalletOrder([...found.values()], ledger.chain);
   }
 
   /** The amount that the wallet must reserve for its public anchor channels. */

@@ -1,7 +1,7 @@
 import type * as lnd from "@leaderlab/proto/lnd";
 import { genesisHash } from "../chain/chain-tip.ts";
 import { describeShare } from "../htlc/amp.ts";
-import { toRpcRecords } from "../htlc/custom-records.ts";
+import { encodeRecords, toRpcRecords } from "../htlc/custom-records.ts";
 import {
   type AttemptFailure,
   getLastHop,
@@ -76,7 +76,7 @@ export function describeAttempt(
 }
 
 function describeFailure(
-  { code, sourceIndex, height, update }: AttemptFailure,
+  { code, sourceIndex, height, update, updateRecords = {} }: AttemptFailure,
   route: PaymentRoute,
 ): lnd.FailureInput {
   const isAmountFailure = code === "FEE_INSUFFICIENT" || code === "AMOUNT_BELOW_MINIMUM";
@@ -99,6 +99,7 @@ function describeFailure(
         ...update,
         chain_hash: fromHex(genesisHash("regtest")).reverse(),
         signature: Buffer.alloc(64),
+        extra_opaque_data: encodeRecords(updateRecords),
       },
     }),
   };

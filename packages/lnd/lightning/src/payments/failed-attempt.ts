@@ -1,4 +1,5 @@
 import { type Channel, findNextChannel, type Ledger, type WireFailure } from "@leaderlab/ledger";
+import { toPolicyRecords } from "../htlc/custom-records.ts";
 import type { AttemptFailure, PaymentRoute } from "../htlc/payment-record.ts";
 import { interpretResult } from "../routing/interpret-result.ts";
 import type { AttemptResult } from "./payment-state.ts";
@@ -53,18 +54,18 @@ export function failedAttempt(
     code === "TEMPORARY_CHANNEL_FAILURE";
   if (channel === undefined || isCircular) return withReason(reported);
   ledger?.gossip.applyUpdate(identity, channel, source);
-  return withReason({ ...reported, update: buildChannelUpdate(channel, channelId, source) });
+  return withReason({ ...reported, ...buildChannelUpdate(channel, channelId, source) });
 }
 
 function buildChannelUpdate(
   channel: Channel,
   chanId: string,
   from: string,
-): AttemptFailure["update"] {
+): Pick<AttemptFailure, "update" | "updateRecords"> {
   const to = channel.peerOf(from);
   const policy = channel.policies.get(from);
-  if (policy === undefined) return undefined;
-  return {
+  if (policy === undefined) return {};
+  const update = {
     chan_id: chanId,
     timestamp: policy.updatedAt,
     message_flags: 1,
@@ -75,4 +76,5 @@ function buildChannelUpdate(
     base_fee: Number(BigInt.asUintN(32, policy.baseFeeMsat)),
     fee_rate: Number(policy.feeRate),
   };
+  return { update, updateRecords: toPolicyRecords(policy) };
 }

@@ -12,6 +12,7 @@ import type { HtlcModifier } from "../invoices/htlc-modifier.ts";
 import { findHtlc } from "../invoices/htlc-sets.ts";
 import type { InvoiceRegistry } from "../invoices/invoice-registry.ts";
 import { isDuplicateInvoice } from "../invoices/invoice-store.ts";
+import type { KeysendTimers } from "../invoices/keysend-timers.ts";
 import { type SpontaneousSettings, spontaneousInvoice } from "../invoices/spontaneous-invoice.ts";
 
 /** What a node logs when it refuses a keysend payment only because the feature is off. */
@@ -21,6 +22,7 @@ export const keysendOffText = "Refused a keysend payment, because --accept-keyse
 export interface ReceiveDeps extends SpontaneousSettings {
   readonly identity: string;
   readonly invoices: InvoiceRegistry;
+  readonly keysendTimers: KeysendTimers;
   readonly modifier: HtlcModifier;
   /** How many blocks an HTLC must have left. */
   readonly rejectDelta?: number;
@@ -119,7 +121,10 @@ async function processHtlc(
   if (existing && findHtlc(existing, payment)) return invoices.receive(payment, signal);
   if (typeof spontaneous === "string") return { outcome: "refused", detail: spontaneous };
   // As in lnd, every such HTLC tries to add its invoice, which can use up an index.
-  if (spontaneous) await invoices.add(spontaneous).catch(ignoreDuplicate);
+  if (spontaneous) {
+    const added = await invoices.add(spontaneous).catch(ignoreDuplicate);
+    if (added?.isHold) deps.keysendTimers.start(added.hash, deps.keysendHoldMs ?? 0);
+  }
   const invoice = existing ?? (await invoices.findFor(payment));
   if (invoice === undefined) return { outcome: "refused", detail: "UNKNOWN_INVOICE" };
   const decision = await modifier.intercept(invoice, payment);
@@ -132,7 +137,7 @@ async function processHtlc(
 }
 
 /** Ignores the error when the invoice exists, such as from another part of the same payment. */
-function ignoreDuplicate(error: unknown): void {
+function ignoreDuplicate(error: unknown): undefined {
   if (!isDuplicateInvoice(error)) throw error;
 }
 

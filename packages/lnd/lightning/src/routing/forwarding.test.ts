@@ -273,7 +273,7 @@ async function blind(config: lnd.BlindedPathConfigInput, value_msat = 1_000_000,
 }
 
 test("a blinded path sums the policies of its hops, each raised by a tenth, and pads with dummy hops", async () => {
-  await charge(1000, 10_000, { min_htlc_msat: 2000, min_htlc_msat_specified: true });
+  await charge(1000, 3000, { min_htlc_msat: 2000, min_htlc_msat_specified: true });
   const { paths } = await blind({});
   const limits = { htlc_max_msat: String(3_960_000_000 * 0.9) };
   assertHas(paths, [
@@ -288,8 +288,8 @@ test("a blinded path sums the policies of its hops, each raised by a tenth, and 
     {
       // BOLT 4: each fee also applies to the fees behind it, rounded up.
       ...limits,
-      base_fee_msat: String(1100 + 1100 + 13),
-      proportional_fee_rate: 11_000 + 1 + 1,
+      base_fee_msat: String(1100 + 1100 + 4),
+      proportional_fee_rate: 3300 + 1 + 1,
       htlc_min_msat: "2200",
       total_cltv_delta: 44 + 88 + 83,
       blinded_path: { introduction_node: bob.keyBytes },
@@ -328,9 +328,9 @@ test("a blinded path sums the policies of its hops, each raised by a tenth, and 
 });
 
 test("a route over a blinded path shows its whole fee at the first hop, and keeps to its limits", async () => {
-  await charge(1000, 10_000);
+  await charge(1000, 3000);
   const { request, paths } = await blind({ min_num_real_hops: 2 });
-  const feeMsat = 2213 + 11_002;
+  const feeMsat = 2204 + 3302;
   const query = { amt_msat: 1_000_000, blinded_payment_paths: paths };
   const { routes } = await alice.call(ln.QueryRoutes, query);
   assertHas(routes, [
@@ -370,7 +370,7 @@ test("a route over a blinded path shows its whole fee at the first hop, and keep
     is_blinded: true,
     state: "SETTLED",
   });
-  // Bob keeps 1100 + 1.1 % of what he forwards, rounded as in BOLT 4.
-  const amt_out_msat = String(Math.ceil((1_000_000 + feeMsat - 1100) / 1.011));
+  // Bob keeps 1100 + 0.33 % of what he forwards, rounded as in BOLT 4.
+  const amt_out_msat = String(Math.ceil((1_000_000 + feeMsat - 1100) / 1.0033));
   assertHas((await bob.call(ln.ForwardingHistory)).forwarding_events.at(-1), { amt_out_msat });
 });

@@ -1,39 +1,20 @@
 import type { Clock } from "@leaderlab/clock";
 import type { EdgeProbability } from "@leaderlab/ledger";
+import { defaultRoutingConfig, type RoutingConfig } from "@leaderlab/lnd-node";
 import type { PaymentAttempt } from "../htlc/payment-record.ts";
+import { estimateApriori, estimateBimodal, type PairRecord } from "./estimators.ts";
 import { interpretResult, type PairResult } from "./interpret-result.ts";
 
-/**
- * The history of a node pair: the largest amount that succeeded, and the most recent amount that
- * failed. A timestamp of 0 means never.
- */
-export interface PairRecord {
-  readonly from: string;
-  readonly to: string;
-  successMsat: bigint;
-  successUnixMs: number;
-  failMsat: bigint;
-  failUnixMs: number;
-}
-
-/** The defaults of lnd's apriori estimator. */
-export const apriori = {
-  halfLifeSeconds: 3600,
-  hopProbability: 0.6,
-  capacityFraction: 0.9999,
-} as const;
-/** The success probability of an amount that has succeeded before. */
-const prevSuccessProbability = 0.95;
 const maxPairs = 10_000;
 /** For this long, a failure outweighs failures of larger amounts, and a second chance is used up. */
 const relaxMs = 60_000;
-const maxMsat = 2n ** 64n;
 
 /**
  * Tracks payment results to estimate the success probability of routes. Mirrors: lnd
  * routing.MissionControl.
  */
 export class MissionControl {
+  readonly estimator: RoutingConfig["estimator"];
   readonly #identity: string;
   readonly #clock: Pick<Clock, "unixNow">;
   /** Pair histories, keyed by `from` and then by `to`. */
@@ -42,7 +23,12 @@ export class MissionControl {
   readonly #secondChances = new Map<string, number>();
   #count = 0;
 
-  constructor(identity: string, clock: Pick<Clock, "unixNow">) {
+  constructor(
+    identity: string,
+    clock: Pick<Clock, "unixNow">,
+    estimator = defaultRoutingConfig.estimator,
+  ) {
+    this.estimator = estimator;
     this.#identity = identity;
     this.#clock = clock;
   }
@@ -109,29 +95,20 @@ export class MissionControl {
     return true;
   }
 
-  /**
-   * Estimates the success probability of an edge. An untried pair is estimated from the other pairs
-   * of its source node. Failures decay with the half-life.
-   */
-  readonly probability: EdgeProbability = ({ from, to, capacityMsat }, sentMsat) => {
-    // The node knows its own balances, so only its failures count, whatever their amount.
-    const isLocal = from === this.#identity;
-    const amountMsat = isLocal ? maxMsat : sentMsat;
-    const hasSucceeded = (pair: PairRecord) => amountMsat <= pair.successMsat;
-    const penalty = ({ failMsat, failUnixMs }: PairRecord) =>
-      failUnixMs > 0 && amountMsat >= failMsat
-        ? 2 ** (Math.min(0, failUnixMs - this.#clock.unixNow()) / 1000 / apriori.halfLifeSeconds)
-        : 0;
-    const history = this.pair(from, to);
-    if (isLocal) return prevSuccessProbability * (1 - (history ? penalty(history) : 0));
-    if (history && hasSucceeded(history)) return prevSuccessProbability;
-    const siblings = [...(this.#pairs.get(from)?.values() ?? [])];
-    const successes = siblings.filter(hasSucceeded).length;
-    const failures = siblings.reduce((sum, pair) => sum + penalty(pair), 0);
-    const aprioriProbability = apriori.hopProbability * capacityFactor(amountMsat, capacityMsat);
-    const nodeProbability =
-      (aprioriProbability + successes * prevSuccessProbability) / (1 + successes + failures);
-    return nodeProbability * (1 - (history ? penalty(history) : 0));
+  /** Estimates the success probability of an edge. */
+  readonly probability: EdgeProbability = ({ from, to, capacityMsat }, amountMsat) => {
+    const { estimator } = this;
+    const query = {
+      isLocal: from === this.#identity,
+      history: this.pair(from, to),
+      siblings: this.#pairs.get(from)?.values() ?? [],
+      amountMsat,
+      capacityMsat,
+      nowUnixMs: this.#clock.unixNow(),
+    };
+    return estimator.model === "apriori"
+      ? estimateApriori(query, estimator)
+      : estimateBimodal(query, estimator);
   };
 
   #add(from: string, to: string): PairRecord {
@@ -141,15 +118,4 @@ export class MissionControl {
     this.#pairs.set(from, (this.#pairs.get(from) ?? new Map()).set(to, pair));
     return pair;
   }
-}
-
-/**
- * Returns a factor that falls from 1 as the amount approaches the capacity. A capacity of 0 means
- * unknown.
- */
-function capacityFactor(amountMsat: bigint, capacityMsat: bigint): number {
-  if (capacityMsat === 0n) return 1;
-  if (amountMsat > capacityMsat) return 0;
-  const share = Number(amountMsat) / Number(capacityMsat);
-  return 1 - 0.5 / (1 + Math.exp((apriori.capacityFraction - share) / 0.025));
 }

@@ -5,6 +5,7 @@ import type {
   Ledger,
   Route,
 } from "@leaderlab/ledger";
+import { defaultRoutingConfig, type RoutingConfig } from "@leaderlab/lnd-node";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import { maxCltvExpiry } from "../htlc/check-limits.ts";
 import { encodeRecords } from "../htlc/custom-records.ts";
@@ -45,9 +46,6 @@ export interface PathfinderDeps {
 /** The size of an onion, and the approximate size of a hop without custom records. */
 export const onionSize = { bytes: 1300, hopBytes: 50 } as const;
 
-/** The default of `--routerrpc.minrtprob`: less promising routes are not tried. */
-const minProbability = 0.01;
-
 /** Returns a fake channel id for a direct payment between two nodes. */
 export function directChannel(payer: string, payee: string): string {
   return String(sha256(`${payer} ${payee}`).readBigUInt64BE() >> 1n);
@@ -64,8 +62,10 @@ export function getRoutingLedger(network: LightningNetwork): Ledger | undefined 
  */
 export class Pathfinder {
   readonly #deps: PathfinderDeps;
+  readonly #config: RoutingConfig;
 
-  constructor(deps: PathfinderDeps) {
+  constructor(deps: PathfinderDeps, config = defaultRoutingConfig) {
+    this.#config = config;
     this.#deps = deps;
   }
 
@@ -145,7 +145,8 @@ export class Pathfinder {
       maxExpiry: height + (query.cltvLimit || maxBlocks),
       feeLimitMsat: BigInt(query.feeMsat),
       maxHops,
-      minProbability,
+      minProbability: this.#config.minProbability,
+      attemptCost: this.#config.attemptCost,
       lastHop: query.lastHop || undefined,
       firstChannels: query.firstChannels?.length ? query.firstChannels : undefined,
       hints: hintedChannels(query),
@@ -164,7 +165,7 @@ export class Pathfinder {
     if (!network.directPayments || !isAllowed || !(await network.find(to)))
       return "FAILURE_REASON_INSUFFICIENT_BALANCE";
     const probability = query.probability?.({ from, to, capacityMsat: 0n }, amountMsat) ?? 1;
-    if (probability < minProbability || (query.lastHop || from) !== from)
+    if (probability < this.#config.minProbability || (query.lastHop || from) !== from)
       return "FAILURE_REASON_NO_ROUTE";
     const [forwardMsat, expiry] = [String(amountMsat), blockHeight() + query.finalCltvDelta];
     const hops = [{ chanId, pubKey: to, forwardMsat, expiry }];
@@ -185,7 +186,7 @@ export class Pathfinder {
     const isUsable =
       amountMsat >= BigInt(path.minHtlcMsat) &&
       amountMsat <= BigInt(path.maxHtlcMsat) &&
-      (query.probability?.(lastPair, amountMsat) ?? 1) >= minProbability;
+      (query.probability?.(lastPair, amountMsat) ?? 1) >= this.#config.minProbability;
     if (introduction === from || (next !== undefined && !isUsable))
       return "FAILURE_REASON_NO_ROUTE";
     const found = await this.#findUnblinded({

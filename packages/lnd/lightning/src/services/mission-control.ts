@@ -1,22 +1,9 @@
+import type { RoutingConfig } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
 import { readVertex } from "../htlc/check-limits.ts";
-import { apriori, type PairRecord } from "../routing/mission-control.ts";
+import type { PairRecord } from "../routing/estimators.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
-
-const estimator = {
-  half_life_seconds: apriori.halfLifeSeconds,
-  hop_probability: apriori.hopProbability,
-  weight: 0.5,
-};
-/** lnd's defaults for mission control. */
-const settings = {
-  ...estimator,
-  maximum_payment_results: 1000,
-  minimum_failure_relax_interval: 60,
-  model: "APRIORI",
-  apriori: { ...estimator, capacity_fraction: apriori.capacityFraction },
-} as const;
 
 /** Returns the Router's mission control handlers. */
 export function missionControlHandlers({
@@ -47,7 +34,13 @@ export function missionControlHandlers({
       await getServices().payments.resetMissionControl();
       return {};
     },
-    GetMissionControlConfig: () => ({ config: settings }),
+    GetMissionControlConfig: () => ({
+      config: {
+        maximum_payment_results: 1000,
+        minimum_failure_relax_interval: 60,
+        ...describeEstimator(getServices().missionControl.estimator),
+      },
+    }),
   };
 }
 
@@ -60,4 +53,24 @@ function describePair(pair: PairRecord): lnd.routerrpc.PairDataInput {
     success_amt_sat: String(pair.successMsat / 1000n),
     success_amt_msat: String(pair.successMsat),
   };
+}
+
+function describeEstimator(
+  estimator: RoutingConfig["estimator"],
+): lnd.routerrpc.MissionControlConfigInput {
+  if (estimator.model === "bimodal") {
+    const { nodeWeight, scaleMsat, decayMs } = estimator;
+    const decay_time = Math.floor(decayMs / 1000);
+    return {
+      model: "BIMODAL",
+      bimodal: { node_weight: nodeWeight, scale_msat: scaleMsat, decay_time },
+    };
+  }
+  const legacyFields = {
+    half_life_seconds: Math.floor(estimator.halfLifeMs / 1000),
+    hop_probability: estimator.hopProbability,
+    weight: estimator.weight,
+  };
+  const apriori = { ...legacyFields, capacity_fraction: estimator.capacityFraction };
+  return { ...legacyFields, model: "APRIORI", apriori };
 }

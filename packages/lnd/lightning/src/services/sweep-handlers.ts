@@ -7,6 +7,7 @@ import { describeOutpoint, formatChannelPoint, requireChannel } from "../chain/c
 import type { NodeServices } from "../node/node-services.ts";
 import { describeTransaction, sweepLabel } from "../onchain/describe-transaction.ts";
 import { oneSatPerVbyte, readOutpoint } from "../onchain/read-spending.ts";
+import { newestFirst } from "../onchain/transaction-order.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 
 const witnessTypes = {
@@ -41,7 +42,7 @@ export function sweepHandlers({
       );
       const sweeps = history.filter(({ txid }) => ledger.labelOf(identity, txid) === sweepLabel);
       if (!verbose) return { transaction_ids: { transaction_ids: sweeps.map(({ txid }) => txid) } };
-      const transactions = await mapInTurns(sweeps.reverse(), (tx) =>
+      const transactions = await mapInTurns(newestFirst(sweeps), (tx) =>
         describeTransaction(tx, { ...getServices(), ledger }),
       );
       return { transaction_details: { transactions, last_index: Math.max(0, history.length - 1) } };

@@ -20,6 +20,7 @@ import { formatRelease, type LndRelease, masterRelease, versionText } from "./ln
 import { readRelease } from "./read-release.ts";
 import { explainMissingFlag, getReleaseFlags, lookUpLndFlags } from "./release-flags.ts";
 import { resolveDefault } from "./resolve-default.ts";
+import { listRefusals } from "./unsimulated-flags.ts";
 import { type ConfigOutput, validateConfig } from "./validate-config.ts";
 
 /** A line of lnd's log, without its timestamp. */
@@ -41,6 +42,8 @@ export interface AcceptedConfig {
   readonly warnings: readonly string[];
   /** A notice for each flag that was set but has no effect here. */
   readonly notices: readonly string[];
+  /** A message for each flag that lnd loads, but with which a simulated node must not run. */
+  readonly refusals: readonly string[];
 }
 
 /** The result of a command line that makes lnd exit at once: an error, `--help` or `--version`. */
@@ -94,6 +97,13 @@ export function loadLndConfig(
     }
     throw error;
   }
+}
+
+/** Turns a configuration with `refusals` into an exit. Whoever runs a simulated node calls this. */
+export function applyRefusals(outcome: LndConfigOutcome): LndConfigOutcome {
+  if (outcome.outcome === "exit" || outcome.refusals.length === 0) return outcome;
+  const stderr = [outcome.refusals.join(" ")];
+  return { outcome: "exit", exitCode: 1, stdout: [], stderr, log: [] };
 }
 
 function suggestFlag(
@@ -186,6 +196,7 @@ function readConfig(
           ...testFlags.map(simulationTexts.testBuildFlag),
         ],
     notices: listSetFlags(values, "accepted").map(simulationTexts.noEffect),
+    refusals: listRefusals(values),
   };
 }
 

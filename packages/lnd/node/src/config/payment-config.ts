@@ -1,10 +1,15 @@
 import type { FlagValues } from "./flag-values.ts";
+import { type RoutingConfig, readRoutingConfig } from "./routing-config.ts";
 
-/** How a node receives and forwards payments. */
+/** How a node sends, receives and forwards payments. */
 export interface PaymentConfig {
   /** Whether finished payments keep their failed attempts. Default: false. */
   readonly keepsFailedAttempts?: boolean;
   readonly acceptsAmp: boolean;
+  /** How long a keysend payment is held before it is canceled. Default: 0, which settles it. */
+  readonly keysendHoldMs?: number;
+  /** Default: `defaultRoutingConfig`. */
+  readonly routing?: RoutingConfig;
   readonly rejectsForwards: boolean;
   readonly allowsCircularRoutes: boolean;
   readonly requiresInterceptor: boolean;
@@ -20,6 +25,8 @@ export function readPaymentConfig(values: FlagValues): PaymentConfig {
   return {
     keepsFailedAttempts: values.get("keep-failed-payment-attempts"),
     acceptsAmp: values.get("accept-amp"),
+    keysendHoldMs: Number(values.get("keysend-hold-time")) / 1e6,
+    routing: readRoutingConfig(values),
     rejectsForwards: values.get("rejecthtlc"),
     allowsCircularRoutes: values.get("allow-circular-route"),
     requiresInterceptor: values.get("requireinterceptor"),

@@ -1,6 +1,7 @@
 import { type Clock, createHostClock, type HostClock, type Random } from "@leaderlab/clock";
 import { DialBackoff } from "@leaderlab/election-client";
 import {
+  applyRefusals,
   createFakeEnvironment,
   createMemoryFiles,
   type EtcdConnection,
@@ -126,7 +127,7 @@ export class MemoryHost implements Host, NetworkHost {
   #parseConfig(flags: readonly string[]): LndConfig {
     const files = { [this.passwordFile]: "" };
     const environment = createFakeEnvironment({ hostName: this.name, files });
-    const result = loadLndConfig(flags, environment);
+    const result = applyRefusals(loadLndConfig(flags, environment));
     if (result.outcome === "config") return result.config;
     throw new FlagsError(result.stderr, flags);
   }

@@ -1,7 +1,7 @@
 import { createHostClock, HeartbeatClock, type HostClock } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { reportingCounters } from "@leaderlab/lnd-lightning/usage-files";
-import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-node";
+import { applyRefusals, type LndConfig, parseLndConfig } from "@leaderlab/lnd-node";
 import { cleanAndExpandPath } from "@leaderlab/lnd-node/clean-path";
 import { systemEnvironment } from "@leaderlab/lnd-node/environment";
 import { protectRealFiles, RealDataGuard } from "@leaderlab/lnd-node/real-files";
@@ -97,12 +97,13 @@ export class SocketsHost extends DiskHost implements Host {
   readConfig(flags: readonly string[]): LndConfig {
     const environment = systemEnvironment();
     const folder = cleanAndExpandPath(this.folder, environment);
-    const result = parseLndConfig(flags, {
+    const parsed = parseLndConfig(flags, {
       ...environment,
       // Make this folder the default one, because lnd ignores --tlscertpath and --tlskeypath when
       // --lnddir is not the default.
       appDir: (name) => (name === "lnd" ? folder : environment.appDir(name)),
     });
+    const result = applyRefusals(parsed);
     if (result.outcome === "config") {
       this.machine.configure(result.config);
       const isShared = this.#options.openDatabase && result.config.cluster.enableLeaderElection;

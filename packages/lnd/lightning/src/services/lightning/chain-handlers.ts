@@ -1,5 +1,4 @@
 import { mapInTurns } from "@leaderlab/clock";
-import type { ChainTransaction } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { AddressKind } from "../../chain/address.ts";
@@ -8,6 +7,7 @@ import { addressToScript, describeScript } from "../../chain/script.ts";
 import type { NodeServices } from "../../node/node-services.ts";
 import { addressTypes, sumAmounts } from "../../onchain/coins.ts";
 import { describeTransaction } from "../../onchain/describe-transaction.ts";
+import { newestFirst } from "../../onchain/transaction-order.ts";
 import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 
 /** Maps each requested address type to its kind, and whether to reuse an unused address. */
@@ -49,12 +49,11 @@ export function chainHandlers({ getServices }: HandlerDeps): LightningHandlers {
           height >= Math.min(from, to) && height <= Math.max(from, to),
       );
       const mined = inRange.filter(({ height }) => height !== undefined);
-      const all = [...(from > to ? mined.reverse() : mined), ...inRange.slice(mined.length)];
+      const all = [...(from > to ? newestFirst(mined) : mined), ...inRange.slice(mined.length)];
       const last = max_transactions === 0 ? undefined : index_offset + max_transactions;
       const page = all.slice(index_offset, last);
       return {
-        // lnd lists the newest first.
-        transactions: await mapInTurns(page.toReversed().sort(newestFirst), (tx) =>
+        transactions: await mapInTurns(newestFirst(page), (tx) =>
           describeTransaction(tx, { ...getServices(), ledger }),
         ),
         first_index: page.length === 0 ? 0 : index_offset,
@@ -67,10 +66,6 @@ export function chainHandlers({ getServices }: HandlerDeps): LightningHandlers {
     SubscribeTransactions: (_request, call) =>
       getServices().streams.transactions.subscribe(call.signal),
   };
-}
-
-function newestFirst(a: ChainTransaction, b: ChainTransaction): number {
-  return (b.height ?? Number.MAX_SAFE_INTEGER) - (a.height ?? Number.MAX_SAFE_INTEGER);
 }
 
 /** Returns the unleased coins of one account, or of all accounts. */

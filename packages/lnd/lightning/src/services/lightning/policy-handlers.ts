@@ -77,7 +77,11 @@ function readInboundFee(
     if (base_fee_msat > 0) throw new LndError("positiveInboundBase", base_fee_msat);
     if (fee_rate_ppm > 0) throw new LndError("positiveInboundRate", fee_rate_ppm);
   }
-  return { inboundBaseFeeMsat: BigInt(base_fee_msat), inboundFeeRate: BigInt(fee_rate_ppm) };
+  return {
+    inboundBaseFeeMsat: BigInt(base_fee_msat),
+    inboundFeeRate: BigInt(fee_rate_ppm),
+    hasInboundFee: true,
+  };
 }
 
 /**

@@ -198,7 +198,11 @@ export const applicationRows = {
     used("enable-upfront-shutdown", "bool", "Commit each new channel to a new close address"),
     used("accept-keysend", "bool", "Accept keysend payments without an invoice"),
     used("accept-amp", "bool", "Accept AMP payments without an invoice"),
-    accepted("keysend-hold-time", "time.Duration"),
+    used(
+      "keysend-hold-time",
+      "time.Duration",
+      "Hold keysend payments, and cancel them after this time",
+    ),
     used("gc-canceled-invoices-on-startup", "bool", "Delete canceled invoices at startup"),
     used(
       "gc-canceled-invoices-on-the-fly",

@@ -43,11 +43,27 @@ export const networkRows = {
     accepted("routing.strictgraphpruning", "bool"),
   ],
   blinding: [
-    accepted("routing.blinding.min-num-real-hops", "uint8", "1"),
-    accepted("routing.blinding.num-hops", "uint8", "2"),
-    accepted("routing.blinding.max-num-paths", "uint8", "3"),
-    accepted("routing.blinding.policy-increase-multiplier", "float64", "1.1"),
-    accepted("routing.blinding.policy-decrease-multiplier", "float64", "0.9"),
+    used("routing.blinding.min-num-real-hops", "uint8", "The fewest real hops in a blinded path", {
+      default: "1",
+    }),
+    used("routing.blinding.num-hops", "uint8", "The hops in a blinded path, including dummies", {
+      default: "2",
+    }),
+    used("routing.blinding.max-num-paths", "uint8", "The most blinded paths in an invoice", {
+      default: "3",
+    }),
+    used(
+      "routing.blinding.policy-increase-multiplier",
+      "float64",
+      "The factor for a blinded hop's fees, delta and minimum",
+      { default: "1.1" },
+    ),
+    used(
+      "routing.blinding.policy-decrease-multiplier",
+      "float64",
+      "The factor for a blinded hop's maximum",
+      { default: "0.9" },
+    ),
   ],
   gossip: [
     accepted("gossip.pinned-syncers", "[]string"),

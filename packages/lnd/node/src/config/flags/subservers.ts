@@ -10,10 +10,22 @@ export const subserverRows = {
     used("chainrpc.notifiermacaroonpath", "string", "Where the chain notifier macaroon is written"),
   ],
   routerrpc: [
-    accepted("routerrpc.estimator", "string", "apriori", { choices: ["apriori", "bimodal"] }),
-    accepted("routerrpc.minrtprob", "float64", "0.01"),
-    accepted("routerrpc.attemptcost", "btcutil.Amount", "100"),
-    accepted("routerrpc.attemptcostppm", "int64", "1000"),
+    used("routerrpc.estimator", "string", "How the success of a route is estimated", {
+      default: "apriori",
+      choices: ["apriori", "bimodal"],
+    }),
+    used("routerrpc.minrtprob", "float64", "Do not try a route that is less likely to succeed", {
+      default: "0.01",
+    }),
+    used(
+      "routerrpc.attemptcost",
+      "btcutil.Amount",
+      "The fee in satoshis that is worth one attempt less",
+      { default: "100" },
+    ),
+    used("routerrpc.attemptcostppm", "int64", "The same, in millionths of the amount", {
+      default: "1000",
+    }),
     accepted("routerrpc.maxmchistory", "int", "1000"),
     accepted("routerrpc.mcflushinterval", "time.Duration", "1s"),
     accepted("routerrpc.fee-estimation-timeout", "time.Duration", "1m0s"),
@@ -21,15 +33,41 @@ export const subserverRows = {
     used("routerrpc.routermacaroonpath", "string", "Where the router macaroon is written"),
   ],
   apriori: [
-    accepted("routerrpc.apriori.hopprob", "float64", "0.6"),
-    accepted("routerrpc.apriori.weight", "float64", "0.5"),
-    accepted("routerrpc.apriori.penaltyhalflife", "time.Duration", "1h0m0s"),
-    accepted("routerrpc.apriori.capacityfraction", "float64", "0.9999"),
+    used("routerrpc.apriori.hopprob", "float64", "The success probability of an untried hop", {
+      default: "0.6",
+    }),
+    used(
+      "routerrpc.apriori.weight",
+      "float64",
+      "How little a node's other results count, from 0 to 1",
+      { default: "0.5" },
+    ),
+    used(
+      "routerrpc.apriori.penaltyhalflife",
+      "time.Duration",
+      "The time after which a failure counts half",
+      { default: "1h0m0s" },
+    ),
+    used(
+      "routerrpc.apriori.capacityfraction",
+      "float64",
+      "The share of a capacity above which success is less likely",
+      { default: "0.9999" },
+    ),
   ],
   bimodal: [
-    accepted("routerrpc.bimodal.scale", "int64", "300000000"),
-    accepted("routerrpc.bimodal.nodeweight", "float64", "0.2"),
-    accepted("routerrpc.bimodal.decaytime", "time.Duration", "168h0m0s"),
+    used("routerrpc.bimodal.scale", "int64", "The typical smaller balance of a channel, in msat", {
+      default: "300000000",
+    }),
+    used(
+      "routerrpc.bimodal.nodeweight",
+      "float64",
+      "How much a node's other results count, from 0 to 1",
+      { default: "0.2" },
+    ),
+    used("routerrpc.bimodal.decaytime", "time.Duration", "How long results are remembered", {
+      default: "168h0m0s",
+    }),
   ],
   rpcMiddleware: [
     used("rpcmiddleware.enable", "bool", "Allow RegisterRPCMiddleware"),
