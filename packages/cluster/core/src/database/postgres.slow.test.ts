@@ -85,3 +85,31 @@ test("a managed Postgres on sockets keeps the wallet across a restart, and refus
   );
   assert.match(JSON.stringify(exit), /error opening postgres graph DB.*connection refused/);
 });
+
+test("an external Postgres can be neither controlled nor partitioned", async () => {
+  const postgres = { dsn: "postgres://lab@127.0.0.1:1/unused" };
+  await using lab = await startCluster({ nodes: 1, postgres, startsNodes: false });
+  const message = /this lab uses an external Postgres/;
+  assert.equal(lab.snapshot().postgresStatus, "external");
+  assert.throws(() => lab.process("postgres"), message);
+  await assert.rejects(lab.link("lnd-1", "postgres").partition(), message);
+});
+
+for (const runtime of ["memory", "sockets"] as const) {
+  test(`a successor that is partitioned from Postgres serves only after the heal: ${runtime}`, {
+    timeout,
+  }, async () => {
+    const options = { nodes: 2, db: "postgres" } as const;
+    await using lab = await startCluster(
+      runtime === "memory" ? { ...options, runtime } : { ...options, clock: "virtual" },
+    );
+    await lab.finish(awaitEvent(lab.timeline, serves("lnd-1")));
+    const fault = await lab.link("lnd-2", "postgres").partition();
+    await lab.node("lnd-1").kill();
+    await lab.advance("30s");
+    const { state, isElected } = lab.node("lnd-2");
+    assert.deepEqual([state, isElected], ["WAITING_TO_START", true]);
+    await fault.undo();
+    await lab.finish(awaitEvent(lab.timeline, serves("lnd-2")));
+  });
+}
