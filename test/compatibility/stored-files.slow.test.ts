@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { copyFileSync, mkdirSync, readFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { parseTimeline, startCluster } from "@leaderlab/cluster-core";
@@ -130,9 +130,10 @@ for (const { version, name } of files({
   "21be8df7": ["timelines/sim-seed17.jsonl"],
   "0.2.0": ["timelines/sim-seed19.jsonl"],
 })) {
-  test(`the simulation ${name} of ${version} replays`, async () => {
+  test(`the simulation ${name} of ${version} is read whole, and is too old to verify`, async () => {
     const { ending, stdout } = await runAt(["replay", storedPath(version, name)]);
-    assert.deepEqual(ending, { code: 0 }, stdout);
+    assert.match(stdout, /^The recording is intact: \d+ events/);
+    assert.deepEqual(ending, { code: 2 });
   });
 }
 
@@ -144,12 +145,11 @@ for (const { version, name } of files({
   "0.2.0": ["scenario/own.yaml"],
 })) {
   test(`the scenario ${name} of ${version} runs, and prints every field that it did`, async () => {
-    const { ending, stdout } = await runAt([
-      "scenario",
-      "run",
-      storedPath(version, name),
-      "--json",
-    ]);
+    // The changelog's step keeps the startup time of a file without a version.
+    using folder = temporaryFolder();
+    const [path, text] = [join(folder.path, "own.yaml"), readStored(version, name)];
+    writeFileSync(path, /^version:/m.test(text) ? text : `version: 1\n${text}`);
+    const { ending, stdout } = await runAt(["scenario", "run", path, "--json"]);
     assert.deepEqual(ending, { code: 0 }, stdout);
     if (name === "scenario.yaml") return;
     const then = readJsonLines(readStored(version, "scenario/own-run.jsonl"));

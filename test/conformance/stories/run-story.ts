@@ -17,7 +17,7 @@ if (story === undefined) {
   );
   process.exitCode = 2;
 } else if (networkFile === undefined) {
-  await using network = await startSimulatedNetwork(story.flags, story.programs);
+  await using network = await startSimulatedNetwork(story.flags, story);
   const recorded = readRecording(name);
   const differing = compareSteps(recorded, await story.play(network));
   for (const [id, differences] of differing)

@@ -28,7 +28,7 @@ const loopbackPeer = { remoteAddress: "127.0.0.1", remotePort: 50_000 };
  */
 export async function startSimulatedNetwork(
   flags: readonly string[],
-  programs?: StoryDefinition["programs"],
+  { programs, lndVersion }: Pick<StoryDefinition, "programs" | "lndVersion"> = {},
 ): Promise<StoryNetwork> {
   const lab = await createChainLab(programs && 0);
   const { clock, ledger } = lab;
@@ -45,6 +45,7 @@ export async function startSimulatedNetwork(
       `--alias=${name}`,
       `--listen=${address}`,
       `--externalip=${address}`,
+      ...(lndVersion ? [`--sim.version=${lndVersion}`] : []),
       ...flags,
     ]);
     const options = { clock, corsOrigins: [], wsPingIntervalMs: 0, wsPongWaitMs: 0, log: () => {} };

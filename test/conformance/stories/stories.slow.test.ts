@@ -7,7 +7,7 @@ import { stories } from "./stories.ts";
 
 for (const [name, story] of Object.entries(stories)) {
   test(`the ${name} story matches the real programs, except for the known differences`, async () => {
-    await using network = await startSimulatedNetwork(story.flags, story.programs);
+    await using network = await startSimulatedNetwork(story.flags, story);
     const [recorded, played] = [readRecording(name), await story.play(network)];
     const differing = compareSteps(recorded, played);
     const known = (knownDifferences[name] ?? []).flatMap(({ steps }) => steps);

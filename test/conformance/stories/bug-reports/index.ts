@@ -13,6 +13,7 @@ import { onChain } from "./wallet.ts";
  */
 export const bugReportsStory = defineStory<Shared>({
   flags: ["--accept-keysend", "--accept-amp"],
+  lndVersion: "master",
   chapters: {
     network,
     invoices,

@@ -308,7 +308,7 @@ test("an app gets as long as the outage lasted to reconnect", async () => {
   assert.equal((await readMissed(3000)).length, 1);
 });
 
-test("the log keeps 1,000 misses, and follows the latest 10,000 invoices", async () => {
+test("the log keeps every miss, however many invoices follow it", async () => {
   const { log, readMissed } = await startLab();
   const noteSettled = (hash: string) =>
     log.noteInvoice(
@@ -317,8 +317,7 @@ test("the log keeps 1,000 misses, and follows the latest 10,000 invoices", async
     );
   for (let index = 0; index <= 10_000; index++) log.claim("invoice", `i${index}`);
   noteSettled("i0");
-  assert.deepEqual(await readMissed(20_000), []);
   for (let index = 1; index <= 1001; index++) noteSettled(`i${index}`);
   const missed = await readMissed(20_000);
-  assert.deepEqual([missed.length, missed[0]?.includes('"i2"')], [1000, true]);
+  assert.deepEqual([missed.length, missed[0]?.includes('"i0"')], [1002, true]);
 });
