@@ -152,7 +152,12 @@ test("the timeline has one event for each stop and start of bitcoind", async () 
 
 test("without nodes, the peers lose bitcoind, and their health check follows its flags", async () => {
   const lndFlags = ["attempts=1", "interval=1m"].map((flag) => `healthcheck.chainbackend.${flag}`);
-  await using lab = await startLab({ clock: "virtual", nodes: 0, peers: ["bob"], lndFlags });
+  await using lab = await startLab({
+    clock: "virtual",
+    nodes: 0,
+    peers: ["bob", "carol"],
+    lndFlags,
+  });
   await lab.node("bitcoind").stop();
   const invoice = await addInvoice(lab.node("bob"), 1000);
   await assert.rejects(lab.counterparty.pay(invoice), /cannot pay: bitcoind is stopped/);

@@ -24,7 +24,7 @@ for (const [action, db] of [["kill"], ["stop"], ["pause"], ["kill", "etcd"]] as 
   test(`after ${action} of the leader, its successor is paid over the channel (${db ?? "stored"})`, async () => {
     await using lab = await startLab({ ...cluster, ...(db && { db }) });
     const info = await callRest(lab, "/v1/getinfo");
-    assert.deepEqual([info.synced_to_chain, info.num_active_channels], [true, 2]);
+    assert.deepEqual([info.synced_to_chain, info.num_active_channels], [true, 1]);
     await assert.rejects(lab.counterparty.pay(await addInvoice(lab, 900_000_000)), {
       reason: "insufficient_balance",
     });

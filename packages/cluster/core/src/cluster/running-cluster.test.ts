@@ -318,9 +318,10 @@ test("a request that the proxy passes to a follower is a violation, up to 100 ti
     settings: {},
     checks: {},
   });
+  const message = "a request through the proxy has reached follower, which is WAITING_TO_START";
   assert.deepEqual(
     timeline.events.map((event) => event.kind === "violation" && event.message),
-    Array(100).fill("a request through the proxy has reached follower, which is WAITING_TO_START"),
+    [...Array(99).fill(message), `${message}; later violations of this invariant are not recorded`],
   );
 });
 
