@@ -252,6 +252,23 @@ const rows: readonly (readonly [string, Record<string, string>])[] = [
   ["", inCompose(`command: [--${writeTimeout}=0, "--entrypoints.web.address=:80"]`)],
   ["writetimeout in compose.yml", inCompose(`command: [--${writeTimeout}=60s]`)],
   ["writetimeout in compose.yml", inCompose(`environment: {${writeTimeoutVariable}: 60s}`)],
+  ["", inCompose(`command: [--${writeTimeout}=0m,--entrypoints.web.http3,--api]`)],
+  ["", inCompose(`command: [--${writeTimeout}, "0", --serversTransport.insecureSkipVerify]`)],
+  ...[
+    `command: --${writeTimeout} 60s`,
+    `command: [-${writeTimeout}=60s]`,
+    `command: [--${writeTimeout}=0, --${writeTimeout}=60s]`,
+    `environment: [${writeTimeoutVariable}]`,
+  ].map((fields) => ["writetimeout in compose.yml", inCompose(fields)] as const),
+  [
+    "writetimeout in other.yaml",
+    {
+      ...ingress("traefik", "traefik.ingress.kubernetes.io/router.entrypoints: webSecure"),
+      ...object("HelmChartConfig", `args: [--${writeTimeout.replace("web", "webSecure")}=1m]`),
+    },
+  ],
+  ["buffering", inCompose('command: ["--entrypoints.web.http.middlewares[0]=b@file"]')],
+  ["buffering", inCompose('command: ["--entrypoints.web.http.middlewares", "b@file"]')],
   ["buffering", inCompose("command: --entrypoints.web.http.middlewares=a@file,b@file")],
   ["buffering", inCompose(labelRouter("lnd@file"))],
   ["", inCompose(labelRouter("api@internal"))],

@@ -52,20 +52,30 @@ export function nestLabels(labels: readonly YamlEntry[], prefix: string): readon
   );
 }
 
-/** Matches a comment, or a flag or variable that sets an entry point or the default transport. */
+/** Matches a comment, or the name of a flag or variable that sets an entry point or the default transport. */
 const staticOption =
-  /(?<=^|\s)#.*|(?:--|TRAEFIK_)((?:entrypoints|serverstransport)[._][\w.-]+)["']?(?:[=:]|\s+value:) *["']?([^\s"'\]]*[^\s"'\],}])/gim;
+  /(?<=^|\s)#.*|(?:--|(?<![\w-])-|TRAEFIK_)((?:entrypoints|serverstransport)[._](?:[\w.-]|\[\d+\])+)/gim;
+
+/** Matches the value after such a name. It follows `=` or `:`, or is the next word, list item or `value`. */
+const staticValue = /["']?(?:[=:] *|[\s,]+(?:- +|value: *)?)["']?(?!-)((?:[^\s"'\]},]|,(?=\w))*)/y;
 
 /** Lists the static options on the command lines and in the environments of a file, as labels. */
 function listStaticOptions(source: SourceText): readonly YamlEntry[] {
   const positions = new SourcePositions(source);
-  return [...source.text.matchAll(staticOption)].flatMap(
-    ({ 0: all, 1: name, 2: text = "", index }) => {
-      if (name === undefined) return [];
-      const key = `traefik.${all.startsWith("--") ? name : name.replaceAll("_", ".")}`;
-      return toEntry(key, text, positions.between(index, index + all.length));
-    },
-  );
+  return [...source.text.matchAll(staticOption)].flatMap(({ 0: all, 1: name, index }) => {
+    if (name === undefined) return [];
+    const path = all.startsWith("-") ? name.replace(/\[\d+\]/g, "") : name.replaceAll("_", ".");
+    const end = index + all.length;
+    staticValue.lastIndex = end;
+    const [, text = ""] = staticValue.exec(source.text) ?? [];
+    return toEntry(`traefik.${path}`, text, positions.between(index, end));
+  });
+}
+
+function labelsToRoot(labels: readonly YamlEntry[]): readonly YamlNode[] {
+  const entries = nestLabels(labels, "traefik.");
+  const position = entries[0]?.keyPosition;
+  return position === undefined ? [] : [{ kind: "map", entries, position }];
 }
 
 /**
@@ -80,14 +90,13 @@ export const readTraefikRoots = memoize((source: SourceText): readonly YamlNode[
     .map(({ key, value }) => ({ file: key, text: textAt(value) ?? "" }))
     .filter(({ text }) => /entrypoints/i.test(text));
   const services = roots.flatMap((root) => entriesAt(root, "services"));
-  const labels = [
-    ...services.flatMap(({ value }) => listLabels(value)),
-    ...listStaticOptions(source),
+  return [
+    ...roots,
+    ...embedded.flatMap(readTraefikRoots),
+    ...labelsToRoot(services.flatMap(({ value }) => listLabels(value))),
+    // An option may be given twice, or to two Traefiks, and each value counts.
+    ...listStaticOptions(source).flatMap((option) => labelsToRoot([option])),
   ];
-  const entries = nestLabels(labels, "traefik.");
-  const position = entries[0]?.keyPosition;
-  const fromLabels = position === undefined ? [] : [{ kind: "map", entries, position } as const];
-  return [...roots, ...embedded.flatMap(readTraefikRoots), ...fromLabels];
 });
 
 /** Finds a middleware or a transport. Its name is in lower case if a label defines it. */

@@ -58,12 +58,14 @@ const routerFields: KnownFields = {
   "entryPoints rule match kind *syntax priority service services middlewares tls observability": true,
 };
 
+const noTimeout = /^0(?:ms|s|m|h)?$/;
+
 const transportFields: KnownFields = {
   [`serverName insecureSkipVerify rootCAs* certificates* tls spiffe peerCertURI cipherSuites *Version
     maxIdleConnsPerHost disableHTTP2 dialTimeout dialKeepAlive terminationDelay`]: true,
   forwardingTimeouts: {
     "dialTimeout idleConnTimeout readIdleTimeout pingTimeout": true,
-    responseHeaderTimeout: /^0s?$/,
+    responseHeaderTimeout: noTimeout,
   },
 };
 
@@ -80,16 +82,21 @@ interface TraefikPath {
 /** Lists the entry points that these routers use. A router that names none uses all of them. */
 function listEntryPoints({ routers, roots = [] }: TraefikPath): readonly YamlNode[] {
   const findAll = (node: YamlNode) => nodeAt(node, "entryPoints") ?? nodeAt(node, "entrypoints");
-  const used = routers.map((router) => listTexts(findAll(router)));
+  // The names from flags and variables are in lower case.
+  const used = routers.map((router) =>
+    listTexts(findAll(router)).map((name) => name.toLowerCase()),
+  );
   return roots
     .flatMap((root) => entriesAt(findAll(root)))
-    .filter(({ key }) => used.some((names) => names.length === 0 || names.includes(key)))
+    .filter(({ key }) =>
+      used.some((names) => names.length === 0 || names.includes(key.toLowerCase())),
+    )
     .flatMap(({ value }) => inLowerCase(value) ?? []);
 }
 
 /** `writeTimeout` limits the time of a whole response, so it cuts every stream. */
 const entryPointFields: KnownFields = {
-  transport: { respondingTimeouts: { writeTimeout: /^0s?$/, "*": true }, "*": true },
+  transport: { respondingTimeouts: { writeTimeout: noTimeout, "*": true }, "*": true },
   "*": true,
 };
 

@@ -27,7 +27,8 @@ export function listTexts(node: YamlNode | undefined): readonly string[] {
   const items = node?.kind === "list" ? itemsAt(node) : [node];
   return items
     .flatMap((item) => (textAt(item) ?? textAt(item, "name"))?.split(",") ?? [])
-    .map((text) => text.trim());
+    .map((text) => text.trim())
+    .filter((text) => text !== "");
 }
 
 /** Returns the middlewares of a router or service by name, with those of its chains. */
