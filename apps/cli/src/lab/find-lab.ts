@@ -13,7 +13,8 @@ import { LabApi } from "./lab-api.ts";
 
 /** How long a lab may take to start or stop. */
 export const timeoutMs = 30_000;
-const requestTimeoutMs = 5000;
+/** How long a lab may take to report its status. */
+export const requestTimeoutMs = 5000;
 
 /**
  * Returns the API URL of the lab in `dir`, or undefined if it is stopped. It waits for a lab that is

@@ -1,9 +1,9 @@
+import { type Clock, withTimeout } from "@leaderlab/clock";
 import type { LabStatus } from "@leaderlab/lab-core";
-import { splitLabId } from "@leaderlab/lab-core/folder";
 import { CommandError } from "@leaderlab/options";
-import { requireRunningLab, tryReadStatus } from "../lab/find-lab.ts";
+import { requestTimeoutMs, requireRunningLab } from "../lab/find-lab.ts";
 import { LabApi } from "../lab/lab-api.ts";
-import { locateLab } from "../lab/locate-lab.ts";
+import { locateLab, readNamedApi } from "../lab/locate-lab.ts";
 import { takeFlags } from "../lab/take-flags.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { toNodeArguments } from "./script-flags.ts";
@@ -28,8 +28,8 @@ export async function expandLabFlags(
   const location = await locateLab(values, terminal);
   if ("api" in location) {
     const api = new LabApi(location.api);
-    const isRequired = !isOptional || splitLabId(location.api).id !== undefined;
-    const status = await (isRequired ? api.get<LabStatus>("lab") : tryReadStatus(api, clock));
+    const isNamed = readNamedApi(terminal.env) !== "";
+    const status = await (isOptional && !isNamed ? probe(api, clock) : api.get<LabStatus>("lab"));
     if (status?.nodes === undefined) return argv;
     const lab = { network: "regtest", proxy: null, nodes: status.nodes } as const;
     return toNodeArguments({ ...lab, leader: findActingLeader(status) }, values.node, rest);
@@ -37,6 +37,18 @@ export async function expandLabFlags(
   const { info, status } = await requireRunningLab(location.dir, clock);
   const leader = info.proxy === null && status ? findActingLeader(status) : undefined;
   return toNodeArguments({ ...info, leader }, values.node, rest);
+}
+
+/** Returns undefined if no lab listens. One that does not answer is an error, or lncli would call a real node. */
+function probe(api: LabApi, clock: Clock): Promise<LabStatus | undefined> {
+  return withTimeout(clock, requestTimeoutMs, (signal) =>
+    api.get<LabStatus>("lab", signal).catch(() => {
+      if (!signal.aborted) return undefined;
+      throw new CommandError(
+        `${api.url} does not answer; check whether the lab is suspended, or pass --lnddir for another node`,
+      );
+    }),
+  );
 }
 
 /** Returns the leader, or else a node that has lost its election key and still serves. */
