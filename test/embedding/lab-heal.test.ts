@@ -27,6 +27,29 @@ test("faults lists every kind of injection, and heal ends each by its ID", async
   }
 });
 
+test("heal does not bring back what a flag had set, and the user has turned off", async () => {
+  await using lab = await startLab({ lndFlags: ["--sim.withhold-replies=AddInvoice"] });
+  await runLabCommand(lab, "withhold-replies lnd none");
+  assert.deepEqual(listIds(lab), []);
+  await lab.heal();
+  assert.ok(await callRest(lab, "/v1/invoices", { value: 5 }));
+});
+
+test("an outage at a point is one fault, and heal ends it early", async () => {
+  await using lab = await startLab({ nodes: 2 });
+  const { payment_request } = await callRest(lab, "/v1/invoices", { value: 5 });
+  await lab.failAt("unpaid", { outage: "25s" });
+  const killed = new Promise((resolve) =>
+    lab.timeline.onEvent((event) => event.kind === "killed" && resolve(event)),
+  );
+  const payment = lab.counterparty.pay(payment_request);
+  await killed;
+  assert.deepEqual(listIds(lab), ["fail-at"]);
+  await lab.heal();
+  assert.deepEqual(lab.faults, []);
+  assert.equal((await payment).status, "settled");
+});
+
 for (const [name, heal] of [
   ["heal --all", (lab: Lab) => runLabCommand(lab, "heal --all")],
   ["lab.heal()", (lab: Lab) => lab.heal()],

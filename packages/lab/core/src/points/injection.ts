@@ -31,6 +31,8 @@ export class Injection<Fault extends FaultSettings = FaultSettings> {
   interrupted: readonly TracedCall[] = [];
   /** The calls that the app has made since. */
   readonly later: TracedCall[] = [];
+  /** The nodes that the fault keeps from taking over, until its outage ends. */
+  heldNodes: readonly ClusterNode[] = [];
   /** Whether `later` is full, and lacks the latest calls. */
   isTraceTruncated = false;
   /** Whether the counterparty has paid while the app's requests were still waiting. */

@@ -28,7 +28,9 @@ interface LabInjections {
 
 /** Lists the cluster's faults, oldest first, and then the settings that make something fail. */
 export function listFaults(cluster: Cluster, lab?: LabInjections): readonly LabFault[] {
-  const overrides = [...cluster.nodes, ...cluster.peers.nodes].flatMap(listOverrides);
+  const overrides = [...cluster.nodes, ...cluster.peers.nodes].flatMap((node) =>
+    listOverrides(node, lab?.points),
+  );
   const armed = lab ? [...listArmedPoint(lab.points), ...listNextFailure(lab.failures)] : [];
   return [...cluster.faults, ...overrides, ...armed];
 }
@@ -38,11 +40,17 @@ function toFault(id: string, spec: SettingSpec, revert: () => unknown): LabFault
   return { id, spec, remainingMs: undefined, hits: undefined, undo, [Symbol.asyncDispose]: undo };
 }
 
+/** Whether an override is turned off, as `holdIn` is after `release()`. */
+const isOff = (name: string, value: unknown) =>
+  value === null || isDeepStrictEqual(value, name === "migrationMs" ? 0 : {});
+
 /** The values that a node's own flags set are its configuration, and are not faults. */
-function listOverrides(node: ClusterNode): readonly LabFault[] {
+function listOverrides(node: ClusterNode, points: LabPoints | undefined): readonly LabFault[] {
   const configured: Readonly<Record<string, unknown>> = node.configuredOverrides;
+  const isHeldByPoint = points?.injection?.heldNodes.includes(node) === true;
   return Object.entries(node.overrides)
-    .filter(([name, value]) => !isDeepStrictEqual(value, configured[name]))
+    .filter(([name, value]) => !isOff(name, value) && !isDeepStrictEqual(value, configured[name]))
+    .filter(([name]) => name !== "holdIn" || !isHeldByPoint)
     .map(([name, value]) =>
       toFault(
         `${node.name}.${name}`,

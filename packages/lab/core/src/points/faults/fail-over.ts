@@ -51,6 +51,7 @@ async function causeOutage(context: FaultContext, action: "kill" | "stop"): Prom
   // Whichever node is elected next waits here, so the outage lasts as long after a stop as after a kill.
   const held = lifecycle.cluster.nodes.filter(({ overrides }) => overrides.holdIn === null);
   for (const node of held) node.override({ holdIn: "WAITING_TO_START" });
+  injection.heldNodes = held;
   try {
     const leavesLease = leader.isElected && action === "kill" && !leader.handover;
     await controlProcess(lifecycle, leader, action);
@@ -62,6 +63,7 @@ async function causeOutage(context: FaultContext, action: "kill" | "stop"): Prom
     await Promise.all([restart(), waitFor(context, fault.durationMs)]);
   } finally {
     for (const node of held) node.override({ holdIn: null });
+    injection.heldNodes = [];
   }
 }
 
