@@ -34,8 +34,9 @@ interface Subject {
 }
 
 /** A server from `startEtcd` controls its clock itself. */
+/** An etcd server has only `setSpeed`. */
 const getTime = (lab: Lab) =>
-  ("counterparty" in lab && "time" in lab ? lab.time : lab) as Cluster["time"];
+  ("counterparty" in lab && "time" in lab ? lab.time : undefined) as Cluster["time"] | undefined;
 const firstNode = (lab: Lab) => (lab as Cluster).nodes[0] as Node;
 const subjects: readonly Subject[] = [
   { name: "startEtcd", start: startEtcd },
@@ -127,7 +128,7 @@ for (const { name, start, node, isInMemory = false } of subjects) {
     });
 
     test("a virtual clock can be paused again, and advanced", async () => {
-      if (!isInMemory) getTime(lab).pause();
+      if (!isInMemory) getTime(lab)?.pause();
       await lab.advance("1s");
     });
 
@@ -147,10 +148,13 @@ function testRunningClock(start: Subject["start"]): void {
     const clock = createScaledClock(createRealClock());
     await using lab = await start({ clock });
     await assert.rejects(lab.advance("1s"), /pause/);
-    getTime(lab).pause();
+    const time = getTime(lab);
+    if (time) time.pause();
+    else lab.setSpeed(0);
     assert.equal(await measure(clock, () => lab.advance("1.5s")), 1500);
     assert.equal(await measure(clock, () => lab.advance(250)), 250);
-    getTime(lab).resume();
+    if (time) time.resume();
+    else lab.setSpeed(1);
     assert.equal(clock.speed, 1);
     lab.setSpeed(2);
     assert.equal(clock.speed, 2);

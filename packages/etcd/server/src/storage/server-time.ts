@@ -42,11 +42,6 @@ export function serverTime(option: Clock | "real" | "virtual" = "real"): ServerT
   return externalTime(option);
 }
 
-/** Pauses a server's clock. A virtual clock already stands still. */
-export function pauseTime(time: ServerTime): void {
-  if (time.mode !== "virtual") time.setSpeed(0);
-}
-
 /** The step by which `advanceUntilSettled` advances a stopped clock. */
 const stepMs = 50;
 
@@ -106,7 +101,7 @@ function externalTime(clock: Clock): ServerTime {
   };
 }
 
-const pauseHint = 'Stop it with pause(), or start the server with { clock: "virtual" }.';
+const pauseHint = 'Call setSpeed(0) to pause it, or start the server with { clock: "virtual" }.';
 
 function isVirtual(clock: Clock): clock is VirtualClock {
   return "runUntil" in clock;

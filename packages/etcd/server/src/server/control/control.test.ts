@@ -12,7 +12,7 @@ test("by default a server runs in real time on its own port", async () => {
   await using server = await startEtcd();
   assert.match(server.endpoint, /^http:\/\/127\.0\.0\.1:\d+$/);
   assert.equal(server.time, "real");
-  await assert.rejects(server.advance(1), /time runs automatically here\. Stop it with pause\(\)/);
+  await assert.rejects(server.advance(1), /time runs automatically here\. Call setSpeed\(0\)/);
 });
 
 test("what clients write can be inspected, and the other way round", async () => {
@@ -64,7 +64,7 @@ test("virtual time moves when it is advanced, and leases expire on the way", asy
   assert.equal(lab.etcd.leases().length, 1);
   await lab.etcd.advance(1000);
   assert.equal(lab.etcd.leases().length, 0);
-  assert.throws(() => lab.etcd.resume(), /virtual time has no speed/);
+  assert.throws(() => lab.etcd.setSpeed(1), /virtual time has no speed/);
   await assert.rejects(lab.etcd.advance("soon"), /"soon" is not a duration/);
   await assert.rejects(lab.etcd.advance(-1), RangeError);
 });
@@ -72,7 +72,8 @@ test("virtual time moves when it is advanced, and leases expire on the way", asy
 test("real time can be paused, advanced by hand, and resumed", async () => {
   await using lab = await embeddedEtcd();
   await lab.client.unary(LeaseGrant, { TTL: 3600 });
-  lab.etcd.pause();
+  assert.ok(!("pause" in lab.etcd), "pause means a freeze everywhere");
+  lab.etcd.setSpeed(0);
   assert.equal(lab.etcd.time, "paused");
   const before = lab.etcd.leases()[0]?.remainingMs ?? 0;
   await lab.etcd.advance("30m");
@@ -80,7 +81,7 @@ test("real time can be paused, advanced by hand, and resumed", async () => {
   assert.equal(Math.round(passed), 1_800_000);
   lab.etcd.setSpeed(1000);
   assert.equal(lab.etcd.time, "scaled");
-  lab.etcd.resume();
+  lab.etcd.setSpeed(1);
   assert.equal(lab.etcd.time, "real");
 });
 

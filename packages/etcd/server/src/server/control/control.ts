@@ -2,7 +2,7 @@ import type { Duration } from "@leaderlab/clock";
 import { is, type WithDurations, wrongType } from "@leaderlab/options";
 import { hasSeveralVoters } from "../../storage/backend/adapt-state.ts";
 import { formatDump, parseDump } from "../../storage/dump-text.ts";
-import { pauseTime, type ServerTime, type TimeMode } from "../../storage/server-time.ts";
+import type { ServerTime, TimeMode } from "../../storage/server-time.ts";
 import type { Store } from "../../storage/store.ts";
 import type { Fault } from "./fault.ts";
 import type { Faults, InjectedFault } from "./faults.ts";
@@ -20,13 +20,9 @@ export interface Control {
    * is running.
    */
   advance(duration: Duration): Promise<void>;
-  /** Pauses the clock. Requests are still served, but leases do not expire. */
-  pause(): void;
-  /** Resumes the clock at normal speed. Throws on a virtual clock. */
-  resume(): void;
   /**
-   * Sets the clock's speed, from 0 (paused) to 1000, where 1 is real time. Throws on a virtual
-   * clock.
+   * Sets the clock's speed, from 0 (paused) to 1000, where 1 is real time. At 0, requests are
+   * still served, but leases do not expire. Throws on a virtual clock.
    */
   setSpeed(speed: number): void;
   /**
@@ -67,8 +63,6 @@ export function createControl({ store, time, faults }: ControlDeps): Control {
       return time.mode;
     },
     advance: (duration) => time.advance(duration),
-    pause: () => pauseTime(time),
-    resume: () => time.setSpeed(1),
     setSpeed: (speed) => time.setSpeed(speed),
     expireLease: (id) => store.applyAsServer((core) => core.leaseRevoke(parseLeaseId(id))),
     injectFault: (fault) => faults.inject(fault),

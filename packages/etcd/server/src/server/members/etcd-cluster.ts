@@ -23,7 +23,6 @@ import { formatDump, parseDump } from "../../storage/dump-text.ts";
 import type { DurableState, StateHolder } from "../../storage/durable-state.ts";
 import {
   advanceUntilSettled,
-  pauseTime,
   type ServerTime,
   serverTime,
   type TimeMode,
@@ -58,10 +57,7 @@ export interface EtcdCluster extends AsyncDisposable {
   readonly time: TimeMode;
   /** Advances a paused or virtual clock, like `EtcdServer.advance`. */
   advance(duration: Duration): Promise<void>;
-  /** Pauses the clock. To freeze a process, use a member's `pause`. */
-  pause(): void;
-  /** Resumes the clock at normal speed. Throws on a virtual clock. */
-  resume(): void;
+  /** Sets the clock's speed, like `EtcdServer.setSpeed`. To freeze a process, use a member's `pause`. */
   setSpeed(speed: number): void;
   /** Stops all members, and saves the state if `stateFile` is set. Rejects with StateFileError. */
   stop(options?: WithDurations<StopOptions>): Promise<void>;
@@ -162,14 +158,6 @@ class RaftCluster implements EtcdCluster {
 
   advance(duration: Duration): Promise<void> {
     return this.#time.advance(duration);
-  }
-
-  pause(): void {
-    pauseTime(this.#time);
-  }
-
-  resume(): void {
-    this.#time.setSpeed(1);
   }
 
   setSpeed(speed: number): void {
