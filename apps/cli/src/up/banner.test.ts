@@ -69,7 +69,10 @@ test("the banner mentions a feature only when the lab has it", async () => {
     ],
     [{ snapshot: { ...snapshot, postgres: "dsn" } }, /State +dsn/],
     [{ snapshot: { ...snapshot, nodes: [] } }, /api\/programs.*No nodes/s],
-    [{ snapshot: { ...snapshot, time: { ...snapshot.time, speed: 0 } } }, /Time +stopped/],
+    [
+      { snapshot: { ...snapshot, time: { ...snapshot.time, speed: 0 } } },
+      /Time +stopped .* time resume/,
+    ],
     [{ snapshot: { ...snapshot, time: { ...snapshot.time, speed: 2 } } }, /× real time/],
   ];
   const style = createStyle(false);

@@ -242,7 +242,7 @@ function timeRow(info: BannerInfo): Row {
   const { snapshot, isEmbeddedEtcd } = info;
   const { speed } = snapshot.time;
   const hint = isEmbeddedEtcd
-    ? labCommand("time pause", info)
+    ? labCommand(speed === 0 ? "time resume" : "time pause", info)
     : "fixed: an external etcd runs in real time";
   const text = speed === 0 ? "stopped" : speed === 1 ? "real" : `${speed} × real time`;
   return ["Time", text, hint];

@@ -154,5 +154,5 @@ function requireMember({ nodes, peers, etcd, postgres }: Cluster, name: string):
   if (member !== undefined) return member;
   const targets = [nodes, peers.nodes, etcd.members, postgres ?? []].flat();
   const names = targets.map((target) => target.name).join(", ");
-  throw notFound(`unknown node ${formatInput(name)}; there are ${names}`);
+  throw notFound(`unknown node ${formatInput(name)}; there are ${names || "none"}`);
 }
