@@ -10,7 +10,7 @@ const readCloseType = async (lab: Lab) =>
 
 test("remove-peer --force force closes a quiet channel", async () => {
   await using lab = await startLab({ clock: "virtual" });
-  assert.match(await run(lab, "remove-peer alice --force"), /^force closed /);
+  assert.match(await run(lab, "remove-peer alice --force"), /^force closed \S+\nremoved/);
 });
 
 test("pay refuses at once without bitcoind, and sends nothing", async () => {
@@ -45,4 +45,9 @@ test("status names no leader while no node has an election key", async () => {
 test("status warns when periodic mining will soon fill the chain", async () => {
   await using lab = await startLab({ clock: "virtual", mineEvery: "1s" });
   assert.match(await run(lab, "status"), /^hint: .*100,000 blocks in about 28 hours/m);
+});
+
+test("a lab without nodes says that it has none", async () => {
+  await using empty = await startLab({ nodes: 0, peers: [] });
+  assert.match(await run(empty, "kill lnd"), /there are none/);
 });

@@ -81,9 +81,7 @@ const forceFlags = { force: toggle("Force close, as `lncli closechannel --force`
 const toQuery = (force: boolean) => (force ? "?force=true" : "");
 
 function formatClosed({ channelPoint, isForced }: ClosedChannel): string {
-  return isForced
-    ? `force closed ${channelPoint}; time-locked coins return as you mine blocks`
-    : `closed ${channelPoint} cooperatively`;
+  return isForced ? `force closed ${channelPoint}` : `closed ${channelPoint} cooperatively`;
 }
 
 /** Implements `leaderlab remove-peer`. */
@@ -152,7 +150,8 @@ export const closeChannelCommand: LabCommand<typeof forceFlags> = {
     const point = args.length === 1 ? first : await findChannelPoint(api, args);
     const query = toQuery(flags.force);
     const json = await api.delete<ClosedChannel>(`channels/${encodeURIComponent(point)}${query}`);
-    return { json, text: formatClosed(json) };
+    const hint = json.isForced ? "; time-locked coins return as you mine blocks" : "";
+    return { json, text: formatClosed(json) + hint };
   },
 };
 
