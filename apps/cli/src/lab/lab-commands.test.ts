@@ -151,7 +151,7 @@ test("a fault's flags become its fields, and times may be durations", async () =
   assert.equal(stdout, "fault-1  slow (for 1000.3 s more)\n");
   const help = (await lab("fault --help")).stdout;
   assert.match(help, /^ {2}latency --link … .*--latency … \[--jitter …\]/m);
-  assert.match(help, /^ {2}--link FROM:TO +lnd-1:etcd.*\n {2}--direction TEXT +both/m);
+  assert.match(help, /^ {2}--link FROM:TO +lnd-1:etcd.*\n.*\n {2}--direction TEXT +both/m);
   assert.doesNotMatch(help, /-ms|blackhole/);
   for (const kind of ["partition", "blackhole"]) {
     const [request] = (await lab(`fault ${kind} --link lnd-1:etcd`, fault)).requests;
