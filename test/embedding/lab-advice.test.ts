@@ -122,9 +122,11 @@ const arbitrarySteps = fc.uniqueArray(fc.constantFrom(...Object.keys(disruptions
   minLength: 1,
   maxLength: 3,
 });
+// A lab with direct payments has no channel of its own.
+const channels = ["lnd:alice=10000000,5000000"];
 const quickLayouts = layouts
   .filter(({ db }) => db !== "postgres")
-  .map((options): LabOptions => ({ ...options, clock: "virtual" }));
+  .map((options): LabOptions => ({ ...options, clock: "virtual", channels }));
 
 describe("doing what the message says makes the call succeed", { concurrency: 4 }, () => {
   for (const seed of getSeeds(callNames.length)) {

@@ -68,7 +68,7 @@ function formatKinds(): string {
         })
         .join(" ");
       const simulationNote = runtimes.includes("sockets") ? "" : " (in simulations only)";
-      const note = on === "postgres" ? " (in scenarios only)" : simulationNote;
+      const note = on === "postgres" ? " (not on PGlite)" : simulationNote;
       return `  ${`${preferredFaultName(name)} ${flags}`.trim()}\n      ${summary}${note}\n`;
     })
     .join("");

@@ -102,7 +102,7 @@ async function createStore(
       if (machine.openLocalStore !== undefined) {
         const storeDeps = { clock, random, signal, log, requestShutdown };
         const store = await machine.openLocalStore(config, storeDeps);
-        if (config.db.backend === "bolt") await refuseNativeSql(store);
+        if (config.db.backend === "bolt") await refuseNativeSql(store, signal);
         return machine.fence?.takeOver(store, deps, signal) ?? store;
       }
       throw new DatabaseError(startupTexts.backendNotSimulated(config.db.backend));
@@ -112,11 +112,12 @@ async function createStore(
 }
 
 /** A stored lab's database may have been migrated while its node was on Postgres. */
-async function refuseNativeSql(store: KeyValueStore): Promise<void> {
+async function refuseNativeSql(store: KeyValueStore, signal: AbortSignal): Promise<void> {
   try {
     await moveToNativeSql(store, false);
   } catch (error) {
     await store.close();
+    signal.throwIfAborted();
     throw new DatabaseError(startupTexts.databases((error as Error).message), { cause: error });
   }
 }
