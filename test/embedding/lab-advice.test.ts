@@ -123,10 +123,10 @@ const arbitrarySteps = fc.uniqueArray(fc.constantFrom(...Object.keys(disruptions
   maxLength: 3,
 });
 // A lab with direct payments has no channel of its own.
-const channels = ["lnd:alice=10000000,5000000"];
+const network = { peers: ["alice"], channels: ["lnd:alice=10000000,5000000"] };
 const quickLayouts = layouts
   .filter(({ db }) => db !== "postgres")
-  .map((options): LabOptions => ({ ...options, clock: "virtual", channels }));
+  .map((options): LabOptions => ({ ...options, ...network, clock: "virtual" }));
 
 describe("doing what the message says makes the call succeed", { concurrency: 4 }, () => {
   for (const seed of getSeeds(callNames.length)) {
