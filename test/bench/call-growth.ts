@@ -19,14 +19,14 @@ export interface LabSize {
   readonly coins: number;
 }
 
-export const usualSize: LabSize = { heldPayments: 90, channels: 10, coins: 100 };
+const usualSize: LabSize = { heldPayments: 90, channels: 10, coins: 100 };
 const self = "lnd-1";
 /** The peers that hold payments. One channel carries at most 483. */
 const holders = ["alice", "bob"] as const;
 const { methods } = lightning;
 
 /** A stored lab of a given size, with a client for each transport. */
-export class SizedLab implements AsyncDisposable {
+class SizedLab implements AsyncDisposable {
   readonly running: RunningLab;
   readonly #bin: string;
   readonly #folder: ReturnType<typeof temporaryFolder>;
@@ -120,7 +120,7 @@ const read =
     command: () => lab.command("lncli", name.toLowerCase(), ...args),
   });
 
-export const calls: Readonly<Record<string, Prepare>> = {
+const calls: Readonly<Record<string, Prepare>> = {
   GetInfo: read("GetInfo", "/v1/getinfo"),
   WalletBalance: read("WalletBalance", "/v1/balance/blockchain"),
   ChannelBalance: read("ChannelBalance", "/v1/balance/channels"),

@@ -7,6 +7,7 @@ import { Election, Mutex, observeLeader, openSession } from "@leaderlab/election
 import { startEtcd } from "@leaderlab/etcd-server";
 import { startLab } from "@leaderlab/lab-core";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
+import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 /** What the snippets of one row can use. */
 export interface Scope {
@@ -26,7 +27,9 @@ type CreateScope = (
 export const createScopes: Readonly<Record<string, CreateScope>> = {
   async "docs/reference/test-library.md#Cluster failures"(defer) {
     return async () => {
-      const lab = await startLab({ nodes: 2, clock: "virtual" });
+      const folder = temporaryFolder();
+      defer(() => folder[Symbol.dispose]());
+      const lab = await startLab({ nodes: 2, clock: "virtual", db: "postgres", dir: folder.path });
       defer(() => lab.stop());
       return { variables: { lab } };
     };
@@ -37,7 +40,7 @@ export const createScopes: Readonly<Record<string, CreateScope>> = {
     return () => ({ use: (fault) => etcd.injectFault(fault as object).undo() });
   },
   async "docs/reference/counterparty.md#Operations"(defer) {
-    const node = await startLnd({ chain: true });
+    const node = await startLnd({ chain: true, directPayments: true });
     const { counterparty, stop } = node;
     defer(stop);
     // `assertNoMissedEvents` needs a payment that the app has seen.

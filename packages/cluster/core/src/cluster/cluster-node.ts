@@ -83,7 +83,7 @@ export class ClusterNode extends ConnectableNode {
     return this.isUp && this.#isElected;
   }
 
-  /** @internal Whether the running process is the one that a fenced database serves. */
+  /** Whether the running process is the one that a fenced database serves. */
   get holdsFence(): boolean {
     return this.isUp && this.#deps.fence?.isHeldBy(this.#deps.host.clock) === true;
   }
