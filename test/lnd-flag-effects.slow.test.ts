@@ -22,6 +22,8 @@ import { loadLndConfig } from "../packages/lnd/node/src/config/load-lnd-config.t
 import { lndFlagRows } from "../packages/lnd/node/src/config/release-flags.ts";
 import { shippedFiles } from "./tidy/source-files.ts";
 
+const bimodal = "--routerrpc.estimator=bimodal";
+
 /** The arguments for a flag whose type does not suggest a valid value, with the flags it needs. */
 const samples: Readonly<Record<string, readonly [value: string, ...otherFlags: string[]]>> = {
   configfile: ["/other.conf"],
@@ -38,6 +40,16 @@ const samples: Readonly<Record<string, readonly [value: string, ...otherFlags: s
   "coin-selection-strategy": ["random"],
   "db.backend": ["sqlite"],
   "healthcheck.chainbackend.interval": ["2m"],
+  "routerrpc.estimator": ["bimodal"],
+  "routerrpc.minrtprob": ["0.5"],
+  "routerrpc.apriori.hopprob": ["0.9"],
+  "routerrpc.apriori.weight": ["0.9"],
+  "routerrpc.apriori.capacityfraction": ["0.9"],
+  "routerrpc.bimodal.scale": ["7", bimodal],
+  "routerrpc.bimodal.nodeweight": ["0.9", bimodal],
+  "routerrpc.bimodal.decaytime": ["7s", bimodal],
+  "routing.blinding.min-num-real-hops": ["2"],
+  "routing.blinding.policy-decrease-multiplier": ["0.5"],
   "db.use-native-sql": ["", "--db.backend=postgres", "--db.postgres.dsn=postgres://db"],
 };
 
