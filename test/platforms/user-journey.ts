@@ -71,8 +71,8 @@ export function testUserJourney(runNode: RunNode, needed: SkipOptions): void {
     mkdirSync(join(project.folder, "deploy", "lnd"), { recursive: true });
     const dockerfile = "FROM lightninglabs/lnd\nHEALTHCHECK CMD lncli state | grep -q ACTIVE\n";
     writeFileSync(join(project.folder, "deploy", "lnd", "Dockerfile"), dockerfile);
-    const output = await project.succeed("check", "--lint-only", "deploy");
-    assert.match(output, /^deploy\/lnd\/Dockerfile:2:17: note PROBE012/);
+    const { output } = await project.run("check", "--lint-only", "deploy");
+    assert.match(output, /^deploy\/lnd\/Dockerfile:2:17: error PROBE012/);
   });
 }
 
