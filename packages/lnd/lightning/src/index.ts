@@ -23,6 +23,7 @@ export {
   type DecodedRequest,
   decodePaymentRequest,
 } from "./payment-request/decode-payment-request.ts";
+export { describeRouteHints } from "./payment-request/route-hints.ts";
 export { createFolderNetwork } from "./payments/folder-network.ts";
 export { payFromOutside } from "./payments/pay-from-outside.ts";
 export { keysendOffText } from "./payments/receive-payments.ts";
@@ -32,7 +33,7 @@ export {
   type PaymentResult,
   ScriptedPayments,
 } from "./payments/scripted-payments.ts";
-export { blindedPayee } from "./routing/blinded-route.ts";
+export { findPayee, maxPhantomFeeMsat, toPhantomRequest } from "./routing/phantom-hop.ts";
 export { createLightningServer, type LightningServerOptions } from "./server/lightning-server.ts";
 export { readStateUpdates, type StateUpdate, stateReaders } from "./server/state-updates.ts";
 export { isShutdownStatus } from "./server/stream-shutdown.ts";

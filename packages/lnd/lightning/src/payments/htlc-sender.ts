@@ -22,6 +22,7 @@ import {
 import { toStuckPayment } from "../htlc/stuck-payments.ts";
 import { unblind } from "../routing/blinded-route.ts";
 import { directChannel, getRoutingLedger } from "../routing/pathfinder.ts";
+import { lacksPhantomFee, readPhantomFee, skipPhantom } from "../routing/phantom-hop.ts";
 import { failedAttempt } from "./failed-attempt.ts";
 import type { AttemptResult } from "./payment-state.ts";
 
@@ -47,7 +48,7 @@ export interface HtlcSenderDeps {
 interface Delivery {
   readonly payment: PaymentRecord;
   readonly attempt: PaymentAttempt;
-  /** The route, with any blinded path resolved to real nodes. */
+  /** The route, with any blinded path or phantom resolved to real nodes. */
   readonly route: PaymentRoute;
   /** The height at which the attempt was sent, which a payee reports if it rejects the HTLC. */
   readonly height: number;
@@ -77,8 +78,13 @@ export class HtlcSender {
    */
   send(payment: PaymentRecord, attempt: PaymentAttempt): AttemptResult | Promise<AttemptResult> {
     const { identity, network } = this.#deps;
-    const route = unblind(attempt.route);
+    const route = skipPhantom(unblind(attempt.route));
     const delivery = { payment, attempt, route, height: this.#deps.blockHeight() };
+    if (lacksPhantomFee(attempt.route)) {
+      const [sourceIndex, height] = [route.hops.length, delivery.height];
+      const failure = { code: "FEE_INSUFFICIENT", sourceIndex, height } as const;
+      return failedAttempt(failure, attempt.route, { identity, ledger: network.ledger });
+    }
     const ledger = getRoutingLedger(network);
     // A direct payment may still be in flight when the first channel opens.
     const isDirect =
@@ -171,7 +177,8 @@ export class HtlcSender {
     ) {
       return this.#toFailedResult({ code: "UNKNOWN_NEXT_PEER", sourceIndex: 0 }, delivery);
     }
-    const outgoing = { amountMsat: BigInt(forwardMsat), timeLock: expiry };
+    const feeMsat = readPhantomFee(getLastHop(attempt.route).chanId) ?? 0n;
+    const outgoing = { amountMsat: BigInt(forwardMsat) + feeMsat, timeLock: expiry };
     const htlc = {
       channelId,
       htlcIndex: attempt.id,
@@ -252,7 +259,7 @@ export class HtlcSender {
     return {
       hash: attempt.hash,
       paymentAddr,
-      amountMsat,
+      amountMsat: amountMsat - (readPhantomFee(getLastHop(attempt.route).chanId) ?? 0n),
       totalMsat,
       amp,
       records,
@@ -274,19 +281,18 @@ export class HtlcSender {
       return { reason: reply.reason };
     }
     const { code } = toPayeeFailure(reply.outcome === "refused" ? reply.detail : undefined);
-    return this.#toFailedResult(
-      { code, sourceIndex: delivery.attempt.route.hops.length },
-      delivery,
-    );
+    return this.#toFailedResult({ code, sourceIndex: delivery.route.hops.length }, delivery);
   }
 
   #toFailedResult(
     { code, sourceIndex, isIntercepted }: Omit<FailedHtlc, "status" | "direction">,
-    { attempt, height }: Delivery,
+    { attempt, route, height }: Delivery,
   ): AttemptResult {
     const { identity, network } = this.#deps;
     const context = { identity, ledger: network.ledger, isIntercepted };
-    return failedAttempt({ code, sourceIndex, height }, attempt.route, context);
+    // The payer's route may have more hops than the real one, and its last stands for the payee.
+    const index = sourceIndex === route.hops.length ? attempt.route.hops.length : sourceIndex;
+    return failedAttempt({ code, sourceIndex: index, height }, attempt.route, context);
   }
 }
 

@@ -5,7 +5,7 @@ import { blockPadding } from "../htlc/check-limits.ts";
 import { accountableRecord } from "../htlc/custom-records.ts";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
 import { decodePaymentRequest } from "../payment-request/decode-payment-request.ts";
-import { blindedPayee } from "../routing/blinded-route.ts";
+import { findPayee } from "../routing/phantom-hop.ts";
 
 /** Options of `payFromOutside`. */
 export interface ExternalPayment {
@@ -30,13 +30,7 @@ export async function payFromOutside(
 ): Promise<string> {
   const { name, requestPrefix: prefix } = networkParams(chain);
   const decoded = decodePaymentRequest(request, { name, prefix });
-  const [path] = decoded.blindedPaths ?? [];
-  const { pubKey, paymentAddr } = path
-    ? blindedPayee(path)
-    : {
-        pubKey: decoded.destination.toString("hex"),
-        paymentAddr: decoded.paymentAddr?.toString("hex") ?? "",
-      };
+  const { pubKey, paymentAddr } = findPayee(decoded);
   // A single-part AMP payment, whose only share is the root seed.
   const share = sha256Hex(paymentAddr + htlcIndex.toString(16).padStart(16, "0"));
   const amp = { setId: sha256Hex(share), share, childIndex: 0 };

@@ -13,6 +13,7 @@ import { allowsDirectPayments, type LightningNetwork } from "../htlc/lightning-n
 import { type PaymentRoute, type RouteLimits, withPayload } from "../htlc/payment-record.ts";
 import type { BlindedPaymentPath } from "../payment-request/payment-request.ts";
 import { appendBlindedPath } from "./blinded-route.ts";
+import { readPhantomFee } from "./phantom-hop.ts";
 
 /** Describes the route to find. */
 export interface RouteQuery extends RouteLimits {
@@ -158,7 +159,9 @@ export class Pathfinder {
 
   async #findDirect(query: RouteQuery): Promise<FoundPath> {
     const { identity, network, blockHeight } = this.#deps;
-    const { from = identity, to, amountMsat, firstChannels = [] } = query;
+    const { from = identity, amountMsat, firstChannels = [] } = query;
+    const hint = hintedChannels(query).find((hop) => readPhantomFee(hop.channelId) !== undefined);
+    const [to, feeMsat] = [hint?.from ?? query.to, hint?.policy.baseFeeMsat ?? 0n];
     const chanId = directChannel(from, to);
     const isAllowed = to !== from && (firstChannels.length === 0 || firstChannels.includes(chanId));
     // lnd reports a lack of channels as insufficient balance.
@@ -167,9 +170,12 @@ export class Pathfinder {
     const probability = query.probability?.({ from, to, capacityMsat: 0n }, amountMsat) ?? 1;
     if (probability < this.#config.minProbability || (query.lastHop || from) !== from)
       return "FAILURE_REASON_NO_ROUTE";
+    if (hint && feeMsat > BigInt(query.feeMsat)) return "FAILURE_REASON_NO_ROUTE";
     const [forwardMsat, expiry] = [String(amountMsat), blockHeight() + query.finalCltvDelta];
     const hops = [{ chanId, pubKey: to, forwardMsat, expiry }];
-    return { route: { hops, totalMsat: forwardMsat, totalTimeLock: expiry }, probability };
+    if (hint) hops.push({ chanId: hint.channelId, pubKey: hint.to, forwardMsat, expiry });
+    const totalMsat = String(amountMsat + feeMsat);
+    return { route: { hops, totalMsat, totalTimeLock: expiry }, probability };
   }
 
   /**

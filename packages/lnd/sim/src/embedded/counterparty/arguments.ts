@@ -26,6 +26,25 @@ export function requireInteger(name: string, value: unknown, min: number, max: n
   throw invalidArgument(name, value, `a whole number from ${min} to ${max}`);
 }
 
+/**
+ * Returns an amount that has one option in satoshis and one in millisatoshis, or undefined if
+ * neither is set.
+ */
+export function readMsat<Options>(
+  options: Options,
+  [satName, msatName]: readonly [keyof Options & string, keyof Options & string],
+  { minMsat = 0, maxMsat = maxSatoshis * 1000 } = {},
+): bigint | undefined {
+  const [sat, msat] = [options[satName], options[msatName]];
+  if (sat !== undefined && msat !== undefined)
+    throw new CounterpartyError("invalid", `pass either ${satName} or ${msatName}, not both`);
+  if (msat !== undefined)
+    return BigInt(requireInteger(msatName, msat, minMsat, Math.min(maxMsat, 2 ** 53 - 1)));
+  if (sat === undefined) return undefined;
+  const [min, max] = [Math.ceil(minMsat / 1000), Math.floor(maxMsat / 1000)];
+  return BigInt(requireInteger(satName, sat, min, max)) * 1000n;
+}
+
 export function requireString(name: string, value: unknown): string {
   if (typeof value === "string") return value;
   throw invalidArgument(name, value, "a string");

@@ -9,6 +9,8 @@ export interface PayOptions {
   readonly from?: string | undefined;
   /** The amount to pay. Required if the invoice has none. */
   readonly satoshis?: number | undefined;
+  /** The amount in millisatoshis, in place of `satoshis`. */
+  readonly amountMsat?: number | undefined;
   /**
    * Waits until your node serves, and pays at once. After a failover, the payment then arrives
    * before most apps have subscribed again. Default false.
@@ -40,7 +42,18 @@ export type InvoiceOutcome = "settle" | "hold" | "fail";
 export interface InvoiceOptions {
   /** The amount. Default: none, so that the payer chooses it. */
   readonly satoshis?: number | undefined;
+  /** The amount in millisatoshis, in place of `satoshis`. */
+  readonly amountMsat?: number | undefined;
+  /**
+   * What the last hop charges for each part of the payment. The invoice is then that of a private
+   * wallet behind the payee, with a route hint. Default 0.
+   */
+  readonly routingFeeSat?: number | undefined;
+  /** The routing fee in millisatoshis, in place of `routingFeeSat`. */
+  readonly routingFeeMsat?: number | undefined;
   readonly memo?: string | undefined;
+  /** A SHA-256 hash in hex, which the invoice carries in place of its memo. */
+  readonly descriptionHash?: string | undefined;
   /**
    * With `hold`, the payment stays in flight until `settleInvoice` or `cancelInvoice`. With `fail`,
    * the payee rejects it (`FAILURE_REASON_INCORRECT_PAYMENT_DETAILS`). Default `settle`.

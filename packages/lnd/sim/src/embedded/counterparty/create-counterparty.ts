@@ -16,8 +16,18 @@ import { pay } from "./pay-invoice.ts";
 
 /** The option names of each method that has options. */
 const optionNames = {
-  pay: { from: true, satoshis: true, wait: true },
-  createInvoice: { satoshis: true, memo: true, outcome: true, payee: true, expirySeconds: true },
+  pay: { from: true, satoshis: true, amountMsat: true, wait: true },
+  createInvoice: {
+    satoshis: true,
+    amountMsat: true,
+    routingFeeSat: true,
+    routingFeeMsat: true,
+    memo: true,
+    descriptionHash: true,
+    outcome: true,
+    payee: true,
+    expirySeconds: true,
+  },
   mine: { address: true },
   fund: { confirmed: true },
   calls: { method: true, node: true, failed: true, limit: true },

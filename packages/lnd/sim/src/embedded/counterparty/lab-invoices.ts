@@ -1,9 +1,9 @@
-import { expireCallKey } from "@leaderlab/lnd-lightning";
+import { expireCallKey, maxPhantomFeeMsat, toPhantomRequest } from "@leaderlab/lnd-lightning";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { CallSettings, RpcClient } from "@leaderlab/rpc/client";
 import pLimit from "p-limit";
-import { invalidArgument, maxSatoshis, requireInteger, requireString } from "./arguments.ts";
+import { invalidArgument, readMsat, requireInteger, requireString } from "./arguments.ts";
 import type { Invoice, InvoiceOptions } from "./counterparty.ts";
 import { CounterpartyError } from "./errors.ts";
 import type { CounterpartyNode, NodeDirectory } from "./node-directory.ts";
@@ -12,7 +12,7 @@ import { describeInvoice, type FoundInvoice, findInvoice, parseInvoice } from ".
 import {
   describeSpontaneous,
   findStuckPayments,
-  readPaymentHash,
+  readHash,
   releasePayments,
   requireStuckPayment,
   waitUntilStuck,
@@ -44,18 +44,14 @@ export class LabInvoices {
   }
 
   async create(options: InvoiceOptions, signal: AbortSignal): Promise<Invoice> {
-    const { satoshis = 0, memo = "", outcome = "settle", expirySeconds } = options;
+    const { outcome = "settle" } = options;
     if (!["settle", "hold", "fail"].includes(outcome)) {
       throw invalidArgument("outcome", outcome, "settle, hold or fail");
     }
-    const terms = {
-      value: requireInteger("satoshis", satoshis, 0, maxSatoshis),
-      memo: requireString("memo", memo),
-      expiry:
-        expirySeconds === undefined
-          ? 0
-          : requireInteger("expirySeconds", expirySeconds, 1, maxExpirySeconds),
-    };
+    const terms = readTerms(options);
+    const feeMsat = readMsat(options, ["routingFeeSat", "routingFeeMsat"], {
+      maxMsat: maxPhantomFeeMsat,
+    });
     const payee = await this.#choosePayee(options.payee, signal);
     const request = await this.#directory.call(payee, signal, async (client, settings) => {
       if (outcome === "hold") {
@@ -69,7 +65,9 @@ export class LabInvoices {
       }
       return added.payment_request;
     });
-    return this.lookup(request, signal);
+    if (!feeMsat) return this.lookup(request, signal);
+    const { decoded } = parseInvoice(request, this.#directory.deps.network());
+    return this.lookup(toPhantomRequest(decoded, Number(feeMsat)), signal);
   }
 
   async lookup(text: string, signal: AbortSignal): Promise<Invoice> {
@@ -77,7 +75,7 @@ export class LabInvoices {
   }
 
   async settle(text: string, signal: AbortSignal): Promise<Invoice> {
-    const hash = readPaymentHash(text);
+    const hash = readHash(text);
     if (hash !== undefined) return this.#releaseByHash(hash, "delivered", signal);
     const { invoice, payee } = await this.#findIn(
       "settle",
@@ -105,7 +103,7 @@ export class LabInvoices {
 
   /** Cancels an invoice. With the verb `expire`, its expiry time also moves to the present. */
   async cancel(verb: "cancel" | "expire", text: string, signal: AbortSignal): Promise<Invoice> {
-    const hash = verb === "cancel" ? readPaymentHash(text) : undefined;
+    const hash = verb === "cancel" ? readHash(text) : undefined;
     if (hash !== undefined) return this.#releaseByHash(hash, "rejected", signal);
     const states: readonly Invoice["state"][] =
       verb === "expire" ? ["open", "expired"] : ["open", "held", "canceled", "expired"];
@@ -204,11 +202,28 @@ export class LabInvoices {
   }
 }
 
+/** Validates the options that go into lnd's request. */
+function readTerms(options: InvoiceOptions) {
+  const { memo = "", descriptionHash, expirySeconds } = options;
+  const hash = descriptionHash === undefined ? "" : readHash(descriptionHash);
+  if (hash === undefined)
+    throw invalidArgument("descriptionHash", descriptionHash, "a SHA-256 hash as 64 hex digits");
+  return {
+    value_msat: String(readMsat(options, ["satoshis", "amountMsat"]) ?? 0),
+    memo: requireString("memo", memo),
+    description_hash: Buffer.from(hash, "hex"),
+    expiry:
+      expirySeconds === undefined
+        ? 0
+        : requireInteger("expirySeconds", expirySeconds, 1, maxExpirySeconds),
+  };
+}
+
 async function addHoldInvoice(
   client: RpcClient,
   settings: CallSettings,
   payeeKey: string,
-  terms: { readonly value: number; readonly memo: string; readonly expiry: number },
+  terms: ReturnType<typeof readTerms>,
 ): Promise<string> {
   const { AddHoldInvoice, CancelInvoice } = lnd.invoices.methods;
   const findIndex = async (query: { reversed?: boolean; index_offset?: number }) => {

@@ -2,7 +2,7 @@ import { poll } from "@leaderlab/clock";
 import type { Ledger } from "@leaderlab/ledger";
 import { allowsDirectPayments } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
-import { invalidArgument, maxSatoshis, requireInteger } from "./arguments.ts";
+import { invalidArgument, readMsat } from "./arguments.ts";
 import type { Payment, PayOptions } from "./counterparty.ts";
 import { CounterpartyError } from "./errors.ts";
 import { checkAmount, explainInvoice, outboundMsat } from "./explain-failure.ts";
@@ -14,16 +14,14 @@ import { payeeStopped, type Settlement, sendPayment } from "./send-payment.ts";
 /** Implements `Counterparty.pay`. `signal` aborts when the operation times out or has ended. */
 export async function pay(
   text: string,
-  { from, satoshis, wait = false }: PayOptions,
+  options: PayOptions,
   directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<Payment> {
+  const { from, wait = false } = options;
   const parsed = parseInvoice(text, directory.deps.network());
   const named = from === undefined ? undefined : directory.node("from", from);
-  const offeredMsat =
-    satoshis === undefined
-      ? undefined
-      : BigInt(requireInteger("satoshis", satoshis, 1, maxSatoshis)) * 1000n;
+  const offeredMsat = readMsat(options, ["satoshis", "amountMsat"], { minMsat: 1 });
   if (typeof wait !== "boolean") throw invalidArgument("wait", wait, "true or false");
   if (wait) {
     // `waitUntilReady` waits for the app's node, and for longer than `waitUntilStarted` does.

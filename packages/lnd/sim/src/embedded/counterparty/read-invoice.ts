@@ -1,7 +1,7 @@
 import {
-  blindedPayee,
   type DecodedRequest,
   decodePaymentRequest,
+  findPayee,
   networkParams,
 } from "@leaderlab/lnd-lightning";
 import type { Network } from "@leaderlab/lnd-node";
@@ -17,7 +17,7 @@ export interface ParsedInvoice {
   /** The payment request, in lower case and without a URI scheme. */
   readonly request: string;
   readonly decoded: DecodedRequest;
-  /** The payee's public key in hex, even if a blinded path hides it. */
+  /** The payee's public key in hex, even if a blinded path or a phantom hides it. */
   readonly payeeKey: string;
 }
 
@@ -43,9 +43,7 @@ export function parseInvoice(text: unknown, network: Network): ParsedInvoice {
   const { name, requestPrefix: prefix } = networkParams(network);
   try {
     const decoded = decodePaymentRequest(request, { name, prefix });
-    const [path] = decoded.blindedPaths ?? [];
-    const payeeKey = path ? blindedPayee(path).pubKey : decoded.destination.toString("hex");
-    return { request, decoded, payeeKey };
+    return { request, decoded, payeeKey: findPayee(decoded).pubKey };
   } catch (error) {
     throw new PaymentError(
       "invalid_invoice",

@@ -7,8 +7,8 @@ import { CounterpartyError } from "./errors.ts";
 import type { CounterpartyNode, NodeDirectory } from "./node-directory.ts";
 import type { ParsedInvoice } from "./read-invoice.ts";
 
-/** Returns the payment hash in `text`, or undefined if it is anything else. */
-export function readPaymentHash(text: unknown): string | undefined {
+/** Returns the SHA-256 hash in `text`, or undefined if it is anything else. */
+export function readHash(text: unknown): string | undefined {
   return /^\s*([\da-f]{64})\s*$/i.exec(String(text))?.[1]?.toLowerCase();
 }
 

@@ -1,4 +1,4 @@
-import { payFromOutside } from "@leaderlab/lnd-lightning";
+import { describeRouteHints, payFromOutside } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
 import { PaymentError } from "./errors.ts";
@@ -171,9 +171,10 @@ async function canSplit(
 }
 
 function toRequest({ invoice: { request, decoded }, amountMsat }: PaymentOrder) {
+  const hintedFeeMsat = decoded.routeHints.flat().reduce((sum, hop) => sum + hop.feeBaseMsat, 0);
   const limits = {
     timeout_seconds: 20,
-    fee_limit_msat: String(amountMsat + 1_000_000n),
+    fee_limit_msat: String(amountMsat + BigInt(1_000_000 + hintedFeeMsat)),
     amp: decoded.features.includes(ampFeature),
   };
   if (decoded.amountMsat === amountMsat) return { ...limits, payment_request: request };
@@ -186,5 +187,6 @@ function toRequest({ invoice: { request, decoded }, amountMsat }: PaymentOrder) 
     payment_hash: decoded.paymentHash,
     payment_addr: decoded.paymentAddr ?? Buffer.alloc(0),
     final_cltv_delta: decoded.minFinalCltvDelta,
+    route_hints: describeRouteHints(decoded.routeHints),
   };
 }
