@@ -31,13 +31,14 @@ type SweepOptions struct {
 	// Crash kills your app without warning, and waits for its exit. It adds the fault "crash", and needs Restart.
 	Crash func(lab *LightningLab) error
 
-	Stall     time.Duration // Adds the fault "stall", which delays a payment this long. Exceed your app's timeouts.
-	Reboot    bool          // Adds the fault "reboot", in which lnd answers with the errors of a restart.
-	Abort     bool          // Adds the fault "abort", in which only the payment call ends with an error.
+	Stall     time.Duration // How long the fault "stall" delays a payment. Exceed your app's timeouts. The default is 3.5 s.
 	KeepGoing bool          // Goes on after a failure, and groups the failures that have the same findings.
 	Patience  time.Duration // How long your app may take to catch up. The default is 10 seconds.
-	Outage    time.Duration // The least time for which a fault lasts. The default is 100 ms.
+	Outage    time.Duration // The least time for which a fault lasts. The default is 100 ms, and 3.5 s for the fault "outage".
 	Only      string        // Plays only one kind of fault, one point, or both, as in "kill unpaid".
+
+	// Deprecated: Every sweep plays the faults "reboot" and "abort".
+	Reboot, Abort bool
 }
 
 // SweepGain is what your node has gained in its channels and on chain, after fees. A loss is negative.
@@ -75,8 +76,6 @@ func (lab *LightningLab) Sweep(options SweepOptions) SweepReport {
 		PatienceMs int64  `json:"patienceMs,omitempty"`
 		OutageMs   int64  `json:"outageMs,omitempty"`
 		StallMs    int64  `json:"stallMs,omitempty"`
-		Reboot     bool   `json:"reboot,omitempty"`
-		Abort      bool   `json:"abort,omitempty"`
 		KeepGoing  bool   `json:"keepGoing,omitempty"`
 		Only       string `json:"only,omitempty"`
 		CanSetUp   bool   `json:"canSetUp,omitempty"`
@@ -84,7 +83,7 @@ func (lab *LightningLab) Sweep(options SweepOptions) SweepReport {
 		CanRestart bool   `json:"canRestart,omitempty"`
 	}{
 		options.Patience.Milliseconds(), options.Outage.Milliseconds(), options.Stall.Milliseconds(),
-		options.Reboot, options.Abort, options.KeepGoing, options.Only,
+		options.KeepGoing, options.Only,
 		options.Setup != nil, options.Crash != nil, options.Restart != nil,
 	})
 

@@ -109,9 +109,9 @@ func TestASweepPlaysTheOptionalFaults(t *testing.T) {
 		Setup:   func(*LightningLab) error { setups.Add(1); return nil },
 		Crash:   func(*LightningLab) error { crashes.Add(1); return nil },
 		Restart: runNothing,
-		Only:    "unpaid", Stall: 200 * time.Millisecond, Reboot: true, KeepGoing: true, Patience: time.Minute,
+		Only:    "unpaid", Stall: 200 * time.Millisecond, KeepGoing: true, Patience: time.Minute,
 	})
-	want := []string{"kill unpaid", "stop unpaid", "reboot unpaid", "stall unpaid", "crash unpaid"}
+	want := []string{"kill unpaid", "stop unpaid", "reboot unpaid", "stall unpaid", "outage unpaid", "crash unpaid"}
 	if !slices.Equal(report.Played, want) || crashes.Load() != 1 || setups.Load() == 0 {
 		t.Errorf("got %+v, after %d setups and %d crashes", report, setups.Load(), crashes.Load())
 	}

@@ -178,8 +178,8 @@ class LightningLab:
         restart: Callable[[], object] | None = None,
         crash: Callable[[], object] | None = None,
         stall: float | None = None,
-        reboot: bool = False,
-        abort: bool = False,
+        reboot: bool = True,
+        abort: bool = True,
         keep_going: bool = False,
         patience: float | None = None,
         outage: float | None = None,
@@ -200,12 +200,12 @@ class LightningLab:
             setup: Prepares each run, for example by funding a new account. No fault is injected into it.
             restart: Restarts your app with its data. If that repairs the books, the fault passes as late.
             crash: Kills your app without warning, and waits for its exit. It adds the fault "crash", and needs `restart`.
-            stall: Adds the fault "stall", which delays a payment by this many seconds. Exceed your app's timeouts.
-            reboot: Adds the fault "reboot", in which lnd answers with the errors of a restart.
-            abort: Adds the fault "abort", in which only the payment call ends with an error.
+            stall: How many seconds the fault "stall" delays a payment. Exceed your app's timeouts. The default is 3.5.
+            reboot: Whether to play the fault "reboot", in which lnd answers with the errors of a restart.
+            abort: Whether to play the fault "abort", in which only the payment call ends with an error.
             keep_going: Goes on after a failure, and groups the failures that have the same findings.
             patience: How many seconds your app may take to catch up. The default is 10.
-            outage: The least number of seconds for which a fault lasts. The default is 0.1.
+            outage: The least number of seconds for which a fault lasts. The default is 0.1, and 3.5 for the fault "outage".
             only: Plays only one kind of fault, one point, or both, as in "kill unpaid".
             log: Receives a line for each fault, and the summary of a pass. The default is standard error.
         """
@@ -213,7 +213,7 @@ class LightningLab:
         callbacks = {"run": run, "check": check, **_without_none({"setup": setup, "restart": restart, "crash": crash, "log": log})}
         durations = {"patienceMs": patience, "outageMs": outage, "stallMs": stall}
         options = {name: _to_milliseconds(seconds) for name, seconds in durations.items()}
-        options.update(only=only, reboot=reboot or None, abort=abort or None, keepGoing=keep_going or None)
+        options.update(only=only, reboot=reboot, abort=abort, keepGoing=keep_going or None)
         return Sweep(self._send, callbacks).play(_without_none(options))
 
     def gained_msat(self) -> int:
@@ -227,7 +227,7 @@ class LightningLab:
     def fail_at(self, point: str | None, *, by: str = "kill", outage: float | None = None) -> None:
         """Inject a fault once, when your app next reaches a point such as "lost:SendCoins".
 
-        `by` is "kill", "stop", "disconnect", "reboot", "stall" or "abort". The fault lasts at least `outage` seconds,
+        `by` is "kill", "stop", "disconnect", "reboot", "stall", "abort" or "outage". The fault lasts at least `outage` seconds,
         0.1 by default. None disarms the point. Either way, `points` starts over.
         """
         self._request("points/fail-at", {"point": point, "by": by, "outageMs": _to_milliseconds(outage)})

@@ -99,12 +99,11 @@ def test_the_optional_faults_are_played(cluster):
         crash=lambda: calls.append("crash"),
         restart=lambda: calls.append("restart"),
         stall=0.2,
-        reboot=True,
         keep_going=True,
         only="unpaid",
         patience=60,
     )
-    assert report["played"] == [f"{fault} unpaid" for fault in ["kill", "stop", "reboot", "stall", "crash"]]
+    assert report["played"] == [f"{fault} unpaid" for fault in ["kill", "stop", "reboot", "stall", "outage", "crash"]]
     assert calls[-4:] == ["setup", "crash", "restart", "setup"]
     assert cluster.gained_msat() - initial_msat == shop.revenue_msat() > 0
 

@@ -44,8 +44,6 @@ async function runSweep(
   const idleUser = await app.createUser();
   let hasCrashed = false;
   return lab.sweep({
-    reboot: true,
-    abort: true,
     keepGoing: true,
     stall: settings.stallMs,
     setup: () => harness.setUp(flow),

@@ -45,9 +45,8 @@ const getError = (sweep: Promise<unknown>) =>
 test("a pass names the faults that were off", async () => {
   assert.equal(
     (await sweepWithdrawal({})).message,
-    `Your app survived 4 failovers and 1 other fault, at 2 of its 2 points.
-  Optional faults that were not turned on: reboot (the errors of a restarting lnd), stall (a payment that outlasts your app's timeouts), abort (an error of only the payment call), crash (a crash of your app).
-  Not tested: outages much longer than 0.1 s, a second fault, and split brain.`,
+    `Your app survived 6 failovers and 5 other faults, at 2 of its 2 points.
+  Not tested: a crash of your app (set \`crash\`), stalls longer than 3.5 s, outages longer than 3.5 s, a second fault, and split brain.`,
   );
 });
 
@@ -81,7 +80,7 @@ test("keepGoing groups the failures that have the same findings", async () => {
   );
   assert.equal(
     error.message,
-    `The sweep tried 7 of 7 faults, and 3 went wrong, with 2 different results.
+    `The sweep tried 13 of 13 faults, and 3 went wrong, with 2 different results.
 
 Your app did not survive the failover "kill in-flight".
   lnd:       lnd-1 was killed with a payment in flight, which the next leader took over.
@@ -118,10 +117,13 @@ test("keepGoing stops, and blames no later fault, if the books stay wrong", asyn
   const error = await getError(lab.sweep({ keepGoing: true, run, check: () => !isWrong }));
   assert.deepEqual([error.code, error.failures?.length], ["LAB_SWEEP_FAILED", 1]);
   assert.deepEqual(lab.lines, [
-    "sweep 1/2: kill before:AddInvoice",
+    "sweep 1/4: kill before:AddInvoice",
     "  failed: check returned false.",
   ]);
-  assert.deepEqual(Object(error).untried, ["stop before:AddInvoice"]);
+  assert.deepEqual(
+    Object(error).untried,
+    ["stop", "reboot", "outage"].map((kind) => `${kind} before:AddInvoice`),
+  );
   assert.match(
     error.message,
     /^The sweep tried 1 of 2 faults, and 1 went wrong\.\nIt stopped early: .*gainedInRunMsat.*\n {2}check returned false\.\n\n/,
@@ -152,7 +154,7 @@ test("a usual fix is printed only if the app's calls show that mistake", async (
       lab.pass("lost:DecodePayReq");
       if (lab.pass("in-flight")) Object.assign(lab.points.injection ?? {}, { interrupted, later });
     };
-    const faults = { reboot: true, stall: 1, crash() {}, restart() {} };
+    const faults = { stall: 1, crash() {}, restart() {} };
     const options = {
       ...faults,
       only: `${kind.name} in-flight`,
@@ -191,7 +193,6 @@ test("the log shows each fault as it begins, and its outcome as it ends", async 
   let [runCount, fault] = [0, "" as string | undefined];
   const sweep = lab.sweep({
     keepGoing: true,
-    reboot: true,
     run() {
       if (++runCount === 1) lab.pass("lost:GetInfo");
       fault = lab.pass("before:AddInvoice");
@@ -203,14 +204,16 @@ test("the log shows each fault as it begins, and its outcome as it ends", async 
   });
   await getError(sweep);
   // Copies of the standard flows parse the lines that begin with "sweep".
-  assert.deepEqual(lab.lines.slice(0, 8), [
-    "sweep 1/6: kill before:AddInvoice",
+  assert.deepEqual(lab.lines.slice(0, 10), [
+    "sweep 1/7: kill before:AddInvoice",
     "  passed",
-    "sweep 2/6: stop before:AddInvoice",
+    "sweep 2/7: stop before:AddInvoice",
     "  late, until the restart: check failed: wrong after stop",
-    "sweep 3/6: reboot before:AddInvoice",
+    "sweep 3/7: reboot before:AddInvoice",
     "  failed: check failed: wrong after reboot",
-    "sweep 4/6: kill lost:GetInfo",
+    "sweep 4/7: outage before:AddInvoice",
+    "  passed",
+    "sweep 5/7: kill lost:GetInfo",
     "  not reached",
   ]);
 });

@@ -21,7 +21,7 @@ export interface CheckContext extends SweepGain {
 export interface FailAtOptions {
   /** The fault. Default: `kill`. */
   readonly by?: LabFaultName | undefined;
-  /** The least real time for which the fault lasts. Default: 100 ms. */
+  /** The least real time for which the fault lasts. Default: 100 ms, and 3.5 s for the fault `outage`. */
   readonly outage?: Duration | undefined;
 }
 
@@ -43,11 +43,11 @@ export interface SweepOptions extends Pick<FailAtOptions, "outage"> {
   readonly restart?: (() => unknown) | undefined;
   /** Kills your app without warning, and waits for its exit. It adds the fault `crash`, and needs `restart`. */
   readonly crash?: (() => unknown) | undefined;
-  /** Adds the fault `stall`, which delays a payment this long. Make it longer than your app's timeouts. */
+  /** How long the fault `stall` delays a payment. Make it longer than your app's timeouts. Default: 3.5 s. */
   readonly stall?: Duration | undefined;
-  /** Adds the fault `reboot`, in which lnd answers with the errors of a restart. Default: false. */
+  /** With false, leaves out the fault `reboot`, in which lnd answers with the errors of a restart. */
   readonly reboot?: boolean | undefined;
-  /** Adds the fault `abort`, in which only the payment call ends with an error. Default: false. */
+  /** With false, leaves out the fault `abort`, in which only the payment call ends with an error. */
   readonly abort?: boolean | undefined;
   /** Goes on after a failure, and groups the failures that have the same findings. Default: false. */
   readonly keepGoing?: boolean | undefined;

@@ -1,17 +1,17 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { pluralize, visibleText } from "@leaderlab/text";
-import { type Fault, nameFault } from "../points/faults/fault-kind.ts";
+import { type ArmedFault, type Fault, nameFault } from "../points/faults/fault-kind.ts";
 import { isProof } from "./finding.ts";
 import { inconclusive } from "./sweep-errors.ts";
 import type { SweepReport } from "./sweep-options.ts";
 import type { SweepSettings } from "./sweep-settings.ts";
 import type { Trial } from "./trial-runner.ts";
 
-/** Sums up a sweep without a failure. Throws if it has played nothing. */
+/** Sums up a sweep without a failure. Throws if no fault has taken effect. */
 export function createReport(
   trials: readonly Trial[],
   recorded: readonly string[],
-  { outageMs, offKinds, onlyKind, onlyPoint }: SweepSettings,
+  { offKinds, onlyKind, onlyPoint }: SweepSettings,
 ): SweepReport {
   const reached = trials.filter(({ isReached }) => isReached).map(({ fault }) => fault);
   if (reached.length === 0) {
@@ -21,6 +21,12 @@ export function createReport(
     );
   }
   const survived = reached.filter((fault) => isKindConfirmed(fault, trials));
+  if (survived.length === 0) {
+    const caveat = trials.find((trial) => trial.caveat)?.caveat;
+    throw inconclusive(
+      `the lab played ${pluralize(reached.length, "fault")}, but saw none take effect. ${caveat ?? "Your app may still have been running"}. Let \`only\` include other faults.`,
+    );
+  }
   const unreached = listFaults(trials, ({ isReached }) => !isReached);
   const late = listLate(trials);
   const note = (label: string, items: readonly string[]) =>
@@ -48,16 +54,30 @@ export function createReport(
         listFaults(trials, ({ caveat }) => caveat === text),
       ),
     ),
-    ...note(
-      "Optional faults that were not turned on",
-      offKinds.map(({ name, optional }) => `${name} (${optional})`),
-    ),
     ...note("Not tested", [
       ...(onlyKind || onlyPoint ? ["the faults that `only` leaves out"] : []),
-      `outages much longer than ${formatSeconds(outageMs)}, a second fault, and split brain`,
+      ...offKinds.map(({ name, hitsApp }) =>
+        hitsApp ? "a crash of your app (set `crash`)" : `the fault ${name}`,
+      ),
+      ...describeLongest(
+        "stalls",
+        survived.filter(({ kind }) => kind.sparesCalls),
+      ),
+      ...describeLongest(
+        "outages",
+        survived.filter(({ kind }) => kind.isFailover),
+      ),
+      "a second fault, and split brain",
     ]),
   ].join("\n");
   return { message, played: reached.map(nameFault), unreached, late };
+}
+
+function describeLongest(what: string, faults: readonly ArmedFault[]): string[] {
+  const durations = faults.map(({ durationMs }) => durationMs);
+  return faults.length === 0
+    ? []
+    : [`${what} longer than ${formatSeconds(Math.max(...durations))}`];
 }
 
 /** Names the faults after which the app needed a restart. */
@@ -92,7 +112,6 @@ function listFaults(trials: readonly Trial[], predicate: (trial: Trial) => boole
 }
 
 function summarize(survived: readonly Fault[], recorded: readonly string[], lateCount: number) {
-  if (survived.length === 0) return "Nothing went wrong, but the lab could not confirm any fault.";
   const points = new Set(survived.map(({ point }) => point));
   const total = new Set([...recorded, ...points]).size;
   const failoverCount = survived.filter(({ kind }) => kind.isFailover).length;

@@ -1,6 +1,7 @@
 import { checkOptions, is, outOfRange } from "@leaderlab/options";
 import { invalid } from "../messages/refusals.ts";
 import { checkPoint, type LabTraits } from "../points/check-point.ts";
+import { outage, realOutageMs } from "../points/faults/fail-over.ts";
 import type { ArmedFault, FaultKind } from "../points/faults/fault-kind.ts";
 import { faultKinds, findFaultKind, labFaultNames } from "../points/faults/fault-table.ts";
 import type { FailAtOptions, SweepOptions } from "./sweep-options.ts";
@@ -32,8 +33,9 @@ export function readSweepOptions(options: SweepOptions, lab: LabTraits) {
   const { run, check, setup, restart, crash, hasExited, only = "" } = given;
   if (crash && !restart)
     throw invalid("sweep: crash needs restart, which starts your app again. Supply both.");
-  const getOption = ({ name }: FaultKind): unknown => given[name as keyof SweepOptions];
-  const offKinds = faultKinds.filter((kind) => kind.optional && !getOption(kind));
+  const offKinds = faultKinds.filter(({ name, hitsApp }) =>
+    hitsApp ? !crash : given[name as keyof SweepOptions] === false,
+  );
   const [first, ...rest] = only.trim().split(/\s+/);
   const onlyKind = findFaultKind(first);
   if (onlyKind && offKinds.includes(onlyKind))
@@ -41,7 +43,10 @@ export function readSweepOptions(options: SweepOptions, lab: LabTraits) {
   const onlyPoint = (onlyKind ? rest.join(" ") : only.trim()) || undefined;
   if (onlyPoint !== undefined) checkPoint(onlyPoint, onlyKind, lab);
   const outageMs = Number(given.outage ?? defaultOutageMs);
-  const kinds = onlyKind ? [onlyKind] : faultKinds.filter((kind) => !offKinds.includes(kind));
+  const stallMs = Number(given.stall ?? realOutageMs);
+  // An outage adds nothing if every kill lasts as long.
+  const skipped = outageMs < realOutageMs ? offKinds : [...offKinds, outage];
+  const kinds = onlyKind ? [onlyKind] : faultKinds.filter((kind) => !skipped.includes(kind));
   return {
     run,
     check,
@@ -52,11 +57,10 @@ export function readSweepOptions(options: SweepOptions, lab: LabTraits) {
     log: given.log ?? ((line: string) => void process.stderr.write(`${line}\n`)),
     keepsGoing: given.keepGoing === true,
     patienceMs: Number(given.patience ?? 10_000),
-    outageMs,
-    kinds: kinds.map((kind) => {
-      const option = getOption(kind);
-      return { kind, durationMs: typeof option === "number" ? option : outageMs };
-    }),
+    kinds: kinds.map((kind) => ({
+      kind,
+      durationMs: kind.name === "stall" ? stallMs : getDuration(kind, outageMs),
+    })),
     offKinds,
     onlyKind,
     onlyPoint,
@@ -70,12 +74,15 @@ export function readFault(
   lab: LabTraits,
 ): ArmedFault | undefined {
   const table = { by: is.oneOf(labFaultNames), outage: readDuration };
-  const { by = "kill", outage } = checkOptions<FailAtOptions>("failAt", options, table);
+  const given = checkOptions<FailAtOptions>("failAt", options, table);
   if (point === null) return undefined;
-  const kind = findFaultKind(by) as FaultKind;
+  const kind = findFaultKind(given.by ?? "kill") as FaultKind;
   checkPoint(is.string(point, "failAt: the point"), kind, lab);
-  return { kind, point, durationMs: Number(outage ?? defaultOutageMs) };
+  return { kind, point, durationMs: getDuration(kind, Number(given.outage ?? defaultOutageMs)) };
 }
+
+const getDuration = (kind: FaultKind, outageMs: number) =>
+  kind === outage ? Math.max(outageMs, realOutageMs) : outageMs;
 
 function readDuration(value: unknown, name: string): number {
   const ms = is.milliseconds(value, name);

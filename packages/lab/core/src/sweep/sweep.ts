@@ -1,7 +1,9 @@
 import { abortable } from "@leaderlab/clock";
+import { outage } from "../points/faults/fail-over.ts";
 import { type ArmedFault, findRestriction, nameFault } from "../points/faults/fault-kind.ts";
 import { parsePoint } from "../points/point-names.ts";
 import { HappyPath } from "./happy-path.ts";
+import { chooseOutagePoints } from "./outage-points.ts";
 import { recordBaseline } from "./record-baseline.ts";
 import type { SweepDeps } from "./sweep-deps.ts";
 import { isInconclusive, toVerdictError } from "./sweep-errors.ts";
@@ -73,9 +75,11 @@ function planFaults(
 ): ArmedFault[] {
   const points = onlyPoint === undefined ? recorded : [onlyPoint];
   const app = { kill: () => path.crash(), start: () => path.restart() };
+  const outagePoints = chooseOutagePoints(points);
   return points.flatMap((point) =>
     kinds
       .filter(({ kind }) => findRestriction(kind, parsePoint(point)) === undefined)
+      .filter(({ kind }) => kind !== outage || outagePoints.includes(point))
       .map(({ kind, durationMs }) => ({ kind, point, durationMs, app })),
   );
 }

@@ -1,6 +1,6 @@
 import { poll } from "@leaderlab/clock";
 import { pluralize } from "@leaderlab/text";
-import { type ArmedFault, type Fault, nameFault } from "../points/faults/fault-kind.ts";
+import { type ArmedFault, nameFault } from "../points/faults/fault-kind.ts";
 import type { Injection } from "../points/injection.ts";
 import { maxTracedCalls } from "../points/injection.ts";
 import { wasDisconnected } from "../points/traced-call.ts";
@@ -21,7 +21,7 @@ const reconnectTimeoutMs = 5000;
 
 /** The result of playing one fault. */
 export interface Trial {
-  readonly fault: Fault;
+  readonly fault: ArmedFault;
   readonly isReached: boolean;
   /** Whether `run` was still pending when the sweep went on. */
   readonly isAbandoned: boolean;

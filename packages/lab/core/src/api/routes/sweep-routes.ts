@@ -40,9 +40,9 @@ export const sweepRoutes = [
     body: z.object({
       patienceMs: milliseconds.describe("How long your app may take to catch up. Default 10000."),
       outageMs,
-      stallMs: milliseconds.describe("Adds the fault stall, which delays a payment this long."),
-      reboot: z.boolean().optional().describe("Adds the fault reboot."),
-      abort: z.boolean().optional().describe("Adds the fault abort."),
+      stallMs: milliseconds.describe("How long the fault stall delays a payment. Default 3500."),
+      reboot: z.boolean().optional().describe("With false, leaves out the fault reboot."),
+      abort: z.boolean().optional().describe("With false, leaves out the fault abort."),
       keepGoing: z.boolean().optional().describe("Whether to go on after a failure."),
       only: z.string().optional().describe("A fault, a point, or both, as in kill unpaid."),
       canSetUp: z.boolean().optional().describe("Whether the client takes setup steps."),

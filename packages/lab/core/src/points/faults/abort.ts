@@ -10,7 +10,6 @@ import type { FaultKind } from "./fault-kind.ts";
 export const abort: FaultKind<"abort"> = {
   name: "abort",
   outlastsTracking: true,
-  optional: "an error of only the payment call",
   restriction: { test: ({ kind }) => kind === "in-flight", text: "at in-flight" },
   async run({ injection, calls }) {
     const payments = calls.filter(({ trace }) => sendsPayment(trace.method));

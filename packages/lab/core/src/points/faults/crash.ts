@@ -23,7 +23,6 @@ export const crash: FaultKind<"crash"> & { hitsApp: true } = {
   name: "crash",
   hitsApp: true,
   outlastsTracking: true,
-  optional: "a crash of your app",
   async run(context) {
     const { injection } = context;
     const { app } = injection.fault;

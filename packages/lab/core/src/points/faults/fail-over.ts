@@ -1,10 +1,11 @@
-import { ignoreTimeout, withTimeout } from "@leaderlab/clock";
+import { formatSeconds, ignoreTimeout, withTimeout } from "@leaderlab/clock";
 import type { ClusterNode } from "@leaderlab/cluster-core";
 import { FaultError } from "@leaderlab/cluster-faults";
 import { controlProcess } from "../../nodes/control-node.ts";
 import type { LabLifecycle } from "../../nodes/lab-lifecycle.ts";
 import { flushResponses } from "../injection.ts";
 import { parsePoint } from "../point-names.ts";
+import { isAboutFunds } from "../traced-call.ts";
 import { describeMoment } from "./describe-moment.ts";
 import { cutCalls, type FaultContext, waitFor } from "./fault-context.ts";
 import type { FaultKind } from "./fault-kind.ts";
@@ -14,6 +15,22 @@ const paymentTimeoutMs = 1000;
 
 export const kill = createFailover("kill", "killed");
 export const stop = createFailover("stop", "stopped");
+
+/** The quickest real failover takes 3 s. The half second keeps the end away from apps' round timeouts. */
+export const realOutageMs = 3500;
+
+/** A kill after which no node serves for as long as in a real failover. */
+export const outage: FaultKind<"outage"> = {
+  ...kill,
+  name: "outage",
+  outlastsTracking: false,
+  describe: (injection) =>
+    `${kill.describe(injection)} No node served for ${formatSeconds(injection.fault.durationMs)}.`,
+  usualFix: {
+    text: "A real failover takes from 3 s to minutes. Never give up on a pending invoice or payment: ask lnd until it answers.",
+    isSupported: ({ later }) => !later.some(isAboutFunds),
+  },
+};
 
 function createFailover<Name extends "kill" | "stop">(name: Name, verb: string): FaultKind<Name> {
   return {

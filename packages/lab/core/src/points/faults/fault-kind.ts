@@ -14,14 +14,9 @@ export interface FaultKind<Name extends string = string> {
   readonly sparesCalls?: true;
   /**
    * Whether a payment stays in flight for a while even if the app is already tracking it, which tests
-   * the timeout of that call. That takes seconds, so `stop` and `reboot` leave it to `kill`.
+   * the timeout of that call. That takes seconds, so the other failovers and `reboot` leave it to `kill`.
    */
   readonly outlastsTracking?: boolean;
-  /**
-   * Makes the fault optional, and says what it tests. A sweep then plays it only if the option of
-   * the same name is set. If that option is a duration, the fault lasts that long.
-   */
-  readonly optional?: string;
   /** Limits the fault to some points. `text` completes "The fault exists only". */
   readonly restriction?: { test(point: Point): boolean; readonly text: string };
   /** Injects the fault, and resolves when it is over. It cuts off the app's calls before it returns. */

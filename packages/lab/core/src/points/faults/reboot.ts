@@ -19,7 +19,6 @@ const askTimeoutMs = 3000;
  */
 export const reboot: FaultKind<"reboot"> = {
   name: "reboot",
-  optional: "the errors of a restarting lnd",
   run: imitateRestart,
   describe: (injection) =>
     `${injection.leader.name} began to answer as a restarting lnd does ${describeMoment(injection.fault.point)}.${describeMissedPayment(injection)}`,

@@ -8,7 +8,6 @@ import type { FaultKind } from "./fault-kind.ts";
 export const stall: FaultKind<"stall"> = {
   name: "stall",
   sparesCalls: true,
-  optional: "a payment that outlasts your app's timeouts",
   restriction: { test: ({ method }) => method === undefined, text: "at in-flight and unpaid" },
   run: (context) => waitFor(context, context.injection.fault.durationMs),
   describe({ fault }) {
