@@ -126,7 +126,7 @@ test("keepGoing stops, and blames no later fault, if the books stay wrong", asyn
   );
   assert.match(
     error.message,
-    /^The sweep tried 1 of 2 faults, and 1 went wrong\.\nIt stopped early: .*gainedInRunMsat.*\n {2}check returned false\.\n\n/,
+    /^The sweep tried 1 of 4 faults, and 1 went wrong\.\nIt stopped early: .*gainedInRunMsat.*\n {2}check returned false\.\n\n/,
   );
 });
 
