@@ -7,22 +7,36 @@
  * @module
  */
 
+export type { LabEnv } from "./folder/lab-env.ts";
 export { launchLabWith } from "./launch-lab.ts";
-export { LabError } from "./messages/lab-error.ts";
+export {
+  type FindingKind,
+  LabError,
+  type LabErrorCode,
+  type SweepFailure,
+} from "./messages/lab-error.ts";
 export type {
   ClosedChannel,
+  CloseOptions,
   LabStatus,
   NodeDetails,
   RemovedPeer,
 } from "./nodes/lab-status.ts";
 export { LogFile } from "./nodes/log-file.ts";
+export type { OpenChannelOptions } from "./nodes/open-channel.ts";
 export type { LabOptions } from "./options/lab-options.ts";
 export { isSetByLab } from "./options/lnd-flags.ts";
 export type { LabFaultName } from "./points/faults/fault-table.ts";
 export type { PointsStatus } from "./points/points-status.ts";
-export type { Connection, Lab, LabNode, LabProcess } from "./running/lab.ts";
+export type { Connection, Lab, LabNode, LabProcess, NodeOptions } from "./running/lab.ts";
+export type { LabFault } from "./running/lab-faults.ts";
 export type { LaunchedLab } from "./running/launched-lab.ts";
 export { electionPrefix } from "./start/start-nodes.ts";
 export { startLab } from "./start-lab.ts";
-export type { SweepOptions } from "./sweep/sweep-options.ts";
+export type {
+  CheckContext,
+  FailAtOptions,
+  SweepOptions,
+  SweepReport,
+} from "./sweep/sweep-options.ts";
 export { usualFixes } from "./sweep/usual-fixes.ts";

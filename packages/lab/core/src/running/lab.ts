@@ -2,6 +2,7 @@ import type { Duration } from "@leaderlab/clock";
 import type { Cluster, ClusterNode } from "@leaderlab/cluster-core";
 import type { ActiveFault } from "@leaderlab/cluster-faults";
 import type { ChannelOrder, Counterparty } from "@leaderlab/lnd-sim";
+import type { LabEnv } from "../folder/lab-env.ts";
 import type { ClosedChannel, CloseOptions, LabStatus, RemovedPeer } from "../nodes/lab-status.ts";
 import type { OpenChannelOptions } from "../nodes/open-channel.ts";
 import type { PointsStatus } from "../points/points-status.ts";
@@ -71,11 +72,8 @@ export interface NodeOptions {
 export interface Lab extends Connection, AsyncDisposable, Pick<Cluster, "invariants" | "timeline"> {
   /** What `fault`, `override`, `failAt` and `failNextPayment` have injected, and is still in effect. */
   readonly faults: readonly LabFault[];
-  /**
-   * The variables of the lab's `.env`, for an app in another process: `LND_GRPC_HOST`,
-   * `LND_REST_URL`, `LND_CERT_PATH`, `LND_MACAROON_PATH`, `LEADERLAB_API` and more.
-   */
-  readonly env: Readonly<Record<string, string>>;
+  /** The variables of the lab's `.env`, for an app in another process. */
+  readonly env: LabEnv;
   /** The URL of the page and the HTTP API. Commands take it as `--api`. */
   readonly apiUrl: string;
   /** Acts as everyone but your app: it pays and creates invoices, mines, and funds wallets. */

@@ -130,7 +130,7 @@ export class RunningLab implements LaunchedLab {
   }
 
   get env(): Lab["env"] {
-    return toEnvironment(this.info);
+    return toEnvironment(this.info) as Lab["env"];
   }
 
   get faults(): Lab["faults"] {
