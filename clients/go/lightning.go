@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/tls"
 	"crypto/x509"
+	"encoding/hex"
 	"encoding/json"
 	"io"
 	"net/http"
@@ -18,7 +19,7 @@ import (
 )
 
 // LightningLab is a funded lnd node with a channel to its peer alice, and lets the test act as the other party. It stops
-// when the test ends. Except for Pay, its methods fail the test if the lab rejects a request.
+// when the test ends. Except for Pay and Redeem, its methods fail the test if the lab rejects a request.
 type LightningLab struct {
 	GRPCHost     string   // localhost:PORT
 	RESTURL      string   // https://127.0.0.1:PORT
@@ -48,24 +49,42 @@ func (e *PaymentError) Error() string { return e.Message }
 
 // Invoice is an invoice. State is "open", "held", "settled", "canceled", "expired" or "unknown".
 type Invoice struct {
-	Invoice, PaymentHash, Memo, Payee, State string
-	Satoshis                                 float64
+	Invoice, PaymentHash, Memo, DescriptionHash, Payee, State string
+	Satoshis                                                  float64
 }
 
 // PayOptions are the options of Pay.
 type PayOptions struct {
-	From     string `json:"from,omitempty"`     // The default is the peer that is best placed to reach the payee.
-	Satoshis int64  `json:"satoshis,omitempty"` // Required if the invoice has no amount.
-	Wait     bool   `json:"wait,omitempty"`     // Pays as soon as your node serves.
+	From          string        `json:"from,omitempty"`          // The default is the peer that is best placed to reach the payee.
+	Satoshis      int64         `json:"satoshis,omitempty"`      // Required unless the invoice or the LNURL fixes the amount.
+	AmountMsat    int64         `json:"amountMsat,omitempty"`    // In place of Satoshis.
+	CustomRecords CustomRecords `json:"customRecords,omitempty"` // Only for a keysend.
+	Wait          bool          `json:"wait,omitempty"`          // Pays as soon as your node serves.
 }
 
-// InvoiceOptions are the options of CreateInvoice. All are optional.
+// CustomRecords are the TLV records of a keysend, by type.
+type CustomRecords map[uint64][]byte
+
+// MarshalJSON encodes the records as the HTTP API takes them.
+func (records CustomRecords) MarshalJSON() ([]byte, error) {
+	encoded := map[uint64]map[string]string{}
+	for recordType, value := range records {
+		encoded[recordType] = map[string]string{"hex": hex.EncodeToString(value)}
+	}
+	return json.Marshal(encoded)
+}
+
+// InvoiceOptions are the options of CreateInvoice and Redeem. All are optional.
 type InvoiceOptions struct {
-	Satoshis      int64  `json:"satoshis,omitempty"`
-	Memo          string `json:"memo,omitempty"`
-	Outcome       string `json:"outcome,omitempty"` // "settle" (the default), "hold" or "fail".
-	Payee         string `json:"payee,omitempty"`
-	ExpirySeconds int64  `json:"expirySeconds,omitempty"`
+	Satoshis        int64  `json:"satoshis,omitempty"`
+	AmountMsat      int64  `json:"amountMsat,omitempty"`     // In place of Satoshis.
+	RoutingFeeSat   int64  `json:"routingFeeSat,omitempty"`  // What it costs to route the payment.
+	RoutingFeeMsat  int64  `json:"routingFeeMsat,omitempty"` // In place of RoutingFeeSat.
+	Memo            string `json:"memo,omitempty"`
+	DescriptionHash string `json:"descriptionHash,omitempty"` // A SHA-256 hash in hex, in place of Memo.
+	Outcome         string `json:"outcome,omitempty"`         // "settle" (the default), "hold" or "fail".
+	Payee           string `json:"payee,omitempty"`
+	ExpirySeconds   int64  `json:"expirySeconds,omitempty"`
 }
 
 // Block is a block of the lab's chain.
@@ -132,17 +151,22 @@ func unquoteEnv(value string) string {
 	return value[1 : len(value)-1]
 }
 
-// Pay pays an invoice as your app's customer, and returns when it is settled or held. The error is a *PaymentError.
-func (lab *LightningLab) Pay(invoice string, options ...PayOptions) (payment Payment, err error) {
+// Pay pays as your app's customer, and returns when the payment is settled or held. The target is an invoice, an LNURL or
+// a Lightning address, or for a keysend a node's name or public key. The error is a *PaymentError.
+func (lab *LightningLab) Pay(target string, options ...PayOptions) (payment Payment, err error) {
 	lab.t.Helper()
 	body := struct {
 		Invoice string `json:"invoice"`
 		PayOptions
-	}{Invoice: invoice}
+	}{Invoice: target}
 	if len(options) > 0 {
 		body.PayOptions = options[0]
 	}
-	if failure := lab.try("invoices/pay", body, &payment); failure != nil {
+	failure := lab.try("invoices/pay", body, &payment)
+	if failure != nil && failure.Reason == "lnurl_unsupported" {
+		return lab.payLnurl(target, body.PayOptions)
+	}
+	if failure != nil {
 		return payment, failure
 	}
 	return payment, nil

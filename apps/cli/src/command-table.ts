@@ -56,7 +56,7 @@ export const commands = {
   calls: labCommand("calls", "lab", "Lists the RPC calls that your app has made."),
   time: labCommand("time", "lab", "Shows, pauses or advances a lab's clock."),
   down: labCommand("down", "lab", "Stops the whole lab."),
-  pay: labCommand("pay", "payments", "Pays your app's invoice, as a customer would."),
+  pay: labCommand("pay", "payments", "Pays your app, as a customer would."),
   "create-invoice": labCommand(
     "create-invoice",
     "payments",

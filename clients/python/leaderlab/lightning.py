@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import collections
-import dataclasses
 import json
 import os
 import re
@@ -13,9 +12,11 @@ import tempfile
 import urllib.error
 import urllib.parse
 import urllib.request
-from typing import Any, Callable
+from typing import Any, Callable, Mapping
 
 from . import InconclusiveError, LabError, _leaderlab_command, _opener, _wait_until
+from ._node import LabNode
+from ._payments import PaymentError, encode_record, format_amount, run_command, to_error
 from ._process import ProcessGroup
 from ._sweep import Sweep, SweepGain
 
@@ -26,57 +27,6 @@ _CLUSTER_FLAGS = ["--etcd-port=0", "--proxy-ports=0,0,0"]
 
 # How long a node may take to serve once the last leader's lease has expired.
 _START_TIMEOUT_SECONDS = 30
-
-
-class PaymentError(LabError):
-    """A payment failed. `reason` is its actual cause, such as "expired", and `code` is lnd's failure reason or None."""
-
-    def __init__(self, message: str, reason: str, code: str | None) -> None:
-        super().__init__(message)
-        self.reason = reason
-        self.code = code
-
-
-@dataclasses.dataclass(frozen=True)
-class LabNode:
-    """An instance of your node, a peer or Postgres. Get one from `LightningLab.node` or `LightningLab.wait_for_leader`."""
-
-    name: str
-    _lab: LightningLab = dataclasses.field(repr=False)
-
-    def kill(self) -> None:
-        """Kill it, like `kill -9`. A leader cannot resign, so its lease has to expire."""
-        self._control("kill")
-
-    def stop(self) -> None:
-        """Stop it gracefully, like SIGTERM, and wait for its exit. A leader resigns."""
-        self._control("stop")
-
-    def start(self) -> None:
-        """Start it on the same ports. If it is going to lead, `wait_for_leader` waits until it serves."""
-        self._control("start")
-
-    def restart(self) -> None:
-        """Stop it if it is running, then start it."""
-        self._control("restart")
-
-    def pause(self) -> None:
-        """Freeze it, like SIGSTOP. Calls to it hang, and the rest of the lab keeps running."""
-        self._control("pause")
-
-    def resume(self) -> None:
-        """Let it continue, like SIGCONT. A leader that was replaced meanwhile does not know that yet."""
-        self._control("resume")
-
-    def withhold_replies(self, method: str | None) -> None:
-        """Make it carry out new calls of a method, such as "SendPaymentV2", but never reply. None turns that off."""
-        self._lab._send("PATCH", self._path("knobs"), {"withholdReplies": method})
-
-    def _control(self, action: str) -> None:
-        self._lab._request(self._path(action), {})
-
-    def _path(self, suffix: str) -> str:
-        return f"nodes/{urllib.parse.quote(self.name, safe='')}/{suffix}"
 
 
 class LightningLab:
@@ -240,25 +190,70 @@ class LightningLab:
         """Undo all faults, newest first."""
         self._send("DELETE", "faults", None)
 
-    def pay(self, invoice: str, *, from_: str | None = None, satoshis: int | None = None, wait: bool = False) -> Any:
-        """Pay an invoice as your app's customer, and return when it is settled or held. Raise PaymentError if it fails.
+    def pay(
+        self,
+        invoice: str,
+        *,
+        from_: str | None = None,
+        satoshis: int | None = None,
+        amount_msat: int | None = None,
+        custom_records: Mapping[int, str | bytes] | None = None,
+        wait: bool = False,
+    ) -> Any:
+        """Pay as your app's customer, and return when the payment is settled or held. Raise PaymentError if it fails.
 
-        With wait, pay as soon as your node serves.
+        `invoice` may also be an LNURL or a Lightning address. For a keysend, it is a node's name or public key, and
+        `custom_records` has text or bytes by type. With wait, pay as soon as your node serves.
         """
-        return self._request("invoices/pay", {"invoice": invoice, "from": from_, "satoshis": satoshis, "wait": wait or None})
+        records = custom_records and {key: encode_record(value) for key, value in custom_records.items()}
+        body = {"invoice": invoice, "from": from_, "satoshis": satoshis, "amountMsat": amount_msat, "wait": wait or None}
+        try:
+            return self._request("invoices/pay", {**body, "customRecords": records})
+        except PaymentError as error:
+            if error.reason != "lnurl_unsupported":
+                raise
+        return run_command(self.control, "pay", [invoice, format_amount(satoshis, amount_msat)], {"from": from_, "wait": wait})
 
     def create_invoice(
         self,
         satoshis: int | None = None,
         *,
+        amount_msat: int | None = None,
+        routing_fee_sat: int | None = None,
+        routing_fee_msat: int | None = None,
         memo: str | None = None,
+        description_hash: str | None = None,
         outcome: str = "settle",
         payee: str | None = None,
         expiry_seconds: int | None = None,
     ) -> Any:
-        """Create an invoice for your app to pay. The outcome is "settle", "hold" or "fail"."""
-        body = {"satoshis": satoshis, "memo": memo, "outcome": outcome, "payee": payee, "expirySeconds": expiry_seconds}
-        return self._request("invoices", body)
+        """Create an invoice for your app to pay. The outcome is "settle", "hold" or "fail", and the hash is in hex."""
+        amounts = {"satoshis": satoshis, "amountMsat": amount_msat, "routingFeeSat": routing_fee_sat, "routingFeeMsat": routing_fee_msat}
+        terms = {"memo": memo, "descriptionHash": description_hash, "outcome": outcome, "payee": payee, "expirySeconds": expiry_seconds}
+        return self._request("invoices", {**amounts, **terms})
+
+    def redeem(
+        self,
+        lnurl: str,
+        satoshis: int | None = None,
+        *,
+        amount_msat: int | None = None,
+        routing_fee_sat: int | None = None,
+        routing_fee_msat: int | None = None,
+        memo: str | None = None,
+        description_hash: str | None = None,
+        outcome: str = "settle",
+        payee: str | None = None,
+        expiry_seconds: int | None = None,
+    ) -> Any:
+        """Redeem an LNURL-withdraw, by default for its maximum, and return the invoice once your app has paid it.
+
+        The options are those of `create_invoice`. Raise PaymentError if your app refuses, breaks the protocol or does not pay.
+        """
+        flags = {"redeem": lnurl, "memo": memo, "description-hash": description_hash, "outcome": outcome, "payee": payee}
+        flags["routing-fee"] = format_amount(routing_fee_sat, routing_fee_msat)
+        flags["expiry"] = None if expiry_seconds is None else f"{expiry_seconds}s"
+        return run_command(self.control, "create-invoice", [format_amount(satoshis, amount_msat)], flags)
 
     def lookup_invoice(self, invoice: str) -> Any:
         """Decode an invoice, and ask its payee for its state."""
@@ -346,9 +341,7 @@ class LightningLab:
                 return json.load(response)
         except urllib.error.HTTPError as error:
             reply = json.load(error)
-        if "reason" in reply:
-            raise PaymentError(reply["error"], reply["reason"], reply["code"])
-        raise LabError(reply["error"])
+        raise to_error(reply)
 
 
 def _is_leader_reachable(snapshot: Any) -> bool:

@@ -26,7 +26,7 @@ const badInputStatuses: ReadonlySet<number> = new Set([400, 404, 413]);
 /** A client for the HTTP API of a running lab. Every method rejects with a LabError. */
 export class LabApi {
   readonly #base: string;
-  readonly #escapesText: boolean;
+  readonly escapesText: boolean;
 
   /**
    * @param base The lab's URL, such as `http://127.0.0.1:5170`.
@@ -38,7 +38,7 @@ export class LabApi {
       throw new LabError("--api and LEADERLAB_API take a URL such as http://127.0.0.1:5170", 2);
     }
     this.#base = base.replace(/\/+$/, "");
-    this.#escapesText = escapesText;
+    this.escapesText = escapesText;
   }
 
   /** The lab's URL, with a trailing slash and without its ID. */
@@ -79,7 +79,7 @@ export class LabApi {
     } catch {
       throw new LabError(`${this.#base} is not a lab's API: it returned HTTP ${status}`);
     }
-    if (this.#escapesText) reply = escapeStrings(reply);
+    if (this.escapesText) reply = escapeStrings(reply);
     if (status >= 200 && status < 300) return reply as Reply;
     const { error, reason } = (reply ?? {}) as Readonly<Record<string, unknown>>;
     const message = typeof error === "string" ? error : `it returned HTTP ${status}`;

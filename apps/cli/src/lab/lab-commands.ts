@@ -58,7 +58,7 @@ export const labCommands = {
   ),
   "settle-invoice": createInvoiceActionCommand(
     "settle",
-    "Settles an invoice from `create-invoice --outcome hold`. It waits for the payment to arrive. After `fail-next-payment stuck`, it lets that payment through; INVOICE may then be its hash.",
+    "Settles an invoice from `create-invoice --outcome hold`. It waits for the payment to arrive. After `fail-next-payment stuck`, it lets that payment through; INVOICE may then be its hash, as it is for a keysend that a node holds.",
   ),
   "cancel-invoice": createInvoiceActionCommand(
     "cancel",

@@ -1,7 +1,8 @@
-import type { Invoice, Payment } from "@leaderlab/lnd-sim";
+import type { Invoice, InvoiceOutcome, Payment } from "@leaderlab/lnd-sim";
 import { UsageError } from "@leaderlab/options";
+import { quoteInput } from "@leaderlab/text";
 import { parseMs } from "../command-line/duration.ts";
-import { anyString, flag, toggle } from "../command-line/flag.ts";
+import { anyString, flag, repeatedFlag, toggle } from "../command-line/flag.ts";
 import { parseAmount } from "./chain-commands.ts";
 import { LabError } from "./lab-api.ts";
 import type { LabCommand } from "./lab-command.ts";
@@ -21,6 +22,22 @@ function rethrowPaymentError(error: unknown): never {
   throw hasReason ? new LabError(error.message, 1, error.details) : error;
 }
 
+/** Parses an amount that may end with `msat`, into the one of the two fields that fits its unit. */
+function parseLightningAmount(text: string | undefined) {
+  const msat = /^(\d{1,16})msat$/i.exec(text ?? "")?.[1];
+  if (msat !== undefined) return { amountMsat: Number(msat) };
+  return text === undefined ? {} : { satoshis: parseAmount(text) };
+}
+
+function readRecord(text: string, name: string) {
+  const [, type, value] = /^(\d+)=(.*)$/s.exec(text) ?? [];
+  if (type !== undefined && value !== undefined) return [type, value] as const;
+  throw new UsageError(`--${name} takes TYPE=VALUE, such as 696969=61, not ${quoteInput(text)}`);
+}
+
+/** Only an LNURL needs this code, so the other commands do not load it. */
+const loadCustomer = () => import("./lnurl-customer.ts");
+
 const payFlags = {
   from: flag({
     placeholder: "NODE",
@@ -30,26 +47,51 @@ const payFlags = {
   wait: toggle(
     "Wait until your node serves, then pay at once. After a failover, that is before most apps have resubscribed.",
   ),
+  record: repeatedFlag({
+    placeholder: "TYPE=TEXT",
+    help: "A custom record of a keysend. Repeatable.",
+    read: readRecord,
+  }),
+  "record-hex": repeatedFlag({
+    placeholder: "TYPE=HEX",
+    help: "The same, for bytes.",
+    read: readRecord,
+  }),
 };
 
 /** Implements `leaderlab pay`. */
 export const payCommand: LabCommand<typeof payFlags> = {
-  form: "INVOICE [AMOUNT]",
-  about: `Pays an invoice as your app's customer. It returns when the invoice is settled or held.
+  form: "TARGET [AMOUNT]",
+  about: `Pays an invoice, an LNURL or a Lightning address, or sends a keysend. It returns when the payment is settled or held.
 
-If the payment fails, it prints the actual reason and exits with 1. INVOICE may be a lightning: URI or in upper case. AMOUNT is for an invoice without one. It is in satoshis, or ends with btc.`,
+For a keysend, TARGET is a node's name or public key. AMOUNT is for a target that has none. It is in satoshis, or ends with msat or btc. If the payment fails, the command prints the actual reason and exits with 1.`,
   flags: payFlags,
-  examples: ["lnbcrt10u1p…", "lnbcrt1p… 2100 --from bob"],
-  async run({ api, args, flags }) {
+  examples: [
+    "lnbcrt10u1p…",
+    "lnbcrt1p… 2100 --from bob",
+    "shop@localhost:3000 1500msat",
+    "lnd 21 --record 696969=alice",
+  ],
+  async run({ api, clock, args, flags }) {
     const amount = args.length === 2 ? args[1] : undefined;
     const invoice = requireInvoice(amount === undefined ? args : args.slice(0, 1));
-    const body = {
-      invoice,
+    const options = {
       from: flags.from,
       ...(flags.wait && { wait: true }),
-      satoshis: amount === undefined ? undefined : parseAmount(amount),
+      ...parseLightningAmount(amount),
     };
-    const payment = await api.post<Payment>("invoices/pay", body).catch(rethrowPaymentError);
+    const records = [
+      ...flags.record,
+      ...flags["record-hex"].map(([type, hex]) => [type, { hex }] as const),
+    ];
+    const customRecords = records.length > 0 ? Object.fromEntries<unknown>(records) : undefined;
+    const payment = await api
+      .post<Payment>("invoices/pay", { invoice, ...options, customRecords })
+      .catch(async (error: LabError) => {
+        const { reason } = (error.details ?? {}) as { readonly reason?: string };
+        if (reason !== "lnurl_unsupported") return rethrowPaymentError(error);
+        return (await loadCustomer()).pay(invoice, options, { api, clock });
+      });
     const { from, to, satoshis, memo, feeMsat, preimage } = payment;
     const summary = `${from ?? "a customer"} paid ${to ?? "the payee"} ${formatSatoshis(satoshis)}${formatMemo(memo)}`;
     const fee = feeMsat ? `, plus a fee of ${formatSatoshis(feeMsat / 1000)}` : "";
@@ -61,6 +103,16 @@ If the payment fails, it prints the actual reason and exits with 1. INVOICE may 
 
 const createFlags = {
   memo: flag({ placeholder: "TEXT", help: "The invoice's description.", read: anyString }),
+  "description-hash": flag({
+    placeholder: "HEX",
+    help: "A SHA-256 hash, in place of the description.",
+    read: anyString,
+  }),
+  "routing-fee": flag({
+    placeholder: "AMOUNT",
+    help: "What it costs to route the payment. Default: 0.",
+    read: parseLightningAmount,
+  }),
   outcome: flag({
     placeholder: "OUTCOME",
     help: "The payment's outcome: settle, hold (until settle-invoice or cancel-invoice) or fail. Default: settle.",
@@ -77,6 +129,11 @@ const createFlags = {
     help: "The invoice's lifetime. Default: 24h.",
     read: (text, name) => Math.ceil(parseMs(`--${name}`, text) / 1000),
   }),
+  redeem: flag({
+    placeholder: "LNURL",
+    help: "Hand the invoice to this LNURL-withdraw, and wait until your app has paid. AMOUNT defaults to its maximum.",
+    read: anyString,
+  }),
 };
 
 /** Implements `leaderlab create-invoice`. */
@@ -84,17 +141,27 @@ export const createInvoiceCommand: LabCommand<typeof createFlags> = {
   form: "[AMOUNT]",
   about: `Creates an invoice for your app to pay, and prints only the invoice. A lab without peers first starts one.
 
-AMOUNT is in satoshis, or ends with btc. Without it, the payer chooses the amount.`,
+AMOUNT is in satoshis, or ends with msat or btc. Without it, the payer chooses the amount.`,
   flags: createFlags,
-  examples: ["5000", "5000 --outcome hold"],
-  async run({ api, args, flags: { memo, outcome, payee, expiry: expirySeconds } }) {
+  examples: ["5000", "5000 --outcome hold", "5000 --routing-fee 30", "--redeem lnurl1dp68…"],
+  async run({ api, clock, args, flags }) {
     const [amount, ...extraArgs] = args;
     if (extraArgs.length > 0) {
       throw new UsageError("expected one amount, such as 5000; name the node with --payee");
     }
-    const satoshis = amount === undefined ? undefined : parseAmount(amount);
-    const body = { satoshis, memo, outcome, payee, expirySeconds };
-    const created = await api.post<Invoice>("invoices", body);
+    const options = {
+      ...parseLightningAmount(amount),
+      routingFeeSat: flags["routing-fee"]?.satoshis,
+      routingFeeMsat: flags["routing-fee"]?.amountMsat,
+      memo: flags.memo,
+      descriptionHash: flags["description-hash"],
+      outcome: flags.outcome as InvoiceOutcome | undefined,
+      payee: flags.payee,
+      expirySeconds: flags.expiry,
+    };
+    const created = await (flags.redeem === undefined
+      ? api.post<Invoice>("invoices", options)
+      : (await loadCustomer()).redeem(flags.redeem, options, { api, clock }));
     return { json: created, text: created.invoice };
   },
 };

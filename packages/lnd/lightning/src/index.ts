@@ -4,6 +4,7 @@ export { addressToScript } from "./chain/script.ts";
 export type { DeliveryReport } from "./deliveries/delivery-log.ts";
 export { baseGraceMs, maxGraceMs } from "./deliveries/grace-period.ts";
 export type { MissedEvent } from "./deliveries/tracked-item.ts";
+export { keysendType, minCustomType } from "./htlc/custom-records.ts";
 export {
   allowsDirectPayments,
   createChainNetwork,

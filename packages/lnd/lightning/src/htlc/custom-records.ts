@@ -3,7 +3,7 @@ import { LndError } from "@leaderlab/lnd-node";
 import { bigSize } from "../encoding/big-size.ts";
 
 /** TLV types below this are reserved for the protocol. */
-const minCustomType = 65_536;
+export const minCustomType = 65_536;
 
 /** lnd's experimental accountability record, set to "not accountable". Every HTLC carries it. */
 export const accountableRecord = { "106823": "00" } as const;

@@ -1,16 +1,16 @@
-import type { Network } from "@leaderlab/lnd-node";
-import { networkParams } from "../chain/network-params.ts";
+import type { CustomRecords } from "@leaderlab/ledger";
 import { childPreimage, sha256Hex } from "../htlc/amp.ts";
 import { blockPadding } from "../htlc/check-limits.ts";
 import { accountableRecord } from "../htlc/custom-records.ts";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
-import { decodePaymentRequest } from "../payment-request/decode-payment-request.ts";
+import type { DecodedRequest } from "../payment-request/decode-payment-request.ts";
 import { findPayee } from "../routing/phantom-hop.ts";
 
 /** Options of `payFromOutside`. */
 export interface ExternalPayment {
-  readonly request: string;
-  readonly chain: Network;
+  readonly decoded: DecodedRequest;
+  /** The records for the payee, such as the preimage of a keysend. */
+  readonly records?: CustomRecords | undefined;
   /** The amount to pay. Default: the amount in the payment request. */
   readonly amountMsat?: bigint | undefined;
   readonly blockHeight: number;
@@ -25,11 +25,9 @@ export interface ExternalPayment {
  */
 export async function payFromOutside(
   network: LightningNetwork,
-  { request, chain, amountMsat, blockHeight, htlcIndex }: ExternalPayment,
+  { decoded, records, amountMsat, blockHeight, htlcIndex }: ExternalPayment,
   signal: AbortSignal,
 ): Promise<string> {
-  const { name, requestPrefix: prefix } = networkParams(chain);
-  const decoded = decodePaymentRequest(request, { name, prefix });
   const { pubKey, paymentAddr } = findPayee(decoded);
   // A single-part AMP payment, whose only share is the root seed.
   const share = sha256Hex(paymentAddr + htlcIndex.toString(16).padStart(16, "0"));
@@ -42,6 +40,7 @@ export async function payFromOutside(
       ...(decoded.features.includes(30) && { amp, hash: sha256Hex(childPreimage(share, amp)) }),
       paymentAddr,
       amountMsat: amountMsat ?? decoded.amountMsat ?? 0n,
+      records,
       wireRecords: accountableRecord,
       htlc: {
         chanId: "1",

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import * as lnd from "@leaderlab/proto/lnd";
+import { decodePaymentRequest } from "../payment-request/decode-payment-request.ts";
 import { payFromOutside } from "../payments/pay-from-outside.ts";
 import { ChannelNode, startNamedNodes } from "./channel-lab.ts";
 import type { MemoryNode } from "./memory-node.ts";
@@ -57,9 +58,10 @@ export async function startPaymentLab(flags: readonly string[] = []) {
       return lab.serve(nodes[name], getFlags(name));
     },
     payFromOutside(request: string) {
-      const payment = { request, blockHeight: lab.height(), htlcIndex: htlcIndex++ };
+      const decoded = decodePaymentRequest(request, { name: "regtest", prefix: "bcrt" });
+      const payment = { decoded, blockHeight: lab.height(), htlcIndex: htlcIndex++ };
       const never = new AbortController().signal;
-      return payFromOutside(lab.lightning, { ...payment, chain: "regtest" }, never);
+      return payFromOutside(lab.lightning, payment, never);
     },
   });
 }

@@ -1,4 +1,5 @@
 import { PaymentError } from "@leaderlab/lnd-sim";
+import { onlyForKeysend, parseLnurl } from "@leaderlab/lnd-sim/lnurl";
 import * as z from "zod";
 import { flag, fromDigits } from "../http/read-input.ts";
 import { listOf, object, oneOf, text } from "../schemas/json-schema.ts";
@@ -11,21 +12,56 @@ const invoice = z.preprocess((value) => {
   throw new PaymentError("invalid_invoice", "invoice must be a BOLT 11 payment request");
 }, z.string());
 
+const msat = (name: string) => z.number().optional().describe(`In place of ${name}.`);
+
+const recordValue = z.union(
+  [
+    z.string(),
+    z.strictObject({ hex: z.string().regex(/^([\da-f]{2})*$/i, "pairs of hex digits") }),
+  ],
+  'text, or bytes such as {"hex":"00ff"}',
+);
+
 export const payInvoiceRoute = route("POST /api/invoices/pay", {
-  summary: "Pays an invoice. If the payment fails, the error has a reason and a code.",
+  summary:
+    "Pays an invoice, or sends a keysend. If the payment fails, the error has a reason and a code.",
   body: z.object({
-    invoice: invoice.describe("A BOLT 11 payment request, or a lightning: URI."),
+    invoice: invoice.describe(
+      "A BOLT 11 payment request, or a lightning: URI. For a keysend, a node's name or public key.",
+    ),
     from: z
       .string()
       .optional()
       .describe("Default: the peer that is best placed to reach the payee."),
     satoshis: z.number().optional().describe("Required if the invoice has no amount."),
+    amountMsat: msat("satoshis"),
+    customRecords: z
+      .record(z.string(), recordValue)
+      .optional()
+      .describe('The TLV records of a keysend, by type: text, or bytes such as {"hex":"00ff"}.'),
     wait: z.boolean().optional().describe("Waits until your node serves. Default false."),
   }),
   bodyName: "InvoicePayment",
   reply: ref("Payment"),
   errors: [404, 409],
-  handle: ({ counterparty }, { invoice, ...options }) => counterparty.pay(invoice, options),
+  handle({ counterparty }, { invoice, customRecords, ...options }) {
+    // The API has no authentication, so it must not make requests for whoever can reach it.
+    // On this reason, the command and the clients contact the app themselves.
+    if (parseLnurl(invoice) !== undefined) {
+      if (customRecords !== undefined) throw onlyForKeysend();
+      const message =
+        "the lab does not contact an LNURL or a Lightning address; use leaderlab pay, or a client's pay";
+      throw new PaymentError("lnurl_unsupported", message);
+    }
+    const records = Object.entries(customRecords ?? {}).map(([type, value]) => [
+      type,
+      typeof value === "string" ? value : Buffer.from(value.hex, "hex"),
+    ]);
+    return counterparty.pay(invoice, {
+      ...options,
+      customRecords: customRecords && Object.fromEntries(records),
+    });
+  },
 });
 
 const invoiceRoute = (action: "lookup" | "settle" | "cancel" | "expire", summary: string) =>
@@ -50,7 +86,11 @@ export const counterpartyRoutes = [
     summary: "Creates an invoice for your app to pay.",
     body: z.object({
       satoshis: z.number().optional().describe("Default: the payer chooses."),
+      amountMsat: msat("satoshis"),
+      routingFeeSat: z.number().optional().describe("What it costs to route. Default 0."),
+      routingFeeMsat: msat("routingFeeSat"),
       memo: z.string().optional(),
+      descriptionHash: z.string().optional().describe("A SHA-256 hash in hex, in place of memo."),
       outcome: z.enum(["settle", "hold", "fail"]).optional().describe("Default settle."),
       payee: z.string().optional().describe("Default: the first running peer."),
       expirySeconds: z
@@ -65,7 +105,10 @@ export const counterpartyRoutes = [
   }),
   payInvoiceRoute,
   invoiceRoute("lookup", "Decodes an invoice, and asks its payee for its state."),
-  invoiceRoute("settle", "Settles an invoice with the outcome hold, once it is paid."),
+  invoiceRoute(
+    "settle",
+    "Settles an invoice with the outcome hold, once it is paid, or a held keysend by its hash.",
+  ),
   invoiceRoute("cancel", "Cancels an open or held invoice."),
   invoiceRoute("expire", "Expires an open invoice now, without moving the clock."),
   route("POST /api/peers/{name}/{action}", {

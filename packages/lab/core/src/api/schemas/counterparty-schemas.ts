@@ -20,6 +20,7 @@ export const counterpartySchemas = {
     paymentHash: text,
     satoshis: orNull(number),
     memo: text,
+    descriptionHash: orNull(text),
     payee: orNull(text),
     state: oneOf("open", "held", "settled", "canceled", "expired", "unknown"),
   }),

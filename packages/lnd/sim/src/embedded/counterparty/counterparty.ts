@@ -7,10 +7,12 @@ import type { EventVerdict } from "../status/judge-events.ts";
 export interface PayOptions {
   /** The node that pays. Default: the peer that is best placed to reach the payee. */
   readonly from?: string | undefined;
-  /** The amount to pay. Required if the invoice has none. */
+  /** The amount to pay. Required unless the invoice or the LNURL fixes it. */
   readonly satoshis?: number | undefined;
   /** The amount in millisatoshis, in place of `satoshis`. */
   readonly amountMsat?: number | undefined;
+  /** The TLV records of a keysend, by type, such as `{ 696969: "alice" }`. Text is sent as UTF-8. */
+  readonly customRecords?: Readonly<Record<number | string, string | Uint8Array>> | undefined;
   /**
    * Waits until your node serves, and pays at once. After a failover, the payment then arrives
    * before most apps have subscribed again. Default false.
@@ -73,6 +75,8 @@ export interface Invoice {
   /** The amount, or null if the payer chooses it. */
   readonly satoshis: number | null;
   readonly memo: string;
+  /** The SHA-256 hash in hex that it carries in place of a memo, or null. */
+  readonly descriptionHash: string | null;
   /** The node that created the invoice, or null if it is not one of the lab's running nodes. */
   readonly payee: string | null;
   /** The state at the payee. It is `unknown` if the payee cannot be asked or has no such invoice. */
@@ -116,15 +120,27 @@ export interface Counterparty {
   /**
    * Pays an invoice from a peer. Resolves when the invoice is settled or
    * held, and rejects with a `PaymentError` whose `reason` says why the payment failed.
+   *
+   * @param target An invoice, an LNURL or a Lightning address. Or, for a keysend, a node's name or
+   * public key.
+   * @example
+   * await counterparty.pay("shop@localhost:3000", { satoshis: 1000 });
+   * await counterparty.pay("lnd", { satoshis: 21, customRecords: { 696969: "alice" } });
    */
-  pay(invoice: string, options?: PayOptions): Promise<Payment>;
+  pay(target: string, options?: PayOptions): Promise<Payment>;
+  /**
+   * Redeems an LNURL for a withdrawal: creates an invoice, by default for the largest amount, and
+   * hands it to your app. Resolves when your app has paid it, or with the outcome `fail`, accepted
+   * it. Rejects with a `PaymentError` if your app refuses, breaks the protocol or does not pay.
+   */
+  redeem(lnurl: string, options?: WithDurations<InvoiceOptions>): Promise<Invoice>;
   /** Creates an invoice for your app to pay. A lab without peers first starts one, named alice. */
   createInvoice(options?: WithDurations<InvoiceOptions>): Promise<Invoice>;
   /** Decodes an invoice, and asks its payee for its state. */
   lookupInvoice(invoice: string): Promise<Invoice>;
   /**
    * Settles an invoice that was created with the outcome `hold`, once its payment has arrived, or
-   * lets a stuck payment through. For a stuck payment, `invoice` may also be its hash.
+   * lets a stuck payment through. For a stuck payment or a held keysend, `invoice` may be its hash.
    */
   settleInvoice(invoice: string): Promise<Invoice>;
   /**

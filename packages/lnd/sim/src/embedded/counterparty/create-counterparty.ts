@@ -1,4 +1,5 @@
 import { LinkedAbortController, parseDuration, type Timer } from "@leaderlab/clock";
+import { createRealClock } from "@leaderlab/clock/real";
 import { maxGraceMs } from "@leaderlab/lnd-lightning";
 import { checkOptions, type WithDurations } from "@leaderlab/options";
 import { dropRepeats } from "../call-failures.ts";
@@ -10,13 +11,17 @@ import type { CallFilter, Counterparty, InvoiceOptions, PeerStatus } from "./cou
 import { CounterpartyError, unavailable } from "./errors.ts";
 import { createChainOperations } from "./lab-chain.ts";
 import { LabInvoices } from "./lab-invoices.ts";
+import type { LnurlDeps } from "./lnurl/lnurl-service.ts";
+import { parseLnurl } from "./lnurl/parse-lnurl.ts";
+import { payLnurl } from "./lnurl/pay-lnurl.ts";
+import { redeemLnurl } from "./lnurl/redeem-lnurl.ts";
 import { waitForDeliveries } from "./missed-events.ts";
 import { type CounterpartyDeps, NodeDirectory, timeoutMs } from "./node-directory.ts";
 import { pay } from "./pay-invoice.ts";
 
 /** The option names of each method that has options. */
 const optionNames = {
-  pay: { from: true, satoshis: true, amountMsat: true, wait: true },
+  pay: { from: true, satoshis: true, amountMsat: true, customRecords: true, wait: true },
   createInvoice: {
     satoshis: true,
     amountMsat: true,
@@ -66,11 +71,20 @@ export function createCounterparty(source: CounterpartyDeps | NodeDirectory): Co
   const readDeliveries = () =>
     run("missedEvents", (signal) => waitForDeliveries(directory, signal));
   const eventVerdict = async () => judgeEvents(await readDeliveries());
-  return {
-    async pay(invoice, options = {}) {
+  const wallet: Counterparty = {
+    async pay(target, options = {}) {
       checkOptions("pay", options, optionNames.pay);
+      // `pay` refuses custom records on anything but a keysend.
+      if (options.customRecords === undefined && parseLnurl(target) !== undefined)
+        return runLnurl("pay", wallet, directory.deps, (deps) => payLnurl(target, options, deps));
       const name = options.wait === true ? "pay with wait" : "pay";
-      return run(name, (signal) => pay(invoice, options, directory, signal));
+      return run(name, (signal) => pay(target, options, directory, signal));
+    },
+    async redeem(lnurl, options = {}) {
+      checkOptions("redeem", options, optionNames.createInvoice);
+      return runLnurl("redeem", wallet, directory.deps, (deps) =>
+        redeemLnurl(lnurl, options, deps),
+      );
     },
     createInvoice: (options = {}) =>
       run("createInvoice", (signal) => invoices.create(withExpiry(options), signal), options),
@@ -102,6 +116,25 @@ export function createCounterparty(source: CounterpartyDeps | NodeDirectory): Co
       return message;
     },
   };
+  return wallet;
+}
+
+const createStoppedError = (name: string) =>
+  new CounterpartyError("conflict", `${name}: the lab was stopped`, { code: "LAB_STOPPED" });
+
+/** Runs an exchange with the app, each of whose steps has its own timeout. */
+async function runLnurl<T>(
+  name: string,
+  wallet: Counterparty,
+  { signal }: CounterpartyDeps,
+  work: (deps: LnurlDeps) => Promise<T>,
+): Promise<T> {
+  try {
+    signal.throwIfAborted();
+    return await work({ wallet, clock: createRealClock(), signal });
+  } catch (error) {
+    throw signal.aborted ? createStoppedError(name) : error;
+  }
 }
 
 /** Converts an expiry such as "1h" to seconds. Other values are left for `create` to validate. */
@@ -127,9 +160,7 @@ async function runOperation<T>(
   deps: CounterpartyDeps,
   work: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
-  const createStoppedError = () =>
-    new CounterpartyError("conflict", `${name}: the lab was stopped`, { code: "LAB_STOPPED" });
-  if (deps.signal.aborted) throw createStoppedError();
+  if (deps.signal.aborted) throw createStoppedError(name);
   const done = new LinkedAbortController(deps.signal);
   let timer: Timer | undefined;
   const result = new Promise<T>((resolve, reject) => {
@@ -143,7 +174,7 @@ async function runOperation<T>(
     });
     done.signal.addEventListener(
       "abort",
-      () => deps.signal.aborted && reject(createStoppedError()),
+      () => deps.signal.aborted && reject(createStoppedError(name)),
     );
     work(done.signal).then(resolve, reject);
   });
@@ -152,7 +183,8 @@ async function runOperation<T>(
     await deps.lightning.save?.();
     return value;
   } catch (error) {
-    if (deps.signal.aborted && !(error instanceof CounterpartyError)) throw createStoppedError();
+    if (deps.signal.aborted && !(error instanceof CounterpartyError))
+      throw createStoppedError(name);
     throw isLabRefusal(error)
       ? new CounterpartyError("invalid", error.message, { cause: error })
       : error;

@@ -31,6 +31,12 @@ export function unavailable(message: string): CounterpartyError {
   return new CounterpartyError("conflict", message, { code: "LAB_UNAVAILABLE" });
 }
 
+/** Returns the error for custom records on a payment that has an invoice. */
+export function onlyForKeysend(): CounterpartyError {
+  const message = "only a keysend takes custom records; pay a node, such as lnd, or leave them out";
+  return new CounterpartyError("invalid", message);
+}
+
 /** The reasons why a payment can fail. */
 export const paymentFailureReasons = [
   "invalid_invoice",
@@ -40,12 +46,18 @@ export const paymentFailureReasons = [
   "in_flight",
   "no_amount",
   "amount_too_low",
+  "amount_too_high",
   "no_route",
   "insufficient_balance",
   "payee_offline",
   "payer_offline",
   "injected",
   "rejected",
+  "lnurl_unsupported",
+  "lnurl_unreachable",
+  "lnurl_refused",
+  "lnurl_invalid",
+  "lnurl_unpaid",
 ] as const;
 
 export type PaymentFailureReason = (typeof paymentFailureReasons)[number];
@@ -59,7 +71,8 @@ export class PaymentError extends CounterpartyError {
   override readonly code: string | null;
 
   constructor(reason: PaymentFailureReason, message: string, code: string | null = null) {
-    super(reason === "invalid_invoice" ? "invalid" : "conflict", message);
+    const isBadInput = reason === "invalid_invoice" || reason === "lnurl_unsupported";
+    super(isBadInput ? "invalid" : "conflict", message);
     this.reason = reason;
     this.code = code;
   }

@@ -6,6 +6,7 @@ import pLimit from "p-limit";
 import { invalidArgument, readMsat, requireInteger, requireString } from "./arguments.ts";
 import type { Invoice, InvoiceOptions } from "./counterparty.ts";
 import { CounterpartyError } from "./errors.ts";
+import { resolveHeldKeysend } from "./keysend.ts";
 import type { CounterpartyNode, NodeDirectory } from "./node-directory.ts";
 import { waitUntilHeld } from "./pay-invoice.ts";
 import { describeInvoice, type FoundInvoice, findInvoice, parseInvoice } from "./read-invoice.ts";
@@ -14,7 +15,6 @@ import {
   findStuckPayments,
   readHash,
   releasePayments,
-  requireStuckPayment,
   waitUntilStuck,
 } from "./release-payment.ts";
 
@@ -143,13 +143,18 @@ export class LabInvoices {
     return true;
   }
 
-  /** Releases one stuck payment. If it is rejected, its invoice stays open for another try. */
+  /** Releases a stuck payment or a held keysend. A rejected payment's invoice stays open. */
   async #releaseByHash(
     hash: string,
     state: "delivered" | "rejected",
     signal: AbortSignal,
   ): Promise<Invoice> {
-    const payment = requireStuckPayment(hash, this.#directory);
+    const stuck = this.#directory.deps.lightning.failures.stuck.list();
+    const payment = stuck.find((candidate) => candidate.hash === hash);
+    if (payment === undefined) {
+      const verb = state === "delivered" ? "settle" : "cancel";
+      return resolveHeldKeysend(verb, hash, this.#directory, signal);
+    }
     const { request } = payment;
     if (request !== "" && state === "delivered") return this.settle(request, signal);
     await releasePayments([payment], state, this.#directory, signal);

@@ -6,6 +6,7 @@ import { invalidArgument, readMsat } from "./arguments.ts";
 import type { Payment, PayOptions } from "./counterparty.ts";
 import { CounterpartyError } from "./errors.ts";
 import { checkAmount, explainInvoice, outboundMsat } from "./explain-failure.ts";
+import { planKeysend } from "./keysend.ts";
 import { type CounterpartyNode, type NodeDirectory, pollIntervalMs } from "./node-directory.ts";
 import { findInvoice, type ParsedInvoice, parseInvoice } from "./read-invoice.ts";
 import { findStuckPayments } from "./release-payment.ts";
@@ -19,7 +20,8 @@ export async function pay(
   signal: AbortSignal,
 ): Promise<Payment> {
   const { from, wait = false } = options;
-  const parsed = parseInvoice(text, directory.deps.network());
+  const keysend = await planKeysend(text, options, directory, signal);
+  const parsed = keysend ?? parseInvoice(text, directory.deps.network());
   const named = from === undefined ? undefined : directory.node("from", from);
   const offeredMsat = readMsat(options, ["satoshis", "amountMsat"], { minMsat: 1 });
   if (typeof wait !== "boolean") throw invalidArgument("wait", wait, "true or false");
@@ -34,7 +36,7 @@ export async function pay(
   const amountMsat = checkAmount(invoice, offeredMsat);
   const { payee, decoded } = invoice;
   if (named !== undefined && named.name === payee?.name) {
-    const message = `${named.name} created this invoice; choose another node to pay it`;
+    const message = `${named.name} ${keysend ? "is the payee" : "created this invoice"}; choose another node to pay it`;
     throw new CounterpartyError("invalid", message);
   }
   // The payer is looked up again, because another node of a cluster may lead by now.

@@ -10,15 +10,18 @@ import { RpcError } from "@leaderlab/rpc";
 import { invalidArgument } from "./arguments.ts";
 import type { Invoice } from "./counterparty.ts";
 import { PaymentError } from "./errors.ts";
+import { parseLnurl } from "./lnurl/parse-lnurl.ts";
 import type { CounterpartyNode, NodeDirectory } from "./node-directory.ts";
 
 /** A decoded invoice. */
 export interface ParsedInvoice {
-  /** The payment request, in lower case and without a URI scheme. */
+  /** The payment request, in lower case and without a URI scheme. Empty for a keysend. */
   readonly request: string;
   readonly decoded: DecodedRequest;
   /** The payee's public key in hex, even if a blinded path or a phantom hides it. */
   readonly payeeKey: string;
+  /** Only for a keysend: its custom records, including the preimage. */
+  readonly keysendRecords?: Readonly<Record<string, Buffer>>;
 }
 
 /** An invoice with what its payee knows about it. */
@@ -33,6 +36,11 @@ export interface FoundInvoice extends ParsedInvoice {
 export function parseInvoice(text: unknown, network: Network): ParsedInvoice {
   if (typeof text !== "string" || text.trim() === "") {
     const { message } = invalidArgument("invoice", text, "a BOLT 11 payment request");
+    throw new PaymentError("invalid_invoice", message);
+  }
+  if (parseLnurl(text) !== undefined) {
+    const message =
+      "this is an LNURL or a Lightning address; pass an invoice, or use pay or redeem";
     throw new PaymentError("invalid_invoice", message);
   }
   // Terminals and emails wrap long lines, so whitespace is removed from the middle too.
@@ -94,6 +102,7 @@ export function describeInvoice({ request, decoded, payee, state }: FoundInvoice
     paymentHash: decoded.paymentHash.toString("hex"),
     satoshis: decoded.amountMsat === undefined ? null : Number(decoded.amountMsat) / 1000,
     memo: decoded.description ?? "",
+    descriptionHash: decoded.descriptionHash?.toString("hex") ?? null,
     payee: payee?.name ?? null,
     state,
   };

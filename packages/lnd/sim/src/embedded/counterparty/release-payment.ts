@@ -3,7 +3,6 @@ import type { StuckPayment } from "@leaderlab/ledger";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
 import type { Invoice } from "./counterparty.ts";
-import { CounterpartyError } from "./errors.ts";
 import type { CounterpartyNode, NodeDirectory } from "./node-directory.ts";
 import type { ParsedInvoice } from "./read-invoice.ts";
 
@@ -19,17 +18,8 @@ export function findStuckPayments(
 ): readonly StuckPayment[] {
   const hash = decoded.paymentHash.toString("hex");
   const payments = directory.deps.lightning.failures.stuck.list();
-  return payments.filter((payment) => payment.hash === hash || payment.request === request);
-}
-
-/** Returns the stuck payment with this hash. Throws a `CounterpartyError` if there is none. */
-export function requireStuckPayment(hash: string, directory: NodeDirectory): StuckPayment {
-  const payments = directory.deps.lightning.failures.stuck.list();
-  const found = payments.find((payment) => payment.hash === hash);
-  if (found !== undefined) return found;
-  throw new CounterpartyError(
-    "notFound",
-    "no stuck payment has this hash; pass the invoice instead",
+  return payments.filter(
+    (payment) => payment.hash === hash || (request !== "" && payment.request === request),
   );
 }
 
@@ -72,6 +62,7 @@ export async function describeSpontaneous(
     paymentHash: hash,
     satoshis: Number(amountMsat) / 1000,
     memo: "",
+    descriptionHash: null,
     payee: (await directory.findByIdentity(to, signal))?.name ?? null,
     state: isSettled ? "settled" : "canceled",
   };

@@ -30,6 +30,7 @@ export interface Settlement {
 /** The feature bit of AMP invoices. */
 const ampFeature = 30;
 const routingCodes = ["FAILURE_REASON_NO_ROUTE", "FAILURE_REASON_INSUFFICIENT_BALANCE"];
+const keysendHint = "; lnd takes a keysend only with --accept-keysend (acceptKeysend: true)";
 
 /** The error for a payee that went offline with the payment in flight. */
 export const payeeStopped = () =>
@@ -73,7 +74,8 @@ export async function sendPayment(
     const message = `no route: a payment needs a channel, and there is no chain; ${directory.deps.chainHint}, or ${directPaymentsHint}`;
     throw new PaymentError("no_route", message, code);
   }
-  throw new PaymentError("rejected", `payment refused: ${text}`, code);
+  const hint = order.invoice.keysendRecords && code === rejectedCode ? keysendHint : "";
+  throw new PaymentError("rejected", `payment refused: ${text}${hint}`, code);
 }
 
 /** lnd's failure reason, or null with the error text if lnd did not start the payment. */
@@ -91,8 +93,8 @@ async function sendFromOutside(
   const injected = lightning.failures.take();
   if (injected !== undefined) return { code: injected };
   const payment = {
-    request: invoice.request,
-    chain: directory.deps.network(),
+    decoded: invoice.decoded,
+    records: invoice.keysendRecords && toHexRecords(invoice.keysendRecords),
     amountMsat,
     blockHeight: lightning.ledger?.chain.tip.height ?? 1,
     htlcIndex: directory.nextHtlcIndex(),
@@ -113,6 +115,9 @@ async function sendFromOutside(
     stuck.onEnd(key);
   }
 }
+
+const toHexRecords = (records: Readonly<Record<string, Buffer>>) =>
+  Object.fromEntries(Object.entries(records).map(([type, value]) => [type, value.toString("hex")]));
 
 async function sendFromNode(
   order: PaymentOrder,
@@ -157,20 +162,20 @@ async function sendFromNode(
 }
 
 async function canSplit(
-  { invoice: { payeeKey }, amountMsat }: PaymentOrder,
+  { invoice: { payeeKey, keysendRecords }, amountMsat }: PaymentOrder,
   payer: CounterpartyNode,
   directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<boolean> {
   const { ledger } = directory.deps.lightning;
   const payerKey = await directory.identify(payer, signal);
-  if (ledger === undefined || payerKey === undefined) return false;
+  if (ledger === undefined || payerKey === undefined || keysendRecords) return false;
   const ends = [payerKey, payeeKey].map((key) => ledger.channelsOf(key).length);
   const liquidity = [outboundMsat(ledger, payerKey), inboundMsat(ledger, payeeKey)];
   return ends.some((count) => count > 1) && liquidity.every((msat) => msat >= amountMsat);
 }
 
-function toRequest({ invoice: { request, decoded }, amountMsat }: PaymentOrder) {
+function toRequest({ invoice: { request, decoded, keysendRecords }, amountMsat }: PaymentOrder) {
   const hintedFeeMsat = decoded.routeHints.flat().reduce((sum, hop) => sum + hop.feeBaseMsat, 0);
   const limits = {
     timeout_seconds: 20,
@@ -179,8 +184,10 @@ function toRequest({ invoice: { request, decoded }, amountMsat }: PaymentOrder) 
   };
   if (decoded.amountMsat === amountMsat) return { ...limits, payment_request: request };
   const amount = { ...limits, amt_msat: String(amountMsat) };
-  if (decoded.amountMsat === undefined) return { ...amount, payment_request: request };
-  // lnd accepts no amount beside an invoice that has one, so an overpayment spells out its fields.
+  if (decoded.amountMsat === undefined && !keysendRecords)
+    return { ...amount, payment_request: request };
+  // lnd accepts no amount beside an invoice that has one, so an overpayment spells out its fields,
+  // as a keysend does.
   return {
     ...amount,
     dest: decoded.destination,
@@ -188,5 +195,6 @@ function toRequest({ invoice: { request, decoded }, amountMsat }: PaymentOrder) 
     payment_addr: decoded.paymentAddr ?? Buffer.alloc(0),
     final_cltv_delta: decoded.minFinalCltvDelta,
     route_hints: describeRouteHints(decoded.routeHints),
+    dest_custom_records: keysendRecords ?? {},
   };
 }

@@ -51,7 +51,7 @@ export interface NetworkChannel {
 }
 
 /** An invoice of one of the lab's nodes. It is `held` while a payment to it is stuck, too. */
-export interface NetworkInvoice extends Invoice {
+export interface NetworkInvoice extends Omit<Invoice, "descriptionHash"> {
   readonly payee: string;
   readonly state: Exclude<Invoice["state"], "unknown">;
   /** When it was created, in Unix milliseconds on the lab's clock. */

@@ -1,0 +1,6 @@
+/** The LNURL customer, which a command runs in its own process. It loads none of the simulation. */
+export { CounterpartyError, onlyForKeysend, PaymentError } from "../errors.ts";
+export type { LnurlDeps } from "./lnurl-service.ts";
+export { parseLnurl } from "./parse-lnurl.ts";
+export { payLnurl } from "./pay-lnurl.ts";
+export { redeemLnurl } from "./redeem-lnurl.ts";

@@ -1,0 +1,65 @@
+/** Turns what a shop shows its customers into the URL that a wallet requests (LUD-01, 16 and 17). */
+import { bech32 } from "@scure/base";
+import { invalidArgument } from "../arguments.ts";
+import { PaymentError } from "../errors.ts";
+
+/** A decoded LNURL or Lightning address. */
+interface Lnurl {
+  readonly url: URL;
+  readonly isAddress: boolean;
+}
+
+/** Loopback, private networks, and names that no public DNS resolves, such as a container's. */
+const localHost =
+  /^(?:(?:127|10)(?:\.\d+){3}|(?:192\.168|172\.(?:1[6-9]|2\d|3[01]))(?:\.\d+){2}|0\.0\.0\.0|\[::1?\]|[\w-]+|.+\.(?:localhost|local|internal|test))$/;
+
+/** Whether a URL leads to a development machine, which needs no TLS. */
+export const isLocal = ({ hostname }: URL) => localHost.test(hostname);
+
+/** Whether a wallet may use plain HTTP for this URL. */
+export const allowsHttp = (url: URL) => isLocal(url) || url.hostname.endsWith(".onion");
+
+/**
+ * Returns undefined if `text` is meant as something else, such as an invoice. Throws a
+ * `PaymentError` if it is a malformed LNURL or address. It makes no request.
+ */
+export function parseLnurl(text: unknown): Lnurl | undefined {
+  if (typeof text !== "string") return undefined;
+  const compact = text.replace(/\s+/g, "").replace(/^lightning:(\/\/)?/i, "");
+  const encoded = /(?:^|[?&]lightning=)(lnurl1[^&#]*)/i.exec(compact)?.[1];
+  if (encoded !== undefined) return { url: toUrl(decode(encoded)), isAddress: false };
+  if (/^https?:\/\//i.test(compact)) return { url: toUrl(compact), isAddress: false };
+  const location = /^lnurl[pw]:\/\/(.*)/i.exec(compact)?.[1];
+  if (location !== undefined) return { url: addScheme(location), isAddress: false };
+  const [, name, host] = /^([^@:/]*)@([^@/?#\\]*)$/.exec(compact.toLowerCase()) ?? [];
+  if (name === undefined) return undefined;
+  if (!/^[a-z\d_.+-]+$/.test(name) || /^\.\.?$/.test(name) || !host)
+    throw malformed("a Lightning address is NAME@HOST, and NAME has only a-z, 0-9 and -_.+");
+  return { url: addScheme(`${host}/.well-known/lnurlp/${name}`), isAddress: true };
+}
+
+/** Like `parseLnurl`, but also throws if `text` is something else. */
+export function requireLnurl(text: unknown): Lnurl {
+  const lnurl = parseLnurl(text);
+  if (lnurl !== undefined) return lnurl;
+  throw invalidArgument("lnurl", text, "an LNURL, such as lnurl1dp68…");
+}
+
+const malformed = (message: string) => new PaymentError("invalid_invoice", message);
+
+function decode(encoded: string): string {
+  const words = bech32.decodeUnsafe(encoded, false)?.words;
+  const bytes = words && bech32.fromWordsUnsafe(words);
+  if (bytes) return Buffer.from(bytes).toString();
+  throw malformed("this LNURL is not valid bech32; pass all of it, in either upper or lower case");
+}
+
+function toUrl(text: string): URL {
+  if (/^https?:\/\//i.test(text) && URL.canParse(text)) return new URL(text);
+  throw malformed("this LNURL or Lightning address has no valid HTTP URL; check its host and port");
+}
+
+function addScheme(location: string): URL {
+  const url = toUrl(`http://${location}`);
+  return allowsHttp(url) ? url : toUrl(`https://${location}`);
+}
