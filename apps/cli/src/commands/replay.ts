@@ -3,9 +3,7 @@ import { type CommandLine, defineCommand } from "../command-line/command-line.ts
 import { duration, flag, port, toggle } from "../command-line/flag.ts";
 
 const flags = {
-  page: toggle(
-    "Instead, show any timeline up to 64 MiB, including a lab's or a scenario's, in the web UI.",
-  ),
+  page: toggle("Show a `sim` recording in the web UI too, instead of rerunning it."),
   at: flag({
     placeholder: "DURATION",
     help: "Print the cluster's state at this time in the recording.",
@@ -32,9 +30,9 @@ const replayCommandLine: CommandLine<typeof flags, ReplayOptions> = {
   name: "replay",
   forms: ["FILE", "--page FILE", "--at DURATION FILE"],
   about:
-    "Reruns a `leaderlab sim` recording from its header's seed, options and schedule, and compares the timelines event by event. A `scenario run --real --compare` report is shown in the web UI.",
+    "Shows a recording of up to 64 MiB, or a `scenario run --real --compare` report, in the web UI. A `leaderlab sim` recording is rerun from its seed instead, and compared event by event.",
   flags,
-  examples: ["failure.jsonl", "--page run.jsonl", "--at 66s run.jsonl", "partition.report.json"],
+  examples: ["run.jsonl", "--page failure.jsonl", "--at 66s run.jsonl", "partition.report.json"],
   notes:
     "Exit code 0: the timelines are identical; 1: they differ, or the web UI's port is in use; 2: inconclusive, or bad input. A recording from a release that simulated differently is inconclusive. The first difference is always shown.",
   allowPositionals: true,
@@ -50,11 +48,11 @@ const replayCommandLine: CommandLine<typeof flags, ReplayOptions> = {
 export const runReplay = defineCommand(
   replayCommandLine,
   async ({ path, isPage, atMs, port, isJson }, terminal) => {
-    const { isReportFile } = await import("../replay/is-report-file.ts");
-    const isReport = isReportFile(path);
-    if (isReport && atMs !== undefined)
+    const { classifyFile } = await import("../replay/classify-file.ts");
+    const kind = classifyFile(path);
+    if (kind === "report" && atMs !== undefined)
       throw new InputError(`${path} is a report with two runs; open it without --at`);
-    if (isPage || isReport) {
+    if (atMs === undefined && (isPage || kind !== "other")) {
       const { showRecording } = await import("../replay/show-recording.ts");
       return showRecording({ path, port, isJson }, terminal);
     }

@@ -136,7 +136,7 @@ const flags = {
   }),
   timeline: flag({
     placeholder: "FILE",
-    help: "Record the race for `leaderlab replay --page FILE`.",
+    help: "Record the race for `leaderlab replay FILE`.",
     read: anyString,
   }),
   verbose: toggle("Show the copies' output on stderr."),

@@ -7,7 +7,7 @@ export function warnIfIncomplete({ header, events }: TimelineFile, terminal: Ter
   const omitted = listOmissions(header, events);
   if (omitted.length > 0) {
     const list = escapeStrings(omitted.join("; "));
-    terminal.err(`This recording is incomplete, because it reached a limit. It lacks ${list}.\n`);
+    terminal.err(`This recording is incomplete. It lacks ${list}.\n`);
   }
   return omitted;
 }

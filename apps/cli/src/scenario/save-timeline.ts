@@ -22,7 +22,7 @@ export function prepareTimelineFile(path: string, isJson: boolean, terminal: Ter
       terminal.err(`leaderlab scenario: --timeline: ${reason}\n`);
       return false;
     }
-    const command = formatCommand(["replay", "--page", path]);
+    const command = formatCommand(["replay", path]);
     if (!isJson) terminal.err(`Saved the timeline. To see it in the web UI:\n  ${command}\n`);
     return true;
   };

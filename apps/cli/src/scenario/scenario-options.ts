@@ -83,7 +83,7 @@ const flags = {
   "save-worst": saveWorstFlag("Needs --phases. "),
   timeline: flag({
     placeholder: "FILE",
-    help: "Write the timeline as JSON lines, for `replay --page`. Not with --phases or --real.",
+    help: "Write the timeline as JSON lines, for `replay`. Not with --phases or --real.",
     read: anyString,
   }),
   list: toggle("List the built-in scenarios, as `scenario list` does."),

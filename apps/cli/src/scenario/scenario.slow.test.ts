@@ -307,7 +307,7 @@ test("--timeline writes the run's events and settings, which replay opens", asyn
   const terminal = createFakeTerminal();
   assert.deepEqual(await runCommand(["replay", "--at=1h", path], terminal), { code: 0 });
   assert.match(terminal.stdout, /lnd-2 +SERVER_ACTIVE, key 1 of 1/);
-  assert.match((await run("killed-leader", "--timeline", path)).err, /replay --page .*run\.jsonl/);
+  assert.match((await run("killed-leader", "--timeline", path)).err, /replay \S*run\.jsonl/);
 });
 
 test("--timeline is refused before the run if there is no single run or no file to write", async () => {

@@ -63,8 +63,6 @@ test("several seeds run on all cores, with the results of each by itself", async
 test("what cannot be simulated or replayed is refused with exit code 2", async () => {
   const noHeader = join(folder, "none.jsonl");
   writeFileSync(noHeader, "{}\n");
-  const live = join(folder, "live.jsonl");
-  writeFileSync(live, '{"format":"leaderlab-timeline","version":1}\n');
   for (const [argv, said] of [
     [["sim", "--for=0s"], /--for takes a duration above 0/],
     [["sim", "--profile=some"], /--profile takes none, failovers or chaos, not "some"/],
@@ -73,7 +71,6 @@ test("what cannot be simulated or replayed is refused with exit code 2", async (
     [["replay"], /expected exactly one file/],
     [["replay", join(folder, "absent")], /cannot read/],
     [["replay", noHeader], /none\.jsonl:1:1: expected a header/],
-    [["replay", live], /live\.jsonl:1:1: this timeline was not recorded by sim/],
   ] as const) {
     const { ending, err } = await run(...argv);
     assert.deepEqual(ending, { code: 2 }, argv.join(" "));

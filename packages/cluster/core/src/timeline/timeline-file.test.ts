@@ -60,3 +60,13 @@ test("a file without any text is reported as empty, and a blank first line as a 
   assert.throws(() => readTimeline([], "run.jsonl"), /the file is empty/);
   assert.throws(() => parseTimeline(`\n${written()}`, "run.jsonl"), /:1:1: expected a header/);
 });
+
+test("a last line that is cut off costs only its own event", () => {
+  for (const ending of ["", "\n"]) {
+    const text = written().slice(0, -9) + ending;
+    const { header, events } = parseTimeline(text, "run.jsonl");
+    assert.deepEqual([events.length, header.omitted], [1, ["line 3, which is cut off"]]);
+    assert.throws(() => [...readTimeline(text.split("\n"), "f").events], /f:3:1: .* is cut off/);
+    assert.throws(() => parseTimeline(`${text}\n{}`, "run.jsonl"), /run\.jsonl:3:/);
+  }
+});

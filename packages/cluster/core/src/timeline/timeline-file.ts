@@ -16,7 +16,9 @@ export interface TimelineHeader {
   readonly revision?: number;
   /** The faults and findings, if `leaderlab race` made the recording. */
   readonly race?: RaceRecording;
-  /** What the file lacks because of a limit, such as `the events before number 201`. Absent if nothing. */
+  /** Where the web UI was when it saved the file: how far it had played, and the time on screen. */
+  readonly position?: { readonly presentMs: number; readonly cursorMs: number };
+  /** What the file lacks, such as `the events before number 201`. Absent if nothing. */
   readonly omitted?: readonly string[];
 }
 
@@ -40,7 +42,17 @@ export class TimelineFileError extends Error {
   override readonly name = "TimelineFileError";
 }
 
-type TimelineOrigin = Pick<TimelineHeader, "seed" | "options" | "schedule" | "race" | "omitted">;
+/** The last line of a file ends within its event, as it does if the disk filled up. */
+class CutOffError extends TimelineFileError {
+  readonly lineNumber: number;
+
+  constructor(name: string, lineNumber: number) {
+    super(`${name}:${lineNumber}:1: the last line is cut off. Delete it to use the other events.`);
+    this.lineNumber = lineNumber;
+  }
+}
+
+type TimelineOrigin = Omit<TimelineHeader, "format" | "version" | "revision">;
 
 /** Serializes the header as a newline-terminated line. */
 export function timelineHeaderLine(origin: TimelineOrigin = {}): string {
@@ -78,11 +90,20 @@ export function listOmissions(
 }
 
 /**
- * Parses a timeline. `name` is the file name to use in error messages. Throws a TimelineFileError.
+ * Parses a timeline. `name` is the file name to use in error messages. A last line that is cut off is
+ * listed in the header's `omitted`. Any other invalid line throws a TimelineFileError.
  */
 export function parseTimeline(text: string, name: string): TimelineFile {
-  const { header, events } = readTimeline(text.split("\n"), name);
-  return { header, events: [...events] };
+  const { header, events: unread } = readTimeline(text.split("\n"), name);
+  const events: TimelineEvent[] = [];
+  try {
+    for (const event of unread) events.push(event);
+  } catch (error) {
+    if (!(error instanceof CutOffError)) throw error;
+    const omitted = [...listOmissions(header, []), `line ${error.lineNumber}, which is cut off`];
+    return { header: { ...header, omitted }, events };
+  }
+  return { header, events };
 }
 
 /** A timeline whose header has been read and whose events are read lazily. */
@@ -105,11 +126,24 @@ export function readTimeline(lines: Iterable<string>, name: string): TimelineRea
       const { done, value: line } = lineIterator.next();
       if (done === true) return;
       if (line.trim() === "") continue;
-      previous = asEvent(parseLine(line, lineNumber, name), previous, `${name}:${lineNumber}:1`);
+      let fields: Record<string, unknown>;
+      try {
+        fields = parseLine(line, lineNumber, name);
+      } catch (error) {
+        const isUnclosed = line.split("{").length > line.split("}").length;
+        throw isUnclosed && isRestBlank(lineIterator) ? new CutOffError(name, lineNumber) : error;
+      }
+      previous = asEvent(fields, previous, `${name}:${lineNumber}:1`);
       yield previous;
     }
   }
   return { header, events: events() };
+}
+
+function isRestBlank(lines: Iterator<string>): boolean {
+  for (let next = lines.next(); next.done !== true; next = lines.next())
+    if (next.value.trim() !== "") return false;
+  return true;
 }
 
 /** Parses the first line. A blank one has no fields, and so is reported as a missing header. */

@@ -11,9 +11,11 @@ export type { RaceRecording } from "../race-recording.ts";
 export { causesOf } from "../timeline-causes.ts";
 export type { EventBody, TimelineEvent } from "../timeline-event.ts";
 export {
+  listOmissions,
   parseTimeline,
   simulationRevision,
   TimelineFileError,
+  type TimelineHeader,
   type TimelineReading,
   timelineEventLine,
   timelineHeaderLine,
