@@ -58,6 +58,11 @@ describeInLooks("Your cluster", (look) => {
       /33\.5 s → up to 93\.5 s\|.*107\.2 s → up to 67\.2 s\|With a 90 s lease.* 34 s .*your 30 s lease, that limit is 12 s\.$/,
     );
 
+    const outdated = page.getByText("These answers are out of date");
+    assert.equal(await outdated.count(), 0);
+    await page.getByLabel("Takeover (seconds)").fill("9");
+    await outdated.waitFor();
+
     await page.getByRole("link", { name: "Play this run" }).click();
     await page.getByRole("heading", { name: /lnd-[12] and lnd-[12]/ }).waitFor();
     assert.equal(await part("answer").count(), 0);

@@ -37,13 +37,18 @@ const changeSchema = z.union([
   }),
 ]);
 
-/** An expectation about the run, or about the readiness probe in each wallet state. */
+/** An expectation about the run, or about a probe in each of lnd's states. */
 const lessonExpectationSchema = z.union([
   expectationSchema,
   z.strictObject({
     readyIn: z
       .array(z.enum(lndStates))
       .describe("the exact set of states in which the probe passes"),
+  }),
+  z.strictObject({
+    notLiveIn: z
+      .array(z.enum([...lndStates, "hanging"]))
+      .describe("states in which the liveness probe must fail"),
   }),
   z.strictObject({
     readyAtOnce: z.int().min(1).describe("the minimum number of nodes ready at the same time"),

@@ -34,7 +34,7 @@ function describeMeasurement(
   problem: string,
   run: RunHandle,
 ): string {
-  if ("readyIn" in expectation) return problem;
+  if ("readyIn" in expectation || "notLiveIn" in expectation) return problem;
   if ("never" in expectation) return "";
   if ("window" in expectation && expectation.window === "noInvoice") {
     return `down for ${formatDuration(measureService(run.events).longestMs(run.nowMs))}`;

@@ -79,9 +79,16 @@ export async function findPassingStates(probe: string): Promise<readonly State[]
   return lndStates.filter((_, index) => judgements[index] === "yes");
 }
 
-/** Whether a probe calls a program that the virtual shell does not have. */
-export async function usesUnknownProgram(probe: string): Promise<boolean> {
-  return (await evaluateProbe(probe)).includes("unknown");
+/** Throws a message for the reader if the virtual shell cannot run a probe. */
+export async function validateProbe(probe: string): Promise<void> {
+  if (!(await evaluateProbe(probe)).includes("unknown")) return;
+  const { findSyntaxError } = await import("@leaderlab/check-shell/judge-in");
+  const syntaxError = await findSyntaxError(probe);
+  throw new Error(
+    syntaxError === undefined
+      ? "This command calls a program that the page does not have. Use lncli or curl with grep, jq, sed, awk or test."
+      : `The shell can't parse this command: ${syntaxError}.`,
+  );
 }
 
 async function compileProbe(probe: string): Promise<(state: State) => boolean> {
@@ -97,6 +104,7 @@ export async function judgeRun(
 ): Promise<readonly ExpectationResult[]> {
   const results = expectations.map(async (expectation) => {
     if ("readyIn" in expectation) return judgeProbe(expectation.readyIn, scenario);
+    if ("notLiveIn" in expectation) return judgeLiveness(expectation.notLiveIn, scenario);
     if ("readyAtOnce" in expectation) return judgeReady(expectation, run);
     return run.judge([expectation as Expectation]);
   });
@@ -114,6 +122,18 @@ async function judgeProbe(
     ...(!matchesExpected && {
       problem: `passes in ${passingStates.length > 2 ? `${passingStates.length} states` : passingStates.join(" and ") || "no state"}`,
     }),
+  };
+}
+
+async function judgeLiveness(
+  states: readonly (State | "hanging")[],
+  { liveness = "" }: LessonScenario,
+): Promise<ExpectationResult> {
+  const { judgeIn } = await import("@leaderlab/check-shell/judge-in");
+  const passes = (await judgeIn(states, liveness)).includes("yes");
+  return {
+    expectation: `the liveness probe fails in ${states.join(" and ")}`,
+    ...(passes && { problem: "it passes" }),
   };
 }
 

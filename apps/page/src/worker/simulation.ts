@@ -9,7 +9,7 @@ import {
   findPassingStates,
   startLessonRun,
   startRun,
-  usesUnknownProgram,
+  validateProbe,
 } from "../simulation/start-run.ts";
 import { measureHarm } from "../view/harm.ts";
 import { getSafeguards } from "../view/safeguards.ts";
@@ -21,9 +21,6 @@ import type { RunUpdate, SimulationRequest, SimulationResponses } from "./worker
 
 /** The maximum virtual time of a lesson's run. */
 const lessonLimitMs = 3_600_000;
-
-const unknownProgramMessage =
-  "This command calls a program that the page does not have. Use lncli or curl with grep, jq, sed, awk or test.";
 
 /** The simulator behind the page. It handles one request at a time and keeps the latest run. */
 export class Simulation {
@@ -75,8 +72,7 @@ export class Simulation {
         const { lesson, chosen, seed, custom } = request;
         const scenario = applyCustomSettings(changeScenario(lesson, chosen), custom);
         for (const probe of [scenario.readiness, scenario.liveness]) {
-          if (probe !== undefined && (await usesUnknownProgram(probe)))
-            throw new Error(unknownProgramMessage);
+          if (probe !== undefined) await validateProbe(probe);
         }
         const run = await startLessonRun({ scenario, seed, steps: [] }, this.#recordings);
         await run.runToEnd(lessonLimitMs);

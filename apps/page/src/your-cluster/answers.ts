@@ -46,6 +46,19 @@ export function answerProbe(probe: ProbeVerdict | undefined): Answer {
       fix: `Add a probe that runs ${recommendedProbe.command}.`,
     };
   }
+  if (probe.syntaxError !== undefined)
+    return { lead: "No", rest: `The shell can't parse it: ${probe.syntaxError}.`, isProblem: true };
+  const answer = describeVerdict(probe);
+  if (!probe.assumesCurl || probe.outcome === "could-not-run") return answer;
+  return {
+    ...answer,
+    ...(!answer.isProblem && { lead: "Yes, if your image has curl" }),
+    caveat: "lnd's own image has no curl since 0.21.",
+    fix: lncliAdvice,
+  };
+}
+
+function describeVerdict(probe: ProbeVerdict): Answer {
   const { outcome, finding } = probe;
   const states = selectStates(probe);
   const reason = finding && `The reason: ${finding.message} (${finding.rule}).`;

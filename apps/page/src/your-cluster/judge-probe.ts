@@ -20,6 +20,10 @@ export interface ProbeVerdict {
   /** The probe's result in each state. Empty if `check` could not run it. */
   readonly states: readonly (Pick<StateVerdict, "state" | "verdict"> & { isWrong: boolean })[];
   readonly timings: ProbeSettings | undefined;
+  /** The shell's message, if it cannot parse the probe. */
+  readonly syntaxError?: string | undefined;
+  /** Whether it is a command that calls curl. Unlike YAML, a command is judged without an image. */
+  readonly assumesCurl?: boolean;
 }
 
 /** Whether a finding says that the image lacks `pipefail` or a program that the probe needs. */
@@ -53,8 +57,9 @@ export async function judgeProbe(text: string): Promise<ProbeVerdict | undefined
 
 async function check(text: string): Promise<ProbeVerdict> {
   const { checkProbe } = await import("@leaderlab/check-core/check-probe");
+  const isYaml = yamlPattern.test(text);
   const report: CheckReport = await checkProbe(
-    yamlPattern.test(text) ? { values: toValues(text) } : { command: text.trim() },
+    isYaml ? { values: toValues(text) } : { command: text.trim() },
   );
   const [mostSevere] = ["error", "warning", "note"].flatMap((severity) =>
     report.findings.filter((item) => item.severity === severity),
@@ -65,6 +70,8 @@ async function check(text: string): Promise<ProbeVerdict> {
     finding: report.findings.find(isImageError) ?? mostSevere,
     states: rows.map((row) => ({ state: row.state, verdict: row.verdict, isWrong: breaks(row) })),
     timings: report.probes[0]?.timings,
+    syntaxError: /the script is not understood \((.*?)\); /.exec(report.problems.join("\n"))?.[1],
+    assumesCurl: !isYaml && /\bcurl\b/.test(text),
   };
 }
 

@@ -18,7 +18,9 @@ export interface Review {
 export function useReview() {
   const { simulation } = usePage();
   const [review, setReview] = useState<Review>({});
+  const [reviewedForm, setReviewedForm] = useState<ClusterForm>();
   const start = async (form: ClusterForm) => {
+    setReviewedForm(form);
     simulation.dropResponses();
     setReview({ isWorking: true });
     try {
@@ -34,5 +36,5 @@ export function useReview() {
       setReview((last) => ({ ...last, isWorking: false, error: (error as Error).message }));
     }
   };
-  return [review, start] as const;
+  return [review, start, reviewedForm] as const;
 }

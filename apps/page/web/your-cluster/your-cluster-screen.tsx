@@ -24,6 +24,8 @@ import { useReview } from "./use-review.ts";
 
 const name = "Your cluster";
 
+const outdatedNote = "These answers are out of date. Choose “Simulate your cluster” again.";
+
 /** What each card says until the user's cluster has been simulated. */
 const previews = {
   recommendation:
@@ -36,7 +38,9 @@ const previews = {
 /** "Your cluster": recommends settings, and answers three questions about the user's lnd.conf and probe. */
 export function YourClusterScreen({ hash }: { hash: string }) {
   const [form, bind] = useFields(readClusterLink(hash));
-  const [{ cluster, worst, refusal, error, isWorking }, review] = useReview();
+  const [{ cluster, worst, refusal, error, isWorking }, review, reviewedForm] = useReview();
+  const isOutdated =
+    cluster && reviewedForm && writeClusterLink(form) !== writeClusterLink(reviewedForm);
   const answers = useRef<HTMLElement>(null);
   const start = () => {
     history.replaceState(null, "", `#${writeClusterLink(form)}`);
@@ -63,7 +67,7 @@ export function YourClusterScreen({ hash }: { hash: string }) {
         <SettingsForm bind={bind} refusal={refusal} onSubmit={start} />
       </aside>
       <main ref={answers} class="stage answers">
-        {[error ?? [], cluster?.notes ?? []].flat().map((note) => (
+        {[isOutdated ? outdatedNote : [], error ?? [], cluster?.notes ?? []].flat().map((note) => (
           <p key={note} class="problem" role="alert">
             {note}
           </p>

@@ -36,6 +36,12 @@ export async function judgeIn(
   return states.map((state) => evaluation.judgement(state, spaces));
 }
 
+/** Returns the shell's message if it cannot parse a script. */
+export async function findSyntaxError(text: string): Promise<string | undefined> {
+  const options = { nodes: getSharedNodePool(), isWaiter: false, text };
+  return (await ScriptEvaluation.read(["sh"], options)).syntaxError?.message;
+}
+
 /** The result of `runProbeIn`. */
 export interface ProbeOutput {
   /** Its standard output, followed by its standard error. */
