@@ -276,7 +276,7 @@ function testCorePath(site: Site): void {
     assert.equal((await fetch(new URL(image, link))).status, 200);
 
     // Only the first guess counts, so answering again does not change the score.
-    await page.getByRole("link", { name: "Retry the ones you missed" }).click();
+    await page.locator("[data-part=score]").getByText("The leader loses power").click();
     await page.getByLabel("Your guess in seconds").fill("75");
     await button(page, "See what happens").click();
     await skipToAnswer(page);
@@ -306,15 +306,7 @@ function testEarlierVersions(site: Site): void {
   });
 
   test("progress on the earlier core path and in merged lessons is kept", async () => {
-    const store = async (progress: Record<string, unknown>) => {
-      await site.page.evaluate(`{
-        localStorage.clear();
-        for (const [key, value] of Object.entries(${JSON.stringify(progress)}))
-          localStorage.setItem(key, JSON.stringify(value));
-      }`);
-      await site.visit("#lesson=basics");
-      return site.visit("#lessons");
-    };
+    const store = (progress: Record<string, unknown>) => site.visitAfresh("#lessons", progress);
     const right = ["crash-or-goodbye", "two-leaders", "half-are-left", "timed-out", "which-price"];
     const page = await store({
       "leaderlab-first-guesses": [...right.map((name) => [name, true]), ["late-write", false]],

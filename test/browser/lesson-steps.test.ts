@@ -114,8 +114,7 @@ describeInLooks("learning on the page", (look) => {
   onLaptop(
     "a fix after the landing page's question uses custom settings, keeps the explanation and costs no point",
     async () => {
-      await (await site.visit("#lessons")).evaluate("localStorage.clear()");
-      const page = await site.visit("");
+      const page = await site.visitAfresh("");
       await button(page, "About 45 seconds").click();
       await announced(page, "You were right.");
       await button(page, "Why?").click();
@@ -134,7 +133,7 @@ describeInLooks("learning on the page", (look) => {
       await button(page, "killed by a script").click();
       await button(page, "Run again").click();
       await announced(page, "Solved.");
-      assert.equal(await readProgress(page), "{}", "the question on the core path is still open");
+      assert.doesNotMatch(await readProgress(page), /first-guesses/);
       assert.equal(await page.locator(".moments").count(), 0);
       await button(page, "Try other settings").click();
       await button(page, "Back to the explanation").click();
@@ -154,7 +153,7 @@ describeInLooks("learning on the page", (look) => {
   );
 
   test("each step focuses its heading and has one button to the next step", async () => {
-    const page = await site.visit("#lesson=crash-or-goodbye");
+    const page = await site.visitAfresh("#lesson=crash-or-goodbye");
     await announced(page, "How long are payments down?");
     assert.equal(await page.locator(".guess").count(), 0, "no flag before a guess");
     assert.ok(await button(page, "See what happens").isDisabled());

@@ -56,7 +56,7 @@ describeInLooks("the fence and the watchdog", (look) => {
     await page.locator(".node-log", { hasText: "Starting leadership campaign" }).waitFor();
     await page.getByRole("link", { name: "Develop" }).click();
     await page.getByRole("link", { name: "Simulation" }).click();
-    await page.locator("[data-look=leads]").waitFor();
+    await page.locator("[data-look=dead]").waitFor();
     assert.equal(await page.getByLabel("Lease TTL").inputValue(), "180s");
   });
 

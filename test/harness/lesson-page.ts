@@ -36,6 +36,22 @@ export function useLessonPage(look: Look) {
       await page.goto(`${site.url}${hash}`, { waitUntil: "commit" });
       return page;
     },
+    /** Like `visit`, in a tab that remembers nothing but these values of localStorage. */
+    async visitAfresh(hash: string, stored: Record<string, unknown> = {}): Promise<Page> {
+      const { page } = opened;
+      const body = '<link rel="icon" href="data:,">';
+      const url = `${site.url}blank`;
+      await page.route(url, (route) => route.fulfill({ contentType: "text/html", body }));
+      await page.goto(url);
+      await page.unroute(url);
+      await page.evaluate(`{
+        sessionStorage.clear();
+        localStorage.clear();
+        for (const [key, value] of Object.entries(${JSON.stringify(stored)}))
+          localStorage.setItem(key, JSON.stringify(value));
+      }`);
+      return this.visit(hash);
+    },
   };
 }
 

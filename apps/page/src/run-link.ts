@@ -4,6 +4,8 @@ import { allowsHandover, minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
 import { buildFault, type FaultType, formatFaultId, isFaultType } from "./faults.ts";
 import type { LessonScenario } from "./lessons/lesson.ts";
 import type { RunSpec } from "./simulation/start-run.ts";
+import type { Run } from "./view/run.ts";
+import { getSafeguards } from "./view/safeguards.ts";
 
 /** A run described by a link, with the time to show. */
 export interface LinkedRun {
@@ -49,6 +51,11 @@ export function playgroundScenario(
     steps: [],
     expect: [],
   };
+}
+
+/** Returns the settings of a scenario's run that its events do not reveal. */
+export function getRunSettings(scenario: LessonScenario): Pick<Run, "ttlMs" | "safeguards"> {
+  return { ttlMs: parseDuration(scenario.ttl) ?? 0, safeguards: getSafeguards(scenario) };
 }
 
 /** Whether a lease TTL is long enough for the watchdog. */
@@ -106,9 +113,12 @@ export function writeLink({ scenario, seed, steps }: RunSpec, atMs?: number): st
   return fields.filter((field) => field !== false).join("&");
 }
 
-/** Formats a time without a decimal point, because dots separate the parts of an action. */
+/**
+ * Formats a time without a decimal point, because dots separate the parts of an action. It rounds
+ * up, so that a link to an event includes that event.
+ */
 function formatLinkTime(ms: number): string {
-  return ms % 1000 === 0 ? `${ms / 1000}s` : `${Math.round(ms)}ms`;
+  return ms % 1000 === 0 ? `${ms / 1000}s` : `${Math.ceil(ms)}ms`;
 }
 
 function formatAction(step: TimedStep["step"]): string {

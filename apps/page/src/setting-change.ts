@@ -49,10 +49,17 @@ export function changeSettings(
 
 const nameList = new Intl.ListFormat("en-GB");
 
-/** Returns the title, bar labels and trade-off for a comparison of two runs. */
-export function describeChange(before: ReplaySettings, after: ReplaySettings) {
+/**
+ * Returns the title, bar labels and trade-off for a comparison of two runs. If several safeguards
+ * were switched, the trade-off is that of one which was `active` in either run.
+ */
+export function describeChange(
+  before: ReplaySettings,
+  after: ReplaySettings,
+  active: readonly (keyof Safeguards)[] = [],
+) {
   const switched = safeguardNames.filter((name) => !before[name] !== !after[name]).reverse();
-  const [main = "watchdog"] = switched;
+  const main = switched.find((name) => active.includes(name)) ?? switched[0] ?? "watchdog";
   const names = `the ${nameList.format(switched)}`;
   if (before.ttl === after.ttl) {
     const label = (settings: ReplaySettings) => (settings[main] ? "with" : "without");

@@ -1,5 +1,4 @@
 import { useState } from "preact/hooks";
-import { writeLink } from "../src/run-link.ts";
 import type { SimulationClient } from "../src/worker/simulation-client.ts";
 import type { Course } from "./lessons/course.ts";
 import { Route, type Visit } from "./route.tsx";
@@ -34,13 +33,18 @@ export function App({ simulation, course }: { simulation: SimulationClient; cour
   });
   const page: Page = {
     simulation,
-    getSimulationLink: () => writeLink({ ...simulatedRun.spec, steps: [] }),
+    getSimulationLink: () => simulatedRun.returnLink,
     isPresenting,
     hasLetterKeys,
     setLetterKeys,
     togglePresenting: () => setPresenting(document.body.classList.toggle("presenting")),
     showShortcuts: () => setShowsShortcuts(true),
-    restart: (hash = location.hash) => open({ hash }),
+    restart: (hash = location.hash) => {
+      // This also clears the step that a lesson keeps in the history entry.
+      if (hash === location.hash) history.replaceState(null, "");
+      else history.pushState(null, "", hash);
+      open();
+    },
     fail: ({ message }) => open({ error: message }),
   };
   return (

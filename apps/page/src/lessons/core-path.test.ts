@@ -6,7 +6,7 @@ import { basicsSteps } from "../course/basics.ts";
 import { coreQuestions } from "../course/curriculum.ts";
 import { deploymentLimits } from "../course/deployment.ts";
 import { changeScenario, type LessonScenario, readLesson } from "./lesson.ts";
-import { describeResult, readChoice } from "./lesson-choices.ts";
+import { compareWithSolution, readChoice } from "./lesson-choices.ts";
 
 const folder = new URL("../../lessons/", import.meta.url);
 const questions = coreQuestions.map((question) => {
@@ -105,7 +105,9 @@ test("no choice of a task gives itself away by naming the part that its lesson a
 });
 
 test("a task's headline credits its fix only if the reader chose that fix", () => {
-  const { task } = questions.find(({ lesson }) => lesson === "two-leaders") ?? assert.fail();
-  assert.match(describeResult(task, { ttl: "180s", ...task.solution }) ?? "", /the watchdog/);
-  assert.equal(describeResult(task, { ttl: "180s", watchdog: "keeps running" }), undefined);
+  const partition = questions.find(({ lesson }) => lesson === "two-leaders") ?? assert.fail();
+  const { solution } = partition.task;
+  assert.equal(compareWithSolution(partition, { ttl: "45s", ...solution }), "exact");
+  assert.equal(compareWithSolution(partition, { ttl: "180s", ...solution }), "more");
+  assert.equal(compareWithSolution(partition, { ttl: "180s", watchdog: "keeps running" }), "other");
 });

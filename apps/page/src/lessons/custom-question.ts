@@ -1,6 +1,6 @@
 import { measureService, StateHistory, type TimelineEvent } from "@leaderlab/cluster-core/state";
 import { type EventPattern, matches } from "@leaderlab/experiments/scenarios";
-import type { QuestionRun, QuestionWithRun } from "./prompt.ts";
+import type { GuessValue, QuestionRun, QuestionWithRun } from "./prompt.ts";
 
 /** The maximum length of the description in a question's link. */
 export const maxSentenceLength = 200;
@@ -82,12 +82,17 @@ export function buildQuestion(
   const nowMs = Math.min(run.nowMs, stopMs + Math.max(2 * run.ttlMs, 1.3 * elapsedMs));
   const events = run.events.filter(({ atMs }) => atMs <= nowMs);
   const ask = `${sentence} ${topic.ask}`.trim();
+  // The diagram hides the leases until the guess is made.
+  const text = run.isStandalone
+    ? ""
+    : `A lease expires ${run.ttlMs / 1000} s after its last renewal.`;
+  const withAnswer = (answer: GuessValue) => ({ text, run: { ...run, events, nowMs, answer } });
   if (topic.answerIsNode && "node" in answerEvent) {
     const choices = new StateHistory(events).last.nodes.map((node) => node.name);
-    return { prompt: { ask, choices }, run: { ...run, events, nowMs, answer: answerEvent.node } };
+    return { prompt: { ask, choices }, ...withAnswer(answerEvent.node) };
   }
   const time = { closeMs: Math.max(1000, elapsedMs / 5) };
-  return { prompt: { ask, choices: [], time }, run: { ...run, events, nowMs, answer: elapsedMs } };
+  return { prompt: { ask, choices: [], time }, ...withAnswer(elapsedMs) };
 }
 
 /**
@@ -96,14 +101,14 @@ export function buildQuestion(
  */
 export async function simulateUntilAnswered(
   question: CustomQuestion,
-  times: Pick<QuestionRun, "stopMs" | "ttlMs">,
+  setup: Omit<QuestionRun, "events" | "nowMs" | "answer">,
   simulateTo: (untilMs: number) => Promise<readonly TimelineEvent[]>,
 ): Promise<QuestionWithRun | undefined> {
   let events: readonly TimelineEvent[] = [];
   for (let aheadMs = stepMs; ; aheadMs += stepMs) {
-    const nowMs = times.stopMs + aheadMs;
+    const nowMs = setup.stopMs + aheadMs;
     events = events.concat(await simulateTo(nowMs));
-    const result = buildQuestion(question, { ...times, events, nowMs });
+    const result = buildQuestion(question, { ...setup, events, nowMs });
     const isComplete = result !== undefined && result.run.nowMs < nowMs;
     if (isComplete || aheadMs >= answerWithinMs) return result;
   }

@@ -24,9 +24,7 @@ export function applyCustomSettings(
   const withProbe =
     probe.trim() === "" ? scenario : { ...scenario, probes: true, readiness: probe };
   if (conf.trim() === "") return withProbe;
-  const flags = readSettings(conf)
-    .filter(({ name }) => timingSettingPattern.test(name))
-    .map(({ name, value }) => `--${name}=${value}`);
+  const flags = readTimings(conf).map(({ name, value }) => `--${name}=${value}`);
   if (flags.length === 0) {
     throw new Error(
       "Your lnd.conf has no election timings: add cluster.leader-session-ttl or healthcheck.leader.*",
@@ -36,9 +34,11 @@ export function applyCustomSettings(
   return { ...withProbe, lnd: { ...lnd, "*": [...(lnd["*"] ?? []), ...flags] } };
 }
 
-function readSettings(conf: string) {
+/** Returns the election timings in the lines of an lnd.conf. Throws if a line is invalid. */
+export function readTimings(conf: string) {
   try {
-    return readConfLines(conf.replaceAll(/\r\n?/g, "\n")).lines;
+    const { lines } = readConfLines(conf.replaceAll(/\r\n?/g, "\n"));
+    return lines.filter(({ name }) => timingSettingPattern.test(name));
   } catch (error) {
     const { line } = error as { readonly line?: number };
     throw new Error(`Line ${line ?? 1} of your lnd.conf is not valid: expected name=value.`);

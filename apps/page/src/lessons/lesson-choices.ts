@@ -8,6 +8,9 @@ interface LabelledChoice {
   readonly also?: Readonly<Record<string, unknown>>;
 }
 
+/** The labels of the chosen options, keyed by path in the scenario. */
+export type Choices = Readonly<Record<string, string | number>>;
+
 /** The parts of a lesson that its task's choices depend on. */
 interface ChangeableLesson {
   readonly scenario: unknown;
@@ -39,15 +42,21 @@ export function currentChoice({ scenario, task }: ChangeableLesson, path: string
 }
 
 /**
- * Returns the headline of a solved task. It names the lesson's fix, so there is none if the reader
- * has met the goals in another way, such as with their own lnd.conf.
+ * Compares the reader's choices with the lesson's fix: `exact` if they are the same, `more` if they
+ * change other settings too, and `other` if they lack it. Any command counts as the lesson's own.
  */
-export function describeResult(
-  task: { readonly solution: Readonly<Record<string, string | number>>; readonly result?: string },
-  chosen: Readonly<Record<string, string | number>>,
-): string | undefined {
-  const usesFix = Object.entries(task.solution).every(([path, choice]) => chosen[path] === choice);
-  return usesFix ? task.result : undefined;
+export function compareWithSolution(
+  lesson: ChangeableLesson & { readonly task: { readonly solution: Choices } },
+  chosen: Choices,
+): "exact" | "more" | "other" {
+  const { change, solution } = lesson.task;
+  const differing = Object.entries(change).filter(
+    ([path, options]) =>
+      "choices" in options &&
+      String(chosen[path]) !== String(solution[path] ?? currentChoice(lesson, path)),
+  );
+  if (differing.length === 0) return "exact";
+  return differing.some(([path]) => path in solution) ? "other" : "more";
 }
 
 function valueAt(content: unknown, path: readonly string[]): unknown {

@@ -249,6 +249,7 @@ const pose = (topic: string, ...script: Script) =>
       nowMs: 700_000,
       stopMs: 10_000,
       ttlMs: 3000,
+      safeguards: undefined,
     },
   );
 

@@ -4,7 +4,7 @@ import type { TimelineEvent } from "@leaderlab/cluster-core/state";
 import { answerWithinMs, buildQuestion, simulateUntilAnswered } from "./custom-question.ts";
 
 const question = { topic: "election", sentence: "" };
-const times = { stopMs: 10_000, ttlMs: 30_000 };
+const times = { stopMs: 10_000, ttlMs: 30_000, safeguards: undefined };
 
 /** Asks about a run in which lnd-2 is elected so long after the question. */
 async function ask(tookMs: number) {

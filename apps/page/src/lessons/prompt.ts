@@ -1,7 +1,5 @@
 import { parseDuration } from "@leaderlab/clock";
-import type { EtcdSample, TraceRecord } from "@leaderlab/cluster-core/memory";
-import type { TimelineEvent } from "@leaderlab/cluster-core/state";
-import type { Safeguards } from "../view/safeguards.ts";
+import type { Run } from "../view/run.ts";
 import type { DiagramLabels, Lesson } from "./lesson.ts";
 import type { Explanation } from "./moments.ts";
 
@@ -28,18 +26,10 @@ export interface QuestionPrompt {
 }
 
 /** The run that answers a question. */
-export interface QuestionRun {
-  readonly events: readonly TimelineEvent[];
-  readonly nowMs: number;
+export interface QuestionRun extends Run {
   /** The time at which the run pauses for the question. */
   readonly stopMs: number;
-  readonly ttlMs: number;
   readonly answer: GuessValue | undefined;
-  /** The mechanism behind the events. Recordings, custom questions and older saved pages lack it. */
-  readonly trace?: readonly TraceRecord[];
-  /** The contents of etcd over time. If it is set, etcd's clients are drawn instead of lnd nodes. */
-  readonly etcdTrace?: readonly EtcdSample[];
-  readonly safeguards?: Safeguards;
   readonly explanation?: Explanation;
   readonly labels?: DiagramLabels | undefined;
   readonly probe?: { readonly command: string } | undefined;

@@ -30,6 +30,18 @@ export function areSafeguardsRelevant(
   );
 }
 
+/** Returns the safeguards that intervened in a run. */
+export function listActiveSafeguards(
+  events: readonly TimelineEvent[],
+): readonly (keyof Safeguards)[] {
+  const names = events.flatMap((event): (keyof Safeguards)[] => {
+    if (event.kind === "fenced") return ["fence"];
+    if (event.kind === "killed" && event.killedBy !== undefined) return ["watchdog"];
+    return event.kind === "leaseExpired" && event.removedBy === "watchdog" ? ["handover"] : [];
+  });
+  return [...new Set(names)];
+}
+
 const nameList = new Intl.ListFormat("en-GB");
 
 /** Says which nodes each safeguard has stopped, until they are started again. */

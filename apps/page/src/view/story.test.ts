@@ -24,7 +24,7 @@ import { describeFault, outageLine, recoveryLine, storyLine } from "./story.ts";
 
 /** An event's line after a script; `>` marks an action, and `!` a problem. */
 function lineOf(input: EventInput, ...before: Script): string | undefined {
-  const line = storyLine(buildEvent(input), stateAfter(...before, input));
+  const line = storyLine(buildEvent(input), stateAfter(...before, input), stateAfter(...before));
   return line && `${line.isAction ? "> " : ""}${line.isProblem ? "! " : ""}${line.caption}`;
 }
 
@@ -234,4 +234,10 @@ test("an operator's steps are actions, and a key that they remove did not expire
   assert.equal(lineOf({ kind: "postgresStopped" }), "> Postgres is down");
   assert.equal(lineOf(etcdStops), "> etcd went down");
   assert.equal(lineOf(inject({ kind: "etcdDown" }), etcdStops), undefined);
+});
+
+test("Postgres's return is a step, and its first start is not", () => {
+  const started = { kind: "postgresStarted", dsn: "postgres://" } as const;
+  assert.equal(lineOf(started), undefined);
+  assert.equal(lineOf(started, started, { kind: "postgresStopped" }), "> Postgres is back");
 });

@@ -70,6 +70,8 @@ function describe(
       return event.code === "OK"
         ? [`${event.node} answered ${event.method}`]
         : [`${event.method} failed on ${event.node}: ${event.message ?? event.code}`, "problem"];
+    case "postgresStarted":
+      return before.isPostgresRunning === false ? ["Postgres is back", "action"] : undefined;
     case "memberStopped":
       return [`${event.member} went down`, "action"];
     case "memberPaused":

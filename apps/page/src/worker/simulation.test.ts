@@ -82,11 +82,8 @@ test("an invalid form is answered with the field to correct", async () => {
 test("a timeline file is delivered in batches of 1000 events", async () => {
   const ask = startSimulation();
   const file = new Blob([timelineFile([Array(1000).fill(invoiceAdded), 7, invoiceAdded])]);
-  assert.deepEqual(await ask({ ask: "timeline", file, name: "x" }), {
-    count: 1001,
-    endMs: 7,
-    ttlMs: undefined,
-  });
+  const { count, nowMs } = await ask({ ask: "timeline", file, name: "x" });
+  assert.deepEqual([count, nowMs], [1001, 7]);
   const lengthFrom = async (from: number) => (await ask({ ask: "timelinePart", from })).length;
   assert.deepEqual(await Promise.all([0, 1000, 1001].map(lengthFrom)), [1000, 1, 0]);
 });
@@ -102,13 +99,9 @@ test("a timeline's header gives the TTL under either of its names", () => {
   for (const [options, ttlMs] of [
     [{ sessionTtlSeconds: 3, ttlSeconds: 9 }, 3000],
     [{ ttlSeconds: 9 }, 9000],
-    [{ ttlSeconds: "9" }, undefined],
+    [{ ttlSeconds: "9" }, 60_000],
   ] as const) {
-    assert.deepEqual(new TimelineBatches().read(timelineFile([], options), "x"), {
-      count: 0,
-      endMs: 0,
-      ttlMs,
-    });
+    assert.equal(new TimelineBatches().read(timelineFile([], options), "x").ttlMs, ttlMs);
   }
 });
 

@@ -61,7 +61,7 @@ export interface LessonResult extends RunUpdate {
   readonly trace?: readonly TraceRecord[];
   /** The contents of etcd over time. Only set for lessons about etcd's own clients. */
   readonly etcdTrace?: readonly EtcdSample[];
-  readonly safeguards?: Safeguards;
+  readonly safeguards?: Safeguards | undefined;
   readonly harm: Harm;
   readonly pass: readonly ExpectationResult[];
   /** The lesson's readiness probe, if it has one, and the states in which it passes. */

@@ -4,14 +4,14 @@ import { ScenarioRun } from "@leaderlab/experiments/memory";
 import { searchSettings } from "@leaderlab/experiments/worst-case";
 import { type LndState, minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
 import { type Harm, listWindows, measureHarm } from "../view/harm.ts";
+import type { Run } from "../view/run.ts";
+import { getSafeguards } from "../view/safeguards.ts";
 import type { RunLink } from "./cluster-link.ts";
 import { FieldError, readForm, readInteger } from "./read-form.ts";
 import { maxIncidentSeconds } from "./worst-run.ts";
 
 /** One simulated run of the user's cluster. */
-export interface RecordedRun {
-  readonly events: readonly TimelineEvent[];
-  readonly ttlMs: number;
+export interface RecordedRun extends Run {
   /** The middle of the longest split brain or, without one, of the longest downtime. */
   readonly worstMomentMs: number;
   readonly harm: Harm;
@@ -53,7 +53,9 @@ export async function recordRun(link: RunLink): Promise<RecordedRun> {
   }
   return {
     events,
+    nowMs: endMs,
     ttlMs: ttlSeconds * 1000,
+    safeguards: getSafeguards(scenario),
     worstMomentMs: findWorstMomentMs(events, faultMs),
     harm: measureHarm(events, endMs, { sinceMs: faultMs }),
     guardedHarm,

@@ -51,7 +51,7 @@ export function CourseScreen({ course, friendsScore }: CourseProps) {
             {score ? (
               <>
                 <WhatToDeploy course={course} />
-                <ScoreLine score={score} />
+                <ScoreLine course={course} score={score} />
               </>
             ) : (
               <ol class="path" aria-label="Core path">
@@ -133,7 +133,7 @@ function PathHeading({ formerScore }: { formerScore: Score | undefined }) {
 }
 
 function PathStop({ course, name }: { course: Course; name: string }) {
-  const { finished, firstGuesses } = course.progress;
+  const { finished, firstGuesses, toFix } = course.progress;
   // The stop names the day and not the part, which would hint at the answer.
   const day = coreQuestions.find(({ lesson }) => lesson === name)?.day;
   const isDone = finished.has(name);
@@ -148,6 +148,7 @@ function PathStop({ course, name }: { course: Course; name: string }) {
         {guess === true && <span class="right">✓ You guessed right</span>}
         {guess === false && <span class="wrong">✕ This one surprised you</span>}
         {typeof guess !== "boolean" && <span class="quiet">{isDone ? "Done" : pending}</span>}
+        {toFix.includes(name) && <span class="quiet">Not fixed yet</span>}
       </a>
     </li>
   );

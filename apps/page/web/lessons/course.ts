@@ -1,8 +1,9 @@
 import { parseDuration } from "@leaderlab/clock";
 import { basicsLesson, resolveLessonName } from "../../src/course/curriculum.ts";
 import { openingLesson } from "../../src/course/opening-lesson.ts";
-import type { CustomSettings } from "../../src/lessons/custom-settings.ts";
+import { type CustomSettings, readTimings } from "../../src/lessons/custom-settings.ts";
 import type { Lesson } from "../../src/lessons/lesson.ts";
+import type { Choices } from "../../src/lessons/lesson-choices.ts";
 import { explainRun } from "../../src/lessons/moments.ts";
 import type { QuestionRun } from "../../src/lessons/prompt.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
@@ -19,9 +20,6 @@ interface LessonsFile {
   /** The first run of the opening lesson. */
   readonly openingRun: LessonResult;
 }
-
-/** The reader's choices in a task, keyed by path in the scenario. */
-type TaskChoices = Readonly<Record<string, string | number>>;
 
 /** A lesson's run with its results. */
 export type LessonRun = LessonResult & QuestionRun;
@@ -83,7 +81,7 @@ export class Course {
   }
 
   /** Runs a lesson with the reader's choices. */
-  async run(lesson: Lesson, chosen: TaskChoices, custom: CustomSettings): Promise<LessonRun> {
+  async run(lesson: Lesson, chosen: Choices, custom: CustomSettings): Promise<LessonRun> {
     const result = await this.#simulation.request("lessonRun", {
       lesson,
       chosen,
@@ -93,16 +91,18 @@ export class Course {
     const [problem] = result.problems;
     if (problem !== undefined)
       throw new Error(`The scenario failed with these settings (${problem}).`);
-    return this.#withTimes(lesson, chosen, result);
+    return this.#withTimes(lesson, chosen, result, custom.conf);
   }
 
-  #withTimes(lesson: Lesson, chosen: TaskChoices, result: LessonResult): LessonRun {
+  #withTimes(lesson: Lesson, chosen: Choices, result: LessonResult, conf = ""): LessonRun {
     // A fix may prevent the event at which the question was asked.
     const stopMs = result.stop?.atMs ?? this.#firstRuns.get(lesson.lesson)?.stopMs ?? 0;
-    const ttlMs = parseDuration(String(chosen["ttl"] ?? lesson.scenario.ttl)) ?? 0;
+    const ownTtl = readTimings(conf).findLast(({ name }) => name === "cluster.leader-session-ttl");
+    const ttl = ownTtl ? `${ownTtl.value}s` : (chosen["ttl"] ?? lesson.scenario.ttl);
+    const ttlMs = parseDuration(String(ttl)) ?? 0;
     // The notes describe the original settings, which a rerun may have changed.
     const labels = { ...lesson.labels, ...(Object.keys(chosen).length > 0 && { notes: {} }) };
-    return { ...result, stopMs, ttlMs, labels };
+    return { ...result, safeguards: result.safeguards, stopMs, ttlMs, labels };
   }
 }
 

@@ -6,26 +6,26 @@ import {
   type Score,
 } from "../../src/course/curriculum.ts";
 import { openingLesson } from "../../src/course/opening-lesson.ts";
+import { StoredList } from "../ui/stored-list.ts";
 
-const firstGuessesKey = "leaderlab-first-guesses";
-const solvedKey = "leaderlab-solved-lessons";
-const missedKey = "leaderlab-missed-lessons";
 const weekMs = 7 * 86_400_000;
 
 /** Tracks guesses and solved lessons in localStorage. Nothing leaves the browser. */
 export class LessonProgress {
-  /** A fallback for values that localStorage rejected. It lasts until the page closes. */
-  readonly #fallback = new Map<string, readonly unknown[]>();
+  readonly #firstGuesses = new StoredList("localStorage", "leaderlab-first-guesses");
+  readonly #solved = new StoredList("localStorage", "leaderlab-solved-lessons");
+  readonly #missed = new StoredList("localStorage", "leaderlab-missed-lessons");
+  readonly #answered = new StoredList("localStorage", "leaderlab-answered-lessons");
 
   get solved(): ReadonlySet<string> {
-    return new Set(this.#read(solvedKey).filter((name) => typeof name === "string"));
+    return new Set(this.#solved.readStrings());
   }
 
   /** Whether the first guess in each lesson was correct. It is null if the reader skipped it. */
   get firstGuesses(): ReadonlyMap<string, boolean | null> {
     const isEntry = (entry: unknown): entry is [string, boolean | null] =>
       Array.isArray(entry) && typeof entry[0] === "string";
-    return new Map(this.#read(firstGuessesKey).filter(isEntry));
+    return new Map(this.#firstGuesses.read().filter(isEntry));
   }
 
   /**
@@ -41,6 +41,20 @@ export class LessonProgress {
   /** The score on the core path, or undefined until all of its questions are finished. */
   get score(): Score | undefined {
     return this.#scoreOn(coreQuestions.map(({ lesson }) => lesson));
+  }
+
+  /** The questions of the core path that the reader has guessed, but never correctly. */
+  get toRetry(): readonly string[] {
+    const { firstGuesses } = this;
+    const answered = this.#answered.readStrings();
+    return corePath.filter((name) => firstGuesses.get(name) === false && !answered.includes(name));
+  }
+
+  /** The finished lessons of the core path whose task is not solved. */
+  get toFix(): readonly string[] {
+    const { finished, solved } = this;
+    const names = coreQuestions.map(({ lesson }) => lesson);
+    return names.filter((name) => finished.has(name) && !solved.has(name));
   }
 
   /** The score of a reader who finished the core path of an earlier version. */
@@ -67,11 +81,11 @@ export class LessonProgress {
   /** Records that the reader has seen a lesson's verdict. Only the first guess counts. */
   markFinished(name: string, isCorrect: boolean | null = null): void {
     const { firstGuesses } = this;
-    if (!firstGuesses.has(name)) this.#write(firstGuessesKey, [...firstGuesses, [name, isCorrect]]);
+    if (!firstGuesses.has(name)) this.#firstGuesses.write([...firstGuesses, [name, isCorrect]]);
   }
 
   markSolved(name: string): void {
-    this.#write(solvedKey, [...new Set([...this.solved, name])]);
+    this.#solved.write([...new Set([...this.solved, name])]);
   }
 
   /**
@@ -80,10 +94,11 @@ export class LessonProgress {
    */
   markGuessed(name: string, isCorrect: boolean): void {
     this.markFinished(name, isCorrect);
+    if (isCorrect) this.#answered.write([...new Set([...this.#answered.readStrings(), name])]);
     const missedLessons = this.#missedLessons;
     if (!isCorrect) missedLessons.set(name, unixNow());
     else if (this.due.has(name)) missedLessons.delete(name);
-    this.#write(missedKey, [...missedLessons]);
+    this.#missed.write([...missedLessons]);
   }
 
   #scoreOn(questions: readonly string[]): Score | undefined {
@@ -95,28 +110,8 @@ export class LessonProgress {
   get #missedLessons(): Map<string, number> {
     const isEntry = (entry: unknown): entry is [string, number] =>
       Array.isArray(entry) && typeof entry[0] === "string" && typeof entry[1] === "number";
-    const entries = this.#read(missedKey).filter(isEntry);
+    const entries = this.#missed.read().filter(isEntry);
     return new Map(entries.map(([name, unixMs]) => [resolveLessonName(name), unixMs]));
-  }
-
-  /** Reads localStorage every time, so that one tab does not overwrite another's additions. */
-  #read(key: string): readonly unknown[] {
-    try {
-      const list: unknown =
-        this.#fallback.get(key) ?? JSON.parse(localStorage.getItem(key) ?? "[]");
-      return Array.isArray(list) ? list : [];
-    } catch {
-      return [];
-    }
-  }
-
-  #write(key: string, list: readonly unknown[]): void {
-    try {
-      localStorage.setItem(key, JSON.stringify(list));
-      this.#fallback.delete(key);
-    } catch {
-      this.#fallback.set(key, list);
-    }
   }
 }
 

@@ -5,7 +5,7 @@ import { ClientCast } from "../../src/scene/client-cast.ts";
 import { LoadingScreen } from "../screens/screen.tsx";
 import { useLoading } from "../screens/use-loading.ts";
 import type { Course } from "./course.ts";
-import { LessonSession } from "./lesson-session.ts";
+import { type LessonPosition, LessonSession } from "./lesson-session.ts";
 import { LessonStep } from "./lesson-steps.tsx";
 import { StepScreen } from "./step-screen.tsx";
 import { MovingBox, type Teaser } from "./teaser.tsx";
@@ -26,18 +26,23 @@ export function LessonScreen({ course, name, showsAnswer, teaser }: LessonScreen
     await course.load();
     signal.throwIfAborted();
     const lesson = course.lessonNamed(name);
-    const opened = new LessonSession(lesson, course, teaser && openingPrompt);
+    const stored: LessonPosition | null = history.state;
+    const position = stored?.lesson === lesson.lesson ? stored : undefined;
+    const isOpening = position?.isOpening ?? teaser !== undefined;
+    const opened = new LessonSession(lesson, course, isOpening ? openingPrompt : undefined);
+    // A link to a result must not use up the reader's one guess at a question of the core path.
+    opened.isScored =
+      position?.isScored ?? !(isOpening || (showsAnswer && corePath.includes(lesson.lesson)));
     const { scenario } = lesson;
     opened.player.showPlaceholder(scenario.startsNodes ? scenario : { ...scenario, nodes: 0 });
     if (!scenario.startsNodes) opened.player.setCast(new ClientCast([], []));
     // The question can be read while its run is being simulated.
     setSession(opened);
     const run = await course.firstRun(lesson);
-    opened.begin(teaser ? answerOpeningPrompt(run) : run);
-    // A link to a result must not use up the reader's one guess at a question of the core path.
-    opened.isScored = !teaser && !(showsAnswer && corePath.includes(lesson.lesson));
-    if (teaser !== undefined) opened.watch(teaser.guess);
-    if (showsAnswer) opened.explain();
+    opened.begin(isOpening ? answerOpeningPrompt(run) : run);
+    if (position !== undefined) await opened.resume(position);
+    else if (teaser !== undefined) opened.watch(teaser.guess);
+    else if (showsAnswer) opened.explain();
   });
   if (session === undefined) return <LoadingScreen name="Lessons" />;
   const { lesson, prompt, run } = session;

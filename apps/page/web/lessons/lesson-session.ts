@@ -1,15 +1,32 @@
 import type { CustomSettings } from "../../src/lessons/custom-settings.ts";
 import type { Lesson } from "../../src/lessons/lesson.ts";
-import { currentChoice, describeResult } from "../../src/lessons/lesson-choices.ts";
-import { getPrompt } from "../../src/lessons/prompt.ts";
+import {
+  type Choices,
+  compareWithSolution,
+  currentChoice,
+} from "../../src/lessons/lesson-choices.ts";
+import { openingPrompt } from "../../src/lessons/opening-prompt.ts";
+import { type GuessValue, getPrompt } from "../../src/lessons/prompt.ts";
 import type { Course, LessonRun } from "./course.ts";
-import { QuestionSession } from "./question-session.ts";
+import { type LessonPhase, QuestionSession } from "./question-session.ts";
 
 /**
  * How long a rerun takes to play. It is faster than the first run, because the reader may need
  * several attempts.
  */
 const rerunMs = 3000;
+
+/** Where the reader is in a lesson. The browser's history entry keeps it for a reload. */
+export interface LessonPosition {
+  readonly lesson: string;
+  /** Whether the question was that of the landing page. */
+  readonly isOpening: boolean;
+  readonly isScored: boolean;
+  readonly phase: LessonPhase;
+  readonly guess: GuessValue | undefined;
+  /** The settings of the latest rerun, if there was one. */
+  readonly attempt: { readonly chosen: Choices; readonly custom: CustomSettings } | undefined;
+}
 
 /** A lesson in progress: its question, followed by its task. */
 export class LessonSession extends QuestionSession {
@@ -23,8 +40,9 @@ export class LessonSession extends QuestionSession {
   isComputing = false;
   /** The error from the last attempt, or an empty string. */
   problem = "";
-  /** Whether the guess and the fix are recorded in the reader's progress. */
+  /** Whether the guess is recorded in the reader's progress. */
   isScored = true;
+  #attempt: LessonPosition["attempt"];
 
   constructor(lesson: Lesson, course: Course, prompt = getPrompt(lesson)) {
     super(prompt, lesson.text);
@@ -34,6 +52,7 @@ export class LessonSession extends QuestionSession {
   }
 
   #resetChoices(): void {
+    Object.assign(this.custom, { conf: "", probe: "" });
     for (const path of Object.keys(this.lesson.task.change)) {
       this.chosen[path] = currentChoice(this.lesson, path);
     }
@@ -47,7 +66,13 @@ export class LessonSession extends QuestionSession {
   /** It describes the end of a solved run, so it gives way while the reader looks at an earlier time. */
   override get result(): string | undefined {
     if (this.phase !== "solved" || this.player.isPast) return undefined;
-    return describeResult(this.lesson.task, this.chosen);
+    return this.fix === "other" ? undefined : this.lesson.task.result;
+  }
+
+  /** How the reader's settings compare with the fix that the lesson's texts describe. */
+  get fix(): ReturnType<typeof compareWithSolution> {
+    const hasOwn = (this.custom.conf + this.custom.probe).trim() !== "";
+    return hasOwn ? "other" : compareWithSolution(this.lesson, this.chosen);
   }
 
   /** Whether the displayed run meets every goal. */
@@ -73,7 +98,7 @@ export class LessonSession extends QuestionSession {
     this.showAnswer();
   }
 
-  /** Plays the lesson's solution, in place of the reader's choices. */
+  /** Plays the lesson's solution, in place of the reader's choices and own settings. */
   showSolution(): Promise<void> {
     this.#resetChoices();
     this.choose(this.lesson.task.solution);
@@ -84,6 +109,7 @@ export class LessonSession extends QuestionSession {
   async rerun(): Promise<void> {
     this.isComputing = true;
     this.problem = "";
+    this.#attempt = { chosen: { ...this.chosen }, custom: { ...this.custom } };
     this.goTo("rerun");
     try {
       this.show(await this.course.run(this.lesson, this.chosen, this.custom));
@@ -93,6 +119,34 @@ export class LessonSession extends QuestionSession {
       this.goTo("repair");
     }
     this.isComputing = false;
+  }
+
+  /** Returns to where the reader was before a reload. */
+  async resume({ phase, guess, attempt }: LessonPosition): Promise<void> {
+    if (phase === "guess") return;
+    this.watch(guess);
+    if (phase === "watch") return;
+    this.showAnswer();
+    if (phase === "reveal") return;
+    this.goTo("repair");
+    if (attempt === undefined) return;
+    this.choose(attempt.chosen);
+    this.customize(attempt.custom);
+    await this.rerun();
+    this.player.reveal();
+  }
+
+  override goTo(phase: LessonPhase): void {
+    super.goTo(phase);
+    const position: LessonPosition = {
+      lesson: this.lesson.lesson,
+      isOpening: this.prompt === openingPrompt,
+      isScored: this.isScored,
+      phase,
+      guess: this.guess,
+      attempt: this.#attempt,
+    };
+    history.replaceState(position, "");
   }
 
   override showAnswer(): void {
@@ -107,7 +161,7 @@ export class LessonSession extends QuestionSession {
   protected override finish(): void {
     super.finish();
     if (this.phase !== "rerun" || this.isComputing) return;
-    if (this.isSolved && this.isScored) this.course.progress.markSolved(this.lesson.lesson);
+    if (this.isSolved) this.course.progress.markSolved(this.lesson.lesson);
     this.goTo(this.isSolved ? "solved" : "repair");
   }
 }

@@ -1,6 +1,5 @@
 import { type ComponentChildren, Fragment } from "preact";
 import { corePath, lessonHash, nextOnPath } from "../../src/course/curriculum.ts";
-import { describeResult } from "../../src/lessons/lesson-choices.ts";
 import { Button } from "../ui/button.tsx";
 import { HarmBars } from "../ui/harm-bars.tsx";
 import { ProbeTable, Takeaway, verdictSections, Why } from "./explanation.tsx";
@@ -125,9 +124,9 @@ function RerunStep({ session, lanes }: LessonStepProps) {
 
 /** The final step. Advice and commands appear only here, because they give away the fix. */
 function SolvedStep({ session, lanes }: LessonStepProps) {
-  const { lesson, displayedRun } = session;
-  const { cost } = lesson.task;
-  const result = describeResult(lesson.task, session.chosen);
+  const { lesson, displayedRun, fix } = session;
+  // These texts describe the lesson's own fix.
+  const { cost, result } = fix === "other" ? {} : lesson.task;
   const isPhone = useStepLayout() === "phone";
   const isOnPath = corePath.includes(lesson.lesson);
   const changes = (
@@ -156,7 +155,7 @@ function SolvedStep({ session, lanes }: LessonStepProps) {
           <Unbroken text={cost} />
         </p>
       )}
-      {isOnPath && <PartsSoFar lesson={lesson.lesson} />}
+      {isOnPath && fix === "exact" && <PartsSoFar lesson={lesson.lesson} />}
       {lanes}
       {!isOnPath && (
         <div class="takeaway">

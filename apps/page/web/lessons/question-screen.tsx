@@ -1,4 +1,3 @@
-import { parseDuration } from "@leaderlab/clock";
 import { useState } from "preact/hooks";
 import {
   type CustomQuestion,
@@ -7,9 +6,8 @@ import {
   writeQuestionLink,
 } from "../../src/lessons/custom-question.ts";
 import type { QuestionWithRun } from "../../src/lessons/prompt.ts";
-import { readLink, writeLink } from "../../src/run-link.ts";
+import { getRunSettings, readLink, writeLink } from "../../src/run-link.ts";
 import { formatTime } from "../../src/view/format-time.ts";
-import { getSafeguards } from "../../src/view/safeguards.ts";
 import { usePage } from "../screens/page-context.ts";
 import { LoadingScreen } from "../screens/screen.tsx";
 import { useLoading } from "../screens/use-loading.ts";
@@ -35,9 +33,9 @@ export function LinkedQuestionScreen({
       ? problems
       : [`ask must be one of ${[...questionTopics.keys()].join(", ")}`];
     if (problem !== undefined) throw new Error(`This link is invalid: ${problem}.`);
-    const times = { stopMs, ttlMs: parseDuration(spec.scenario.ttl) ?? 0 };
+    const setup = { ...getRunSettings(spec.scenario), stopMs };
     let isStarted = false;
-    const result = await simulateUntilAnswered(question, times, async (untilMs) => {
+    const result = await simulateUntilAnswered(question, setup, async (untilMs) => {
       const update = isStarted
         ? await simulation.request("extend", { untilMs })
         : await simulation.request("run", { spec, untilMs });
@@ -46,7 +44,7 @@ export function LinkedQuestionScreen({
     });
     if (result === undefined)
       throw new Error("The run in this link does not answer its question. Was the link cut short?");
-    return { ...result, run: { ...result.run, safeguards: getSafeguards(spec.scenario) } };
+    return result;
   });
   if (value === undefined) return <LoadingScreen name="Question" />;
   const runLink = writeLink(spec, stopMs);

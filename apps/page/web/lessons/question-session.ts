@@ -7,7 +7,6 @@ import {
   type QuestionRun,
 } from "../../src/lessons/prompt.ts";
 import type { ShownParts } from "../../src/lessons/shown-parts.ts";
-import { ClientCast } from "../../src/scene/client-cast.ts";
 import { MomentPlayback } from "../player/moment-playback.ts";
 import { Player } from "../player/player.ts";
 import type { Marker } from "../timeline/markers.tsx";
@@ -232,10 +231,7 @@ export class QuestionSession extends Store {
     const pastEvents = run.events.filter((event) =>
       event.kind === "invoiceFailed" ? event.atMs < run.stopMs : event.atMs <= run.stopMs,
     );
-    this.player.load(this.phase === "guess" ? pastEvents : run.events, run.nowMs, atMs);
-    this.player.safeguards = run.safeguards;
-    this.player.setTrace(run.trace, run.events);
-    if (run.etcdTrace !== undefined) this.player.setCast(new ClientCast(run.events, run.etcdTrace));
+    this.player.open(run, atMs, this.phase === "guess" ? pastEvents : run.events);
     this.player.anchorAt(run.stopMs);
   }
 

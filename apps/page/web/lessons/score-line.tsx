@@ -1,4 +1,3 @@
-import { inflect } from "@leaderlab/text";
 import {
   coreQuestions,
   describeScore,
@@ -8,25 +7,39 @@ import {
 } from "../../src/course/curriculum.ts";
 import { isLoopback, shareLink } from "../screens/share-link.ts";
 import { FeedbackButton } from "../ui/feedback-button.tsx";
+import type { Course } from "./course.ts";
 
-/** The score on the core path. It can be shared if others can open the page's address. */
-export function ScoreLine({ score }: { score: Score }) {
+/** The score on the core path, and what is left to do. Others get a link if they can open the page. */
+export function ScoreLine({ course, score }: { course: Course; score: Score }) {
+  const { firstGuesses, toRetry, toFix } = course.progress;
   const invitation = `How clusters fail: I got ${describeScore(score)}. Your turn.`;
-  const missed = coreQuestions.filter((_, index) => !score[index]);
+  const guesses = coreQuestions.flatMap(({ lesson }) => firstGuesses.get(lesson) ?? []);
+  const renderLinks = (label: string, names: readonly string[], getHash: typeof lessonHash) =>
+    names.length > 0 && (
+      <p class="ways to-do">
+        <b>{label}</b>
+        {names.map((name) => (
+          <a key={name} href={`#${getHash(name)}`}>
+            {course.titleOf(name)}
+          </a>
+        ))}
+      </p>
+    );
   return (
-    <p class="ways" data-part="score">
-      You predicted {describeScore(score)} outcomes correctly.
-      {missed[0] && (
-        <a href={`#${lessonHash(missed[0].lesson)}`}>
-          Retry the {inflect(missed.length, "one")} you missed
-        </a>
-      )}
-      <a href="#cluster">Check your own settings</a>
-      {!isLoopback && (
-        <FeedbackButton run={() => shareLink(`score=${formatScore(score)}`, invitation)}>
-          Copy link to share
-        </FeedbackButton>
-      )}
-    </p>
+    <div data-part="score">
+      <p class="ways">
+        {guesses.length === 0
+          ? "You skipped every guess."
+          : `You predicted ${describeScore(guesses)} outcomes correctly. Only first guesses count.`}
+        <a href="#cluster">Check your own settings</a>
+        {!isLoopback && guesses.length > 0 && (
+          <FeedbackButton run={() => shareLink(`score=${formatScore(score)}`, invitation)}>
+            Copy link to share
+          </FeedbackButton>
+        )}
+      </p>
+      {renderLinks("Retry what you missed:", toRetry, lessonHash)}
+      {renderLinks("Try the fixes that you skipped:", toFix, (name) => `result=${name}`)}
+    </div>
   );
 }

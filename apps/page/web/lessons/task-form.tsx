@@ -1,6 +1,7 @@
 import type { ExpectationResult } from "@leaderlab/experiments/scenarios";
 import { recommendedProbe } from "@leaderlab/lnd-timing";
 import { useState } from "preact/hooks";
+import { readTimings } from "../../src/lessons/custom-settings.ts";
 import { currentChoice, readChoice } from "../../src/lessons/lesson-choices.ts";
 import { useDigits } from "../screens/use-shortcuts.ts";
 import { Button } from "../ui/button.tsx";
@@ -59,14 +60,25 @@ export function TaskSettings({ session }: { session: LessonSession }) {
 }
 
 /** The settings in which the displayed run differs from the lesson's own. */
-export function ChosenSettings({ session: { lesson, chosen } }: { session: LessonSession }) {
-  return Object.entries(lesson.task.change)
-    .filter(([path]) => String(chosen[path]) !== currentChoice(lesson, path))
-    .map(([path, { label }]) => (
-      <p key={path} class="chosen-setting">
-        {label} <strong>{chosen[path]}</strong>
-      </p>
-    ));
+export function ChosenSettings({ session }: { session: LessonSession }) {
+  const { lesson, chosen, custom } = session;
+  const timings = readTimings(custom.conf);
+  const hasOwnProbe = custom.probe.trim() !== "";
+  const isOverridden = (path: string, flag?: string) =>
+    timings.some(({ name }) => name === flag) || (hasOwnProbe && path === "readiness");
+  const settings = [
+    ...Object.entries(lesson.task.change)
+      .filter(([path]) => String(chosen[path]) !== currentChoice(lesson, path))
+      .filter(([path, change]) => !isOverridden(path, "flag" in change ? change.flag : undefined))
+      .map(([path, { label }]) => [label, chosen[path]]),
+    ...timings.map(({ name, value }) => ["Your lnd.conf", `${name}=${value}`]),
+    ...(hasOwnProbe ? [["Your readiness probe", custom.probe]] : []),
+  ];
+  return settings.map(([label, value], index) => (
+    <p key={index} class="chosen-setting">
+      {label} <strong>{value}</strong>
+    </p>
+  ));
 }
 
 function CodeField({

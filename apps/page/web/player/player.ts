@@ -1,4 +1,3 @@
-import type { TraceRecord } from "@leaderlab/cluster-core/memory";
 import {
   type ClusterState,
   causesOf,
@@ -11,9 +10,11 @@ import {
 } from "@leaderlab/cluster-core/state";
 import { createMechanism } from "../../src/mechanism/create-mechanism.ts";
 import type { Mechanism } from "../../src/mechanism/mechanism-view.ts";
+import { ClientCast } from "../../src/scene/client-cast.ts";
 import type { Cast } from "../../src/scene/scene.ts";
 import { Lanes, type TimelineLane } from "../../src/view/lanes.ts";
 import type { DisplayedState } from "../../src/view/node-view.ts";
+import type { Run } from "../../src/view/run.ts";
 import type { Safeguards } from "../../src/view/safeguards.ts";
 import { outageLine, recoveryLine, type StoryLine, storyLine } from "../../src/view/story.ts";
 import { Store } from "../ui/store.ts";
@@ -56,6 +57,8 @@ export class Player extends Store {
   isStandalone = false;
   /** Loading another run resets them to unknown. */
   safeguards: Safeguards | undefined;
+  /** The present with which a recording opened. Undefined for a run that can go on. */
+  recordedMs: number | undefined;
   isPlaying = false;
   /** Whether a live lab has stopped responding. */
   isOffline = false;
@@ -97,11 +100,6 @@ export class Player extends Store {
   /** The mechanism of a traced run, up to the present. Loading another run resets it. */
   get mechanism(): Mechanism | undefined {
     return this.#mechanism;
-  }
-
-  setTrace(trace: readonly TraceRecord[] | undefined, events: readonly TimelineEvent[]): void {
-    this.#mechanism = createMechanism(trace, events, () => this.#presentMs);
-    this.#version += 1;
   }
 
   /** The lanes to draw, in order. */
@@ -188,7 +186,22 @@ export class Player extends Store {
     this.#origin = last && { ...line, event: { ...last, atMs } };
   }
 
-  /** Loads a run and sets its present. `before` is the cluster's state before the first event. */
+  /** Shows a run at `presentMs`. With `events`, the rest of its events are withheld. */
+  open(run: Run, presentMs: number, events = run.events): void {
+    this.load(events, run.nowMs, presentMs);
+    this.safeguards = run.safeguards;
+    this.isStandalone = run.isStandalone === true;
+    this.#mechanism = createMechanism(run.trace, run.events, () => this.#presentMs);
+    this.setCast(run.etcdTrace && new ClientCast(run.events, run.etcdTrace));
+  }
+
+  /** Returns all that is known of the run. Later events tell when a lease that is running out ends. */
+  capture(ttlMs: number): Run {
+    const { safeguards, isStandalone } = this;
+    return { events: [...this.#events], nowMs: this.#knownMs, ttlMs, safeguards, isStandalone };
+  }
+
+  /** Loads events and sets the present. `before` is the cluster's state before the first event. */
   load(
     events: readonly TimelineEvent[],
     knownMs: number,
@@ -197,12 +210,12 @@ export class Player extends Store {
   ): void {
     this.#isPlaceholder = false;
     this.#origin = undefined;
-    this.#events = [...events];
+    this.#events = [];
     this.#leaseExpiries.clear();
     this.isOffline = false;
     this.#serviceMeter = new ServiceMeter();
     this.#reportedOutageCount = 0;
-    this.#lookAhead(events);
+    this.#addKnown(events);
     this.#history = new StateHistory([], before);
     this.#lanes = new Lanes(before, events[0]?.atMs);
     this.#story = [];
@@ -236,17 +249,10 @@ export class Player extends Store {
 
   /** Adds newly known events of the current run. */
   extend(events: readonly TimelineEvent[], knownMs: number): void {
-    for (const event of events) this.#events.push(event);
-    this.#lookAhead(events);
+    this.#addKnown(events);
     // A live cluster's time is estimated between snapshots, so `knownMs` can appear to go
     // backwards.
     this.#knownMs = Math.max(knownMs, this.#knownMs);
-  }
-
-  /** Adds a batch of a long recording. Call `reveal` after the last one. */
-  append(events: readonly TimelineEvent[]): void {
-    this.extend(events, this.#knownMs);
-    this.#advancePresent(events.at(-1)?.atMs ?? this.#presentMs);
   }
 
   /** Advances the present. The cursor follows if it was playing at the present. */
@@ -310,21 +316,23 @@ export class Player extends Store {
 
   /** The event at the cursor and its chain of causes. Empty if the cursor is between events. */
   get causes(): readonly TimelineEvent[] {
-    const line = this.#story.findLast(({ event }) => event.atMs <= this.#cursorMs + 0.5);
+    const line = this.#story.findLast(({ event }) => event.atMs <= this.#cursorMs);
     if (line === undefined || line.event.atMs < this.#cursorMs - 0.5) return [];
     return causesOf(this.#history.events, line.event);
   }
 
   /** Returns the story line after or before the cursor. */
   neighbour(direction: 1 | -1): StoryLine | undefined {
-    const slackMs = 0.5;
     return direction === 1
-      ? this.#story.find(({ event }) => event.atMs > this.#cursorMs + slackMs)
-      : this.#story.findLast(({ event }) => event.atMs < this.#cursorMs - slackMs);
+      ? this.#story.find(({ event }) => event.atMs > this.#cursorMs)
+      : this.#story.findLast(({ event }) => event.atMs < this.#cursorMs);
   }
 
-  #lookAhead(events: readonly TimelineEvent[]): void {
+  #addKnown(events: readonly TimelineEvent[]): void {
     for (const event of events) {
+      // A real clock stamps a window just after its cause, but no moment lies between the two.
+      const cause = event.kind.startsWith("window") ? this.#events.at(-1) : undefined;
+      this.#events.push(cause ? { ...event, atMs: cause.atMs } : event);
       this.#serviceMeter.add(event);
       if (event.kind === "leaseExpired") this.#leaseExpiries.set(event.lease, event.atMs);
     }
@@ -346,6 +354,9 @@ export class Player extends Store {
   }
 
   #toStoryLine(event: TimelineEvent, before: ClusterState): StoryLine | undefined {
+    // Stopping etcd stops each of its members, which is still one action.
+    if (event.kind === "memberStopped" && this.#actions.at(-1)?.event.kind === "etcdStopped")
+      return undefined;
     if (event.kind !== "invoiceAdded") return storyLine(event, this.#history.last, before);
     const endedOutage = this.#serviceMeter.at(event.atMs - 0.001);
     return endedOutage && recoveryLine(event);

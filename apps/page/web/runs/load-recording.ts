@@ -2,7 +2,7 @@ import type { ComparisonReport } from "@leaderlab/experiments/comparison";
 import { RaceCast } from "../../src/scene/race-cast.ts";
 import type { RaceReport } from "../../src/scene/race-report.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
-import { TimelineBatches } from "../../src/worker/timeline-batches.ts";
+import { defaultTtlMs, TimelineBatches } from "../../src/worker/timeline-batches.ts";
 import { Player } from "../player/player.ts";
 import type { RunSource } from "./run-source.ts";
 
@@ -13,8 +13,6 @@ export interface Recording extends RunSource {
   /** Set if the file is the report of `scenario run --compare`. */
   readonly comparison?: ComparisonReport | undefined;
 }
-
-const defaultTtlMs = 60_000;
 
 /**
  * Loads a file, or the one of this name next to the page. If there is a worker, it parses the file and
@@ -30,31 +28,29 @@ export async function loadRecording(
   try {
     const file = typeof source === "string" ? await download(source, signal) : source;
     const batches = new TimelineBatches();
-    const { race, comparison, ttlMs, safeguards, endMs, count } = await (simulation?.request(
-      "timeline",
-      { file, name },
-    ) ?? batches.read(await file.text(), name));
-    player.load([], endMs, 0);
-    for (let from = 0; from < count; ) {
+    const summary = await (simulation?.request("timeline", { file, name }) ??
+      batches.read(await file.text(), name));
+    const { race, comparison, ttlMs, nowMs, presentMs, omitted } = summary;
+    player.open({ ...summary, events: [] }, 0);
+    for (let from = 0; from < summary.count; ) {
       signal.throwIfAborted();
       const batch = await (simulation?.request("timelinePart", { from }) ??
         batches.batchFrom(from));
       from += batch.length;
-      player.append(batch);
+      player.extend(batch, nowMs);
+      player.movePresent(Math.min(presentMs, batch.at(-1)?.atMs ?? 0));
     }
-    player.safeguards = safeguards;
-    // A long run may have dropped its earliest events, including `etcdStarted`.
-    player.isStandalone =
-      race === undefined &&
-      player.events[0]?.seq === 1 &&
-      !player.events.some(({ kind }) => kind === "etcdStarted" || kind === "campaigning");
-    player.reveal();
+    player.movePresent(presentMs);
+    player.seek(summary.cursorMs);
+    player.recordedMs = presentMs;
     if (race !== undefined) {
       player.setCast(new RaceCast(race));
       player.anchorAt(0);
       player.setSpeed(1);
     }
-    return { name, player, race, comparison, ttlMs: ttlMs ?? defaultTtlMs, problem: "" };
+    const problem =
+      omitted.length > 0 ? `This recording is incomplete. It lacks ${omitted.join("; ")}.` : "";
+    return { name, player, race, comparison, ttlMs, problem };
   } catch (error) {
     return { name, player, ttlMs: defaultTtlMs, problem: (error as Error).message };
   }

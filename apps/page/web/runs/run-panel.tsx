@@ -1,5 +1,6 @@
 import { placeOf, viewMembers } from "@leaderlab/cluster-core/state";
 import type { ComponentChildren } from "preact";
+import { useRef } from "preact/hooks";
 import { formatTime } from "../../src/view/format-time.ts";
 import { apiAddress } from "../screens/host.ts";
 import { isSavedPage } from "../screens/save.ts";
@@ -14,7 +15,7 @@ import { NodeLog } from "./node-log.tsx";
 import type { RunSource } from "./run-source.ts";
 import type { RunView } from "./use-run.ts";
 
-/** The maximum number of story lines. The rest are on the timeline. */
+/** How many story lines are shown at once. */
 const maxLines = 10;
 
 interface RunPanelProps {
@@ -73,6 +74,7 @@ export function RunProblem({ message }: { message: string }) {
 function WhatHappened({ run }: { run: RunSource }) {
   const { anchor, story, outages, cursorMs, jump } = run.player;
   const anchorMs = anchor?.event.atMs;
+  const scrolled = useRef({ anchorMs, from: 0 });
   const own = story
     .filter(({ event }) => anchorMs !== undefined && event.atMs >= anchorMs)
     .map(({ event: { atMs }, caption }) => ({ atMs, caption }));
@@ -82,12 +84,15 @@ function WhatHappened({ run }: { run: RunSource }) {
       ({ fromMs, failedMs, toMs = Infinity }) => fromMs < failedMs && toMs > (anchorMs ?? Infinity),
     )
     .map(({ fromMs }) => ({ atMs: fromMs, caption: "Last success before the downtime" }));
-  // A lab's programs act on their own, so their latest lines matter, not those after an action.
-  const others = run.story ?? [];
-  const all = [...own, ...starts, ...others].sort((a, b) => a.atMs - b.atMs);
-  const lines = others.length > 0 ? all.slice(-maxLines) : all.slice(0, maxLines);
-  if (lines.length === 0) return null;
-  const current = lines.findLastIndex(({ atMs }) => atMs <= cursorMs + 0.5);
+  const all = [...own, ...starts, ...(run.story ?? [])].sort((a, b) => a.atMs - b.atMs);
+  if (all.length === 0) return null;
+  const reached = all.findLastIndex(({ atMs }) => atMs <= cursorMs);
+  // The list scrolls only to keep the current line in view, so a click on a line does not move it.
+  const lastFrom = scrolled.current.anchorMs === anchorMs ? scrolled.current.from : 0;
+  const from = Math.max(0, reached + 1 - maxLines, Math.min(lastFrom, reached));
+  scrolled.current = { anchorMs, from };
+  const lines = all.slice(from, from + maxLines);
+  const current = reached - from;
   return (
     <div>
       <h3>What happened</h3>
@@ -105,8 +110,8 @@ function WhatHappened({ run }: { run: RunSource }) {
           </li>
         ))}
       </ol>
-      {all.length > maxLines && (
-        <p class="quiet">… and {all.length - maxLines} more on the timeline</p>
+      {all.length > lines.length && (
+        <p class="quiet">… and {all.length - lines.length} more on the timeline</p>
       )}
     </div>
   );

@@ -34,7 +34,9 @@ export function RunScreen({ view, isLoading, switches, comparison, children }: R
   const isWide = useWindowSize().width >= 1100;
   const interventions = describeInterventions(view.state);
   const detail = `${interventions} ${headline.detail}`.trim();
-  const tools = <RunTools player={player} ttlMs={ttlMs} link={run.link} hasQuiz />;
+  const tools = (
+    <RunTools player={player} ttlMs={ttlMs} link={run.link} simulateTo={run.simulateTo} hasQuiz />
+  );
   return (
     <Screen name={run.name} layout="run" title={headline.title} isLoading={isLoading} tools={tools}>
       <RunPanel

@@ -21,6 +21,8 @@ export interface RunSource {
   commandsFor?(name: string): readonly (readonly [name: string, command: string])[];
   /** Returns the latest lines of a node's log, oldest first. */
   readLog?(node: string): Promise<readonly string[]>;
+  /** Simulates the run up to a time, without playing it. */
+  readonly simulateTo?: ((untilMs: number) => Promise<void>) | undefined;
   /** Called on every frame to fetch more of the run if needed. */
   prefetch?(): void | Promise<void>;
 }

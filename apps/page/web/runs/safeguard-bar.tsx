@@ -62,7 +62,8 @@ export function ReplayComparison({ run: { comparison, spec } }: { run: Simulated
   const { before, after } = comparison;
   const { fence, watchdog, database } = spec.scenario;
   const isUnguardedEtcd = !fence && !watchdog && database !== "postgres";
-  const { title, labels, tradeOff } = describeChange(before.settings, after.settings);
+  const active = [...before.active, ...after.active];
+  const { title, labels, tradeOff } = describeChange(before.settings, after.settings, active);
   return (
     <HarmBars title={title} labels={labels} harms={[before.harm, after.harm]}>
       <p>

@@ -1,13 +1,21 @@
 import { parseDuration } from "@leaderlab/clock";
 import type { TimedStep } from "@leaderlab/experiments/memory";
-import { type Action, maxRunMs, readLink, toStep, writeLink } from "../../src/run-link.ts";
+import {
+  type Action,
+  getRunSettings,
+  maxRunMs,
+  readLink,
+  toStep,
+  writeLink,
+} from "../../src/run-link.ts";
 import { changeSettings, type ReplaySettings } from "../../src/setting-change.ts";
 import type { RunSpec } from "../../src/simulation/start-run.ts";
 import { type Harm, measureHarm } from "../../src/view/harm.ts";
-import { getSafeguards } from "../../src/view/safeguards.ts";
+import { listActiveSafeguards, type Safeguards } from "../../src/view/safeguards.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
 import { Player } from "../player/player.ts";
 import { Store } from "../ui/store.ts";
+import { RunHistory } from "./run-history.ts";
 import type { RunSource } from "./run-source.ts";
 
 /** The time at which a new cluster is first shown. Its first leader is serving by then. */
@@ -23,12 +31,8 @@ const maxComparedMs = 300_000;
 interface Outcome {
   readonly settings: ReplaySettings;
   readonly harm: Harm;
-}
-
-/** A run that the user branched away from. */
-export interface EarlierRun {
-  readonly spec: RunSpec;
-  readonly presentMs: number;
+  /** The safeguards that intervened. */
+  readonly active: readonly (keyof Safeguards)[];
 }
 
 /**
@@ -40,7 +44,7 @@ export class SimulatedRun extends Store implements RunSource {
   readonly player = new Player();
   readonly #simulation: SimulationClient;
   #spec = readLink("").spec;
-  readonly earlier: EarlierRun[] = [];
+  readonly history = new RunHistory();
   /** The pending request to the worker, if any. */
   #pendingRequest: Promise<void> | undefined;
   /** The last error, or an empty string. */
@@ -54,7 +58,12 @@ export class SimulatedRun extends Store implements RunSource {
   }
 
   get link(): string {
-    return writeLink(this.#spec, Math.round(this.player.cursorMs));
+    return writeLink(this.#spec, this.player.cursorMs);
+  }
+
+  /** The URL fragment that returns to the run from another screen. A run without actions starts over. */
+  get returnLink(): string {
+    return writeLink(this.#spec, this.#spec.steps.length > 0 ? this.player.presentMs : undefined);
   }
 
   get spec(): RunSpec {
@@ -66,21 +75,23 @@ export class SimulatedRun extends Store implements RunSource {
   }
 
   get ttlMs(): number {
-    return parseDuration(this.#spec.scenario.ttl) ?? 0;
+    return getRunSettings(this.#spec.scenario).ttlMs;
   }
 
   /** Replaces the run with the one that a URL fragment describes. */
   async open(hash: string): Promise<void> {
     const { spec, atMs, problems } = readLink(hash);
+    this.#keep();
     this.player.load([], 0, 0);
     this.player.setPlaying(false);
-    await this.show(spec, atMs);
+    await this.#show(spec, atMs);
+    this.#keep();
     if (problems.length > 0) this.problem = `This link is invalid: ${problems.join("; ")}.`;
     this.player.setPlaying(atMs === undefined);
   }
 
   /** Simulates a run and shows it from `atMs`. With `before`, it is compared with that outcome. */
-  async show(
+  async #show(
     spec: RunSpec,
     atMs = Math.max(initialMs, ...spec.steps.map((step) => step.atMs)),
     before?: Outcome,
@@ -93,8 +104,7 @@ export class SimulatedRun extends Store implements RunSource {
       const { events, nowMs, problems } = await this.#simulation.request("run", { spec, untilMs });
       this.#spec = spec;
       this.problem = problems[0]?.replace(/^step \d+/, "An action was skipped") ?? "";
-      this.player.load(events, nowMs, atMs);
-      this.player.safeguards = getSafeguards(spec.scenario);
+      this.player.open({ ...getRunSettings(spec.scenario), events, nowMs }, atMs);
       this.#compareWith(before);
     });
   }
@@ -103,30 +113,42 @@ export class SimulatedRun extends Store implements RunSource {
   async act(action: Action): Promise<void> {
     while (this.#pendingRequest !== undefined) await this.#pendingRequest;
     const { cursorMs, presentMs, isPast } = this.player;
-    const previous = { spec: this.#spec, presentMs };
+    const previous = this.#spec;
     const atMs = Math.round(cursorMs);
     const earlierSteps = this.#spec.steps.filter((step) => step.atMs <= atMs);
     const step: TimedStep = { atMs, step: toStep(action) };
-    await this.#play({ ...this.#spec, steps: [...earlierSteps, step] }, atMs);
-    if (isPast || earlierSteps.length < previous.spec.steps.length) this.earlier.push(previous);
+    const isBranch = isPast || earlierSteps.length < previous.steps.length;
+    if (isBranch) this.history.keep({ spec: previous, atMs: presentMs });
+    await this.#play({ ...previous, steps: [...earlierSteps, step] }, atMs);
+    this.#keep(isBranch ? undefined : previous);
+  }
+
+  /** Lists the run on screen in the history, if the user has acted in it. */
+  #keep(replaced?: RunSpec): void {
+    if (this.#spec.steps.length === 0 || this.player.knownMs === 0) return;
+    this.history.keep({ spec: this.#spec, atMs: this.player.presentMs }, replaced);
+    this.notify();
   }
 
   /** Changes the lease or a safeguard, and plays the same actions again from the first one. */
   async replayWith(change: Partial<ReplaySettings>): Promise<void> {
     while (this.#pendingRequest !== undefined) await this.#pendingRequest;
-    const { steps } = this.#spec;
+    const previous = this.#spec;
+    const { steps } = previous;
     const before = steps.length > 0 ? this.#measure() : undefined;
     const scenario = { ...this.#spec.scenario, ...changeSettings(this.#spec.scenario, change) };
     // The switch moves at once, while the run is still being simulated.
     this.#spec = { ...this.#spec, scenario };
     this.player.setPlaying(false);
     await this.#play(this.#spec, steps[0]?.atMs, before);
+    this.#keep(previous);
   }
 
   #measure(): Outcome {
     const { knownEvents: events, knownMs } = this.player;
     const settings = this.#spec.scenario;
-    return { settings, harm: measureHarm(events, knownMs, { isFenced: settings.fence === true }) };
+    const harm = measureHarm(events, knownMs, { isFenced: settings.fence === true });
+    return { settings, harm, active: listActiveSafeguards(events) };
   }
 
   #compareWith(before: Outcome | undefined): void {
@@ -139,7 +161,7 @@ export class SimulatedRun extends Store implements RunSource {
   }
 
   async #play(spec: RunSpec, atMs: number | undefined, before?: Outcome): Promise<void> {
-    await this.show(spec, atMs, before);
+    await this.#show(spec, atMs, before);
     this.player.setPlaying(true);
     history.replaceState(null, "", `#${writeLink(this.#spec)}`);
   }
@@ -153,13 +175,19 @@ export class SimulatedRun extends Store implements RunSource {
       knownMs >= maxRunMs
     )
       return;
+    await this.simulateTo(presentMs + getLookaheadMs(this.#spec));
+    this.#compareWith(this.comparison?.before);
+  }
+
+  readonly simulateTo = async (requestedMs: number): Promise<void> => {
+    while (this.#pendingRequest !== undefined) await this.#pendingRequest;
+    const untilMs = Math.min(maxRunMs, requestedMs);
+    if (untilMs <= this.player.knownMs) return;
     await this.#compute(async () => {
-      const untilMs = Math.min(maxRunMs, presentMs + getLookaheadMs(this.#spec));
       const update = await this.#simulation.request("extend", { untilMs });
       this.player.extend(update.events, update.nowMs);
-      this.#compareWith(this.comparison?.before);
     });
-  }
+  };
 
   #compute(task: () => Promise<void>): Promise<void> {
     const pendingRequest = task()

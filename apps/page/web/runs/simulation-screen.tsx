@@ -1,8 +1,10 @@
 import { pluralize } from "@leaderlab/text";
+import { writeLink } from "../../src/run-link.ts";
 import { useLoading } from "../screens/use-loading.ts";
 import { useStore } from "../ui/store.ts";
 import { ClusterForm } from "./cluster-form.tsx";
 import { Offer } from "./offer.tsx";
+import { isSameRun, maxKeptRuns } from "./run-history.ts";
 import { ViewsNote } from "./run-panel.tsx";
 import { RunScreen } from "./run-screen.tsx";
 import { ReplayComparison, SafeguardSwitches } from "./safeguard-bar.tsx";
@@ -32,15 +34,27 @@ export function SimulationScreen({
     >
       <ClusterForm spec={run.spec} />
       <ViewsNote />
-      {run.earlier.length > 0 && <h3>Earlier runs</h3>}
-      {run.earlier.map(({ spec, presentMs }, index) => (
+      <EarlierRuns run={run} />
+    </RunScreen>
+  );
+}
+
+function EarlierRuns({ run }: { run: SimulatedRun }) {
+  const { runs } = run.history;
+  const shown = runs.findIndex(({ spec }) => isSameRun(spec, run.spec));
+  if (runs.every((_, index) => index === shown)) return null;
+  return (
+    <>
+      <h3>Earlier runs</h3>
+      {runs.map(({ spec, atMs }, index) => (
         <Offer
           key={index}
           caption={`Run ${index + 1}`}
-          effect={pluralize(spec.steps.length, "action")}
-          onClick={() => run.show(spec, presentMs)}
+          effect={pluralize(spec.steps.length, "action") + (index === shown ? ", on screen" : "")}
+          onClick={() => index === shown || location.assign(`#${writeLink(spec, atMs)}`)}
         />
       ))}
-    </RunScreen>
+      {runs.length === maxKeptRuns && <p class="quiet">Only the last {maxKeptRuns} are kept.</p>}
+    </>
   );
 }

@@ -5,7 +5,7 @@ import type { SimulationClient } from "../../src/worker/simulation-client.ts";
 /** What every screen can use, and the preferences that outlast a screen. */
 export interface Page {
   readonly simulation: SimulationClient;
-  /** Returns the URL fragment that opens the Simulation with its current settings. */
+  /** Returns the URL fragment that returns to the Simulation's run. */
   getSimulationLink(): string;
   /** Whether the page has the layout for a projector. */
   readonly isPresenting: boolean;

@@ -1,10 +1,12 @@
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import {
+  answerWithinMs,
   buildQuestion,
   maxSentenceLength,
   questionTopics,
   writeQuestionLink,
 } from "../../src/lessons/custom-question.ts";
+import type { QuestionRun, QuestionWithRun } from "../../src/lessons/prompt.ts";
 import type { Player } from "../player/player.ts";
 import { SelectField, TextField } from "../ui/fields.tsx";
 import { useFields } from "../ui/use-fields.ts";
@@ -15,19 +17,35 @@ const title = "Turn this into a quiz";
 interface QuizDialogProps {
   readonly player: Player;
   readonly ttlMs: number;
-  readonly link: string | undefined;
+  readonly link?: string | undefined;
+  /** Simulates the run up to a time. Only the simulator has it. */
+  readonly simulateTo: ((untilMs: number) => Promise<void>) | undefined;
   readonly onClose: () => void;
 }
 
 /** Makes a question of the moment at the cursor. It offers only those that the run goes on to answer. */
-export function QuizDialog({ player, ttlMs, link, onClose }: QuizDialogProps) {
-  useLayoutEffect(() => player.setPlaying(false), [player]);
-  const [run] = useState(() => ({
-    events: [...player.knownEvents],
-    nowMs: player.knownMs,
-    stopMs: Math.round(player.cursorMs),
-    ttlMs,
-  }));
+export function QuizDialog(props: QuizDialogProps) {
+  const { player, ttlMs, link, simulateTo, onClose } = props;
+  const [run, setRun] = useState<QuizRun>();
+  useLayoutEffect(() => {
+    player.setPlaying(false);
+    const stopMs = Math.ceil(player.cursorMs);
+    const capture = () => setRun({ ...player.capture(ttlMs), stopMs });
+    if (simulateTo === undefined) capture();
+    else void simulateTo(stopMs + answerWithinMs).then(capture);
+  }, [player]);
+  // A quiz's link holds no events, so only a run of the simulator can have one.
+  if (run !== undefined) return <QuizForm {...props} run={run} link={simulateTo && link} />;
+  return (
+    <ShareDialog title={title} onClose={onClose}>
+      <p role="status">Simulating the next ten minutes…</p>
+    </ShareDialog>
+  );
+}
+
+type QuizRun = Omit<QuestionRun, "answer">;
+
+function QuizForm({ player, run, link, onClose }: QuizDialogProps & { run: QuizRun }) {
   const topics = useMemo(
     () => [...questionTopics].filter(([topic]) => buildQuestion({ topic, sentence: "" }, run)),
     [run],
@@ -52,7 +70,7 @@ export function QuizDialog({ player, ttlMs, link, onClose }: QuizDialogProps) {
     <ShareDialog
       title={title}
       link={link && writeQuestionLink(link, question)}
-      getContent={() => buildQuestion(question, run) ?? run}
+      getContent={() => buildQuestion(question, run) as QuestionWithRun}
       onClose={onClose}
     >
       <p class="quiet">The quiz opens paused at this moment and asks for a guess.</p>

@@ -1,4 +1,4 @@
-import { type ComponentChildren, createPortal } from "preact";
+import { type ComponentChildren, type ComponentProps, createPortal } from "preact";
 import { useState } from "preact/hooks";
 import type { QuestionWithRun } from "../../src/lessons/prompt.ts";
 import type { Player } from "../player/player.ts";
@@ -14,7 +14,7 @@ import { ShareDialog } from "./share-dialog.tsx";
 import { copyLink, isLoopback } from "./share-link.ts";
 
 /** A run, with whatever else is saved or shared along with its events. */
-export interface SharedRun extends Omit<SavedRun, "events" | "safeguards"> {
+export interface SharedRun extends Pick<SavedRun, "ttlMs" | "race" | "comparison"> {
   readonly player: Player;
   /** The URL fragment that opens it. Live and recorded runs have none. */
   readonly link?: string | undefined;
@@ -23,6 +23,7 @@ export interface SharedRun extends Omit<SavedRun, "events" | "safeguards"> {
 
 interface RunToolsProps extends SharedRun {
   readonly hasQuiz?: boolean;
+  readonly simulateTo?: ComponentProps<typeof QuizDialog>["simulateTo"];
   /** Renders further contents of the menu, which then also holds the buttons that share the run. */
   readonly more?: (close: () => void) => ComponentChildren;
 }
@@ -35,13 +36,15 @@ const closeAnd = (closeMenu: (() => void) | undefined, action: () => void) => ()
 };
 
 /** The top bar's buttons for a run, and their dialogs. */
-export function RunTools({ hasQuiz = false, more, ...run }: RunToolsProps) {
-  const { player, link, ttlMs } = run;
+export function RunTools({ hasQuiz = false, simulateTo, more, ...run }: RunToolsProps) {
+  const { player, link, ttlMs, race, comparison } = run;
   const { togglePresenting, showShortcuts } = usePage();
   const [dialog, setDialog] = useState<DialogName>();
   const onClose = () => setDialog(undefined);
-  const { events, safeguards } = player;
-  const saved = { events, safeguards, ttlMs, race: run.race, comparison: run.comparison };
+  const getSaved = (): SavedRun => {
+    const { presentMs, cursorMs } = player;
+    return { ...player.capture(ttlMs), position: { presentMs, cursorMs }, race, comparison };
+  };
   // Others cannot open a loopback address, so a file is offered instead.
   const prefersFile = isLoopback && player.events.length > 0;
   const open = (name: DialogName, close?: () => void) => closeAnd(close, () => setDialog(name));
@@ -79,17 +82,21 @@ export function RunTools({ hasQuiz = false, more, ...run }: RunToolsProps) {
   const dialogs =
     dialog &&
     {
-      quiz: <QuizDialog player={player} ttlMs={ttlMs} link={link} onClose={onClose} />,
+      quiz: <QuizDialog {...run} simulateTo={simulateTo} onClose={onClose} />,
       share: (
         <ShareDialog
           title="Share this"
           link={link}
-          getContent={() => run.question ?? saved}
+          getContent={() => run.question ?? getSaved()}
           onClose={onClose}
         />
       ),
       save: (
-        <SaveDialog run={saved} onQuiz={hasQuiz && (() => setDialog("quiz"))} onClose={onClose} />
+        <SaveDialog
+          getRun={getSaved}
+          onQuiz={hasQuiz && (() => setDialog("quiz"))}
+          onClose={onClose}
+        />
       ),
     }[dialog];
   return (

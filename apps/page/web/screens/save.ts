@@ -1,18 +1,12 @@
-import {
-  type TimelineEvent,
-  timelineEventLine,
-  timelineHeaderLine,
-} from "@leaderlab/cluster-core/state";
+import { timelineEventLine, timelineHeaderLine } from "@leaderlab/cluster-core/state";
 import { type ComparisonReport, writeReport } from "@leaderlab/experiments/comparison";
 import type { QuestionWithRun } from "../../src/lessons/prompt.ts";
 import type { RaceReport } from "../../src/scene/race-report.ts";
-import type { Safeguards } from "../../src/view/safeguards.ts";
+import type { Run, RunPosition } from "../../src/view/run.ts";
 
 /** The data needed to save a run. */
-export interface SavedRun {
-  readonly events: readonly TimelineEvent[];
-  readonly ttlMs: number;
-  readonly safeguards?: Safeguards | undefined;
+export interface SavedRun extends Run {
+  readonly position: RunPosition;
   readonly race?: RaceReport | undefined;
   readonly comparison?: ComparisonReport | undefined;
 }
@@ -27,16 +21,17 @@ function download(name: string, type: string, text: string): void {
   URL.revokeObjectURL(url);
 }
 
-/** Saves the events as a timeline file, which this page and `leaderlab replay --page` can open. */
+/** Saves the events as a timeline file, which this page and `leaderlab replay` can open. */
 export function saveEvents(run: SavedRun): void {
   if (run.comparison === undefined) download("run.jsonl", "application/jsonl", timelineText(run));
   else download("run.report.json", "application/json", timelineText(run));
 }
 
-function timelineText({ events, ttlMs, safeguards, race, comparison }: SavedRun): string {
+function timelineText({ events, ttlMs, safeguards, position, race, comparison }: SavedRun): string {
   if (comparison !== undefined) return writeReport(comparison);
   const header = timelineHeaderLine({
     options: { sessionTtlSeconds: ttlMs / 1000, ...safeguards },
+    position,
     ...(race?.verdict && { race: { ...race, verdict: race.verdict } }),
   });
   return [header, ...events.map(timelineEventLine)].join("");

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { formatTime } from "../../src/view/format-time.ts";
+import type { Player } from "../player/player.ts";
 import { Button } from "../ui/button.tsx";
 import { SelectField } from "../ui/fields.tsx";
 import type { Playback } from "./use-playback.ts";
@@ -19,12 +20,20 @@ interface TransportProps {
   readonly children?: ComponentChildren;
 }
 
+/** Returns the displayed time, and what it is measured from. */
+function describeCursor({ anchor, cursorMs }: Player, since?: string): readonly [string, string] {
+  const time = formatTime(cursorMs, anchor?.event.atMs);
+  if (since !== undefined || !anchor?.isAction) return [time, since ?? ""];
+  return cursorMs < anchor.event.atMs
+    ? [time.replace("−", ""), `before “${anchor.caption}”`]
+    : [time, `after “${anchor.caption}”`];
+}
+
 /** The playback controls above the timeline. */
 export function Transport(props: TransportProps) {
   const { player, toggle, step, zoom, showAll } = props.playback;
-  const { anchor } = player;
-  const { stop = "event", since = anchor?.isAction ? `after “${anchor.caption}”` : "" } = props;
-  const [time, detail] = props.position ?? [formatTime(player.cursorMs, anchor?.event.atMs), since];
+  const { stop = "event" } = props;
+  const [time, detail] = props.position ?? describeCursor(player, props.since);
   return (
     <div class="transport">
       <Button data-part="previous" aria-label={`Previous ${stop}`} onClick={() => step(-1)}>

@@ -48,7 +48,7 @@ export function usePlayback(player: Player, options: PlaybackOptions) {
     else if (direction === 1) toEnd();
   };
   const step = options.onStep ?? stepToStop;
-  const toggle = options.onToggle ?? (() => player.setPlaying(!player.isPlaying));
+  const toggle = options.onToggle ?? (() => togglePlaying(player));
   const zoom = (factor: number, aroundMs = player.cursorMs) =>
     setUserTime(zoomTime(time, factor, aroundMs));
   const showAll = () => setUserTime(wholeTime(player));
@@ -64,6 +64,17 @@ export function usePlayback(player: Player, options: PlaybackOptions) {
     "0": showAll,
   });
   return { player, time, setUserTime, toggle, step, toEnd, zoom, showAll };
+}
+
+/** Plays or pauses. A recording stops at its end, and plays again from its start. */
+function togglePlaying(player: Player): void {
+  const { isPlaying, cursorMs, knownMs, recordedMs } = player;
+  if (isPlaying || recordedMs === undefined) {
+    player.setPlaying(!isPlaying);
+    return;
+  }
+  if (cursorMs === recordedMs || cursorMs >= knownMs) player.seek(0);
+  player.playTo(knownMs);
 }
 
 function findStop(player: Player, direction: 1 | -1, stops: readonly number[] | undefined) {

@@ -43,11 +43,10 @@ export function WorstRun({ link, run }: { link: RunLink; run: RecordedRun }) {
   );
 }
 
-function openAtWorstMoment({ events, worstMomentMs }: RecordedRun): Player {
+function openAtWorstMoment(run: RecordedRun): Player {
   const player = new Player();
-  player.load([], events.at(-1)?.atMs ?? 0, 0);
-  player.append(events);
-  player.reveal();
-  player.seek(worstMomentMs);
+  player.open(run, run.nowMs);
+  player.recordedMs = run.nowMs;
+  player.seek(run.worstMomentMs);
   return player;
 }

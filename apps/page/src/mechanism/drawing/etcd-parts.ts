@@ -105,24 +105,28 @@ function getReportedLeftMs({ lease }: KeyState, { live, leases, atMs }: DrawingI
   return Math.min(leases.ttlMs, Math.max(0, deadline.expiresMs - atMs));
 }
 
+/** A lease whose deadline is unknown, or would give away an answer. */
+const unknownLease = { states: [], text: "? s left" };
+
 /** Describes a lease without a trace. Unless a live lab reports its deadline, it is drawn full until renewals stop. */
 function viewUntracedLease(key: KeyState, isRenewed: boolean, input: DrawingInput) {
   const { state, leases, isGuessing } = input;
   const held = { states: ["held"], text: formatLeft(leases.ttlMs), fraction: 1 };
-  if (isGuessing) return held;
+  if (isGuessing) return unknownLease;
   // Without a quorum, etcd neither renews nor expires leases.
   const hasQuorum = state.members.length > 0 ? etcdStatus(state).hasMajority : state.isEtcdRunning;
   if (!hasQuorum) return { states: ["frozen"], text: "paused" };
   const reportedMs = getReportedLeftMs(key, input);
   const leftMs = reportedMs ?? getLeftMs(key, input);
-  if (reportedMs === undefined && (isRenewed || leftMs > leases.ttlMs)) return held;
+  if (reportedMs === undefined && isRenewed) return held;
+  if (leftMs > leases.ttlMs) return { ...unknownLease, states: held.states };
   return { ...held, text: `${formatLeft(leftMs)} left`, fraction: leftMs / leases.ttlMs };
 }
 
 /** Describes the lease of a key that exists, as the trace records it. */
 export function viewLease(lease: LeaseView | undefined, isGuessing: boolean): Omit<Part, "shows"> {
   if (lease === undefined) return { states: ["held"], text: "held" };
-  if (isGuessing) return { states: [], text: "? s left" };
+  if (isGuessing) return unknownLease;
   if (lease.state === "frozen") return { states: ["frozen"], text: "paused" };
   return {
     states: listStates({ held: true, reset: lease.resetMs !== undefined }),

@@ -67,8 +67,8 @@ export function ClusterDrawing({
         {memberLinks.length > 0 && (
           <div class="member-links">
             {memberLinks.map((link) => (
-              <span key={link.name}>
-                {link.ends[0]} <LinkButton link={link} onLink={onLink} /> {link.ends[1]}
+              <span key={link.name} class={classes(link.isPartitioned && "is-cut")}>
+                {link.ends[0]} <i /> <LinkButton link={link} onLink={onLink} /> {link.ends[1]}
               </span>
             ))}
           </div>
