@@ -125,6 +125,7 @@ declare -A packages=(
   [caddy]="caddy=caddy"
   [chromium]="chromium=chromium"
   [etcd]="etcd=etcd-server etcdctl=etcd-client"
+  [firefox]="firefox=firefox-esr"
   [fish]="fish=fish"
   [haproxy]="haproxy=haproxy"
   [jetcd]="javac=default-jdk-headless mvn=maven"

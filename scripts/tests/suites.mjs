@@ -320,7 +320,7 @@ export const suiteLists = {
   },
   race: { tools: "postgres redis go", listSuites: listRaceArea },
   page: {
-    tools: "chromium etcd shells go manual",
+    tools: "chromium firefox etcd shells go manual",
     listSuites: () => listArea(["test/browser", "apps/page"], []),
   },
   install: {

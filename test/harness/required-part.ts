@@ -121,6 +121,7 @@ export const parts = {
   postgres: { program: postgresProgram(), install: "apt-get install postgresql" },
   redis: { program: "redis-server", install: "apt-get install redis-server" },
   chromium: { program: "chromium", install: "apt-get install chromium" },
+  firefox: { program: "firefox", install: "apt-get install firefox-esr" },
   /** Any Python 3, without packages. */
   anyPython: { program: "python3", install: "apt-get install python3" },
   /** Python with the packages in test/interop/python/requirements.txt. */
