@@ -45,17 +45,24 @@ export function killAllGroups(): void {
   for (const group of runningGroups) group.signal("SIGKILL");
 }
 
-/**
- * Waits for its input to close. Then it kills the group `$0`, the processes on the last line of its input, and each
- * process that has the variable `$1`, if one is given.
- */
-const watchdogScript = `while read -r line; do paused=$line; done; kill -KILL "-$0" $paused
+/** What a watchdog cleans up, besides the processes on the last line that it was sent. */
+interface Leftovers {
+  readonly groupId?: number;
+  /** Each process that has this environment variable is killed. */
+  readonly variable?: string;
+  readonly folder?: string;
+}
+
+/** Waits for its input to close, and then cleans up. Its arguments are the fields of `Leftovers`. */
+const watchdogScript = `while read -r line; do pids=$line; done; for pid in $3 $pids; do kill -KILL "$pid"; done
+[ -z "$2" ] || rm -rf -- "$2" || { sleep 1; rm -rf -- "$2"; }
 [ -n "$1" ] || exit
 for file in $(grep -lz "^$1=" /proc/[0-9]*/environ); do pid=\${file#/proc/}; kill -KILL "\${pid%/*}"; done`;
 
-/** Starts a watchdog that kills the group when this process dies without cleaning up, such as from SIGKILL. */
-export function startWatchdog(groupId: number, variable = ""): ChildProcess {
-  const watchdog = spawn("/bin/sh", ["-c", watchdogScript, String(groupId), variable], {
+/** Starts a watchdog that cleans up when this process dies without doing so, such as from SIGKILL. */
+export function startWatchdog({ groupId, variable = "", folder = "" }: Leftovers): ChildProcess {
+  const group = groupId === undefined ? "" : `-${groupId}`;
+  const watchdog = spawn("/bin/sh", ["-c", watchdogScript, "sh", variable, folder, group], {
     detached: true,
     stdio: ["pipe", "ignore", "ignore"],
   });
@@ -81,7 +88,7 @@ export class ProcessGroup {
 
   private constructor(child: ChildProcess, variable: string) {
     this.#child = child;
-    this.#watchdog = startWatchdog(child.pid ?? 0, variable);
+    this.#watchdog = startWatchdog({ groupId: child.pid ?? 0, variable });
     this.#marker = { variable, startTime: readProcess(child.pid ?? 0)?.startTime ?? "0" };
   }
 

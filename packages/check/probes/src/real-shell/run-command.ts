@@ -34,7 +34,7 @@ export function runCommand(command: BoundedCommand): Promise<Omit<ProbeRun, "var
       detached: true,
       stdio: ["ignore", "pipe", "pipe"],
     });
-    const watchdog = child.pid === undefined ? undefined : startWatchdog(child.pid);
+    const watchdog = child.pid === undefined ? undefined : startWatchdog({ groupId: child.pid });
     const output = collectOutput(child);
     let hasTimedOut = false;
     const abort = () => killGroup(child);
