@@ -19,6 +19,8 @@ export interface FaultSettings {
   readonly durationMs: number;
   /** Controls the app's process. A fault that hits the app needs it. */
   readonly app?: { kill(): Promise<void>; start(): Promise<void> };
+  /** Called as the fault begins. `over` settles when it has ended. */
+  readonly onStart?: ((over: Promise<void>) => void) | undefined;
 }
 
 /** One fault at one point. It controls the app's calls meanwhile, and records what the app saw. */

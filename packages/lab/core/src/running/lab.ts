@@ -78,6 +78,8 @@ export interface Lab extends Connection, AsyncDisposable, Pick<Cluster, "invaria
   readonly apiUrl: string;
   /** Acts as everyone but your app: it pays and creates invoices, mines, and funds wallets. */
   readonly counterparty: Counterparty;
+  /** @internal A temporary folder, which is removed when the lab stops. */
+  readonly runFolder: string;
 
   /** Returns the Postgres of a lab with `db: "postgres"`, a cluster's etcd, or one of its members. */
   node(name: "postgres" | "etcd" | `etcd-${number}`): LabProcess;

@@ -63,6 +63,7 @@ export class RunningLab implements LaunchedLab {
   readonly lifecycle: LabLifecycle;
   readonly isNew: boolean;
   readonly logsFolder: string;
+  readonly runFolder: string;
   readonly bitcoindUrl: string | undefined;
   readonly stopping: Promise<unknown>;
   readonly sweeps: LabSweeps;
@@ -79,6 +80,7 @@ export class RunningLab implements LaunchedLab {
     this.lifecycle = nodes.lifecycle;
     this.isNew = nodes.deps.stored?.isNew ?? true;
     this.logsFolder = nodes.deps.paths.logs;
+    this.runFolder = nodes.deps.folder;
     this.bitcoindUrl = deps.bitcoind?.url;
     this.stopping = deps.stopping;
     this.#points = points;

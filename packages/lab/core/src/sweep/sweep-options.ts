@@ -64,6 +64,14 @@ export interface SweepOptions extends Pick<FailAtOptions, "outage"> {
    * @internal
    */
   readonly hasExited?: ((mayAsk: boolean) => Promise<boolean>) | undefined;
+  /**
+   * Starts what the next fault is to meet besides `run`. Its payments pass no point, and don't count
+   * as spending.
+   * @internal
+   */
+  readonly beforeFault?: ((kind: string) => Promise<void>) | undefined;
+  /** @internal Called as a fault begins. `over` settles when it has ended. */
+  readonly duringFault?: ((over: Promise<void>) => void) | undefined;
 }
 
 /** A sweep that has passed. Each fault is named as `only` takes it. */

@@ -29,6 +29,8 @@ export function readSweepOptions(options: SweepOptions, lab: LabTraits) {
     only: is.string,
     log: is.callback,
     hasExited: is.callback,
+    beforeFault: is.callback,
+    duringFault: is.callback,
   });
   const { run, check, setup, restart, crash, hasExited, only = "" } = given;
   if (crash && !restart)
@@ -54,6 +56,8 @@ export function readSweepOptions(options: SweepOptions, lab: LabTraits) {
     restart,
     crash,
     hasExited,
+    beforeFault: given.beforeFault,
+    duringFault: given.duringFault,
     log: given.log ?? ((line: string) => void process.stderr.write(`${line}\n`)),
     keepsGoing: given.keepGoing === true,
     patienceMs: Number(given.patience ?? 10_000),

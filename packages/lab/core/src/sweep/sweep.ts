@@ -70,7 +70,7 @@ export async function sweep(settings: SweepSettings, deps: SweepDeps): Promise<S
 
 function planFaults(
   recorded: readonly string[],
-  { kinds, onlyPoint }: SweepSettings,
+  { kinds, onlyPoint, duringFault }: SweepSettings,
   path: HappyPath,
 ): ArmedFault[] {
   const points = onlyPoint === undefined ? recorded : [onlyPoint];
@@ -80,6 +80,6 @@ function planFaults(
     kinds
       .filter(({ kind }) => findRestriction(kind, parsePoint(point)) === undefined)
       .filter(({ kind }) => kind !== outage || outagePoints.includes(point))
-      .map(({ kind, durationMs }) => ({ kind, point, durationMs, app })),
+      .map(({ kind, durationMs }) => ({ kind, point, durationMs, app, onStart: duringFault })),
   );
 }

@@ -99,6 +99,7 @@ export class TrialRunner {
 
   /** Runs the happy path with a fault armed, and then until it works again. */
   async #playOnce(fault: ArmedFault): Promise<Trial> {
+    await this.#settings.beforeFault?.(fault.kind.name);
     const judgeSpending = this.#watchSpending();
     const outcome = await this.#path.runWith(fault, this.#runTimeoutMs);
     const findings = await this.#path.judge();
