@@ -36,7 +36,7 @@ describe("the standard flows", { concurrency: 2 }, () => {
   test("check the balances after a user's own flow", async () => {
     const options = { flows: [ownFlow], adapter: [oneFault], wallet: [roundsFeeDown] };
     const { code, output } = await runFlows("two withdrawals in a row", options);
-    assert.match(output, /knownFailures: "two withdrawals in a row: the app loses 1 sat"/);
+    assert.match(output, /knownFailures: "two withdrawals in a row: APP_LOSES 1"/);
     assert.equal(code, 1, output);
   });
 
@@ -136,9 +136,9 @@ describe("the standard flows", { concurrency: 2 }, () => {
       adapter: [...readReleased("adapter.mjs"), sweepWith('patience: "1m"')],
       wallet: readReleased("wallet.mjs"),
     });
-    assert.match(output, /withdrawal: Your app survived 10 failovers and 13 other faults/);
+    assert.match(output, /withdrawal: Your app survived 13 failovers and 13 other faults/);
     assert.deepEqual(
-      [code, /ℹ fail 0\nℹ cancelled 0\nℹ skipped 0\n/.test(output)],
+      [code, /ℹ fail 0\nℹ cancelled 0\nℹ skipped 10\n/.test(output)],
       [0, true],
       output,
     );

@@ -7,15 +7,29 @@ const only = (fault: string) => sweepWith(`patience: "4s", only: "${fault}"`);
 const count = (output: string, text: string) => output.split(text).length - 1;
 
 describe("the standard flows", () => {
-  test("say once why a flow has failed, before the sweeps begin", async () => {
+  test("say that a flow has failed before the sweeps begin", async () => {
     await using started = startExample(
-      ["--test-name-pattern=^(withdrawal|retry after a failure)$", "flows.test.mjs"],
-      { wallet: [["delete db.withdrawals[hash];", "db.withdrawals[hash].isPending = false;"]] },
+      ["--test-name-pattern=^(withdrawal|withdrawal of a tiny amount)$", "flows.test.mjs"],
+      { wallet: [["Number(decoded.num_msat)", "1000 * decoded.num_satoshis"]] },
     );
     await started.example.line(/sweep 1\//);
-    const { output } = started.example;
-    assert.equal(count(output, "Failure: This invoice is paid"), 1, output);
-    assert.equal(count(output, "To accept this"), 1, output);
+    assert.match(started.example.output, /tiny amount: failed: the app loses 0.999 sat/);
+  });
+
+  test("name the step that has failed, what was expected, the app's calls and a fix", async () => {
+    const { code, output } = await runFlows("withdrawal", {
+      wallet: [
+        [
+          "  if (msat === 0 ||",
+          '  if (msat === 3e6) throw new Error("not paid");\n  if (msat === 0 ||',
+        ],
+      ],
+    });
+    assert.match(
+      output,
+      /a step failed: the first user withdraws 3000 sat to another node.*: not paid\n +Steps: +1\..*Expected: .*App calls: .*DecodePayReq.*Usual fix: .*"withdrawal: STEP_FAILED withdraw"/s,
+    );
+    assert.equal(code, 1);
   });
 
   test("print the summary of a pass once, after the outcome of each fault", async () => {
@@ -47,6 +61,7 @@ describe("the standard flows", () => {
     const changesAnEarlierRun: Edit[] = [
       ["const user = randomUUID();", "const [user, number] = [randomUUID(), ++userCount];"],
       ["let app;", "let app; let userCount = 0;"],
+      ["skip: []", 'skip: ["other payments"]'],
       [
         '(await post("/balance", { user })).sats',
         '(await post("/balance", { user })).sats + (number === 10 && userCount >= 13 ? 7 : 0)',
@@ -85,7 +100,7 @@ describe("the standard flows", () => {
       adapter: [only("in-flight"), sweepWith("keepGoing: false"), accept("kill in-flight")],
     });
     assert.match(output, /the first user has 10000 sat, expected 6994.5/);
-    assert.match(output, /did not try 5 of its faults/);
+    assert.match(output, /did not try 6 of its faults/);
     assert.equal(code, 1, output);
   });
 });

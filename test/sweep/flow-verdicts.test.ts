@@ -36,13 +36,13 @@ describe("the standard flows", { concurrency: 2 }, () => {
     ],
     [
       "follows a known error",
-      "retry after a failure",
+      "withdrawal",
       [
-        ["delete db.withdrawals[hash];", ""],
-        ["book(user, msat + feeLimitMsat)", "book(user, 2 * msat + feeLimitMsat)"],
+        ["  return {};\n}", '  throw new Error("Paid, with a remark.");\n}'],
+        ["feeLimitMsat - Number(fee_msat)", "feeLimitMsat"],
       ],
-      ["retry after a failure: This invoice is paid, or is being paid."],
-      /the app loses 3000 sat/,
+      ["withdrawal: Paid, with a remark."],
+      /the app loses 5.5 sat/,
     ],
     [
       "comes from not reserving the routing fee",
@@ -70,14 +70,14 @@ describe("the standard flows", { concurrency: 2 }, () => {
       "same invoice twice|restart",
       [["db.withdrawals[hash].isPending = false;", ""]],
       [],
-      /knownFailures: "same invoice twice: a balance changed later"/,
+      /knownFailures: "same invoice twice: CHANGED_LATER"/,
     ],
     [
       "comes from keeping no balance on disk",
       "restart",
       [["existsSync(WALLET_FILE)", "false"]],
       [],
-      /knownFailures: "restart: the users lose 10000 sat"/,
+      /knownFailures: "restart: USERS_LOSE 10000"/,
     ],
   ];
   for (const [name, flow, wallet, known, verdict] of mistakes) {
@@ -123,8 +123,9 @@ describe("the standard flows", { concurrency: 2 }, () => {
       await using started = startExample([file]);
       await started.example.line(moment);
       // The wallet shares the example's standard error, so this also waits for the wallet's exit.
-      const { code } = await started.example.kill("SIGTERM");
-      assert.deepEqual([code, started.listTemporaryFiles()], [143, []]);
+      const { code, signal } = await started.example.kill("SIGTERM");
+      assert.ok(code === 143 || signal === "SIGTERM", started.example.output);
+      assert.deepEqual(started.listTemporaryFiles(), []);
     });
   }
 

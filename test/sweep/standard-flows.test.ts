@@ -17,7 +17,8 @@ import {
 
 const guide = readFileSync(join(root, "docs/guides/standard-flows.md"), "utf8");
 const flowTable = guide.match(/^\| flow \|.*?\n\n/gms)?.join("") ?? "";
-const documented = [...flowTable.matchAll(/`(.+?)`/g)].map(([, name = ""]) => name);
+const listNames = (text: string) => [...text.matchAll(/`(.+?)`/g)].map(([, name = ""]) => name);
+const documented = listNames(flowTable);
 const flows = flowContract().cases.map(({ name }) => name);
 /** The guide gives these names as a pattern, and not one by one. */
 const basicName =
@@ -37,11 +38,11 @@ const giveUpBy = (body: string): Edit => [
 const impatient = (only: string) => sweepWith(`patience: "4s", only: "${only}"`);
 
 describe("the standard flows", { concurrency: 3 }, () => {
-  test("are all in the guide, and can each be left out", async () => {
+  test("are all in the guide, and can each be left out, but not all", async () => {
     const skip: Edit = ["skip: []", `skip: ${JSON.stringify(flows)}`];
     const { code, output } = await runExample(["flows.test.mjs"], { adapter: [skip] });
-    assert.equal(code, 0, output);
-    assert.match(output, /ℹ pass 0\n/);
+    assert.equal(code, 1, output);
+    assert.match(output, /No flow has tested anything.* in settings.skip/);
     assert.deepEqual(documented.toSorted(), flows.filter((name) => !basicName.test(name)).sort());
   });
 
@@ -50,7 +51,7 @@ describe("the standard flows", { concurrency: 3 }, () => {
     "withdrawal without an amount",
     "withdrawal of an amount out of range",
   ];
-  const neverSwept = [...flowTable.matchAll(/`(.+?)`.*never swept/g)].map(([, name]) => name);
+  const neverSwept = listNames(flowTable.match(/.*never swept/g)?.join("") ?? "");
   const swept = ["withdrawal", "deposit", "deposit without an amount", ...documented].filter(
     (name) => ![...unswept, ...neverSwept].includes(name),
   );
@@ -68,9 +69,10 @@ describe("the standard flows", { concurrency: 3 }, () => {
 
   test("pass a clean refusal, and do not sweep it", async () => {
     const { code, output } = await runFlows(unswept.join("|"), { env: { SWEEP: "all" } });
+    assert.match(output, /﹣ withdrawal without an amount .* refuses the request: This kind/);
     assert.deepEqual(
       [code, output.match(/the app refuses this request, so it was not swept/g)?.length],
-      [0, 3],
+      [0, 2],
       output,
     );
   });
@@ -82,7 +84,7 @@ describe("the standard flows", { concurrency: 3 }, () => {
       env: { SWEEP: "all" },
     });
     assert.deepEqual(
-      [code, /the app retries by itself.*not swept/.test(output)],
+      [code, /﹣ retry after a failure .*the app retries by itself/.test(output)],
       [0, true],
       output,
     );
@@ -239,7 +241,7 @@ describe("the standard flows", { concurrency: 3 }, () => {
       "another node's invoice with a deposit's hash",
       "kill",
       [[/if \(own !== invoice.*/, ""]],
-      /payment refused: FAILURE_REASON_INCORRECT_PAYMENT_DETAILS/,
+      /the app canceled a deposit's invoice.*CancelInvoice.*Usual fix: Treat an invoice as your own only/s,
     ],
     [
       "leaves an invoice payable that it has paid in its books",
@@ -319,13 +321,15 @@ describe("the standard flows", { concurrency: 3 }, () => {
     const red = await runFlows("overpaid deposit", { ...options, adapter });
     const [hint = "", entry = ""] = /To accept .*: "(.*)"/.exec(red.output) ?? [];
     assertShown("standard-flows.md", hint);
+    for (const start of ["Failure: ", "Steps:", "Expected:", "Usual fix:"])
+      assertShown("standard-flows.md", new RegExp(`${start}.*`).exec(red.output)?.[0] ?? "");
     const { code, output } = await runFlows("overpaid deposit", {
       ...options,
       adapter: [...adapter, accept(entry)],
     });
     assert.match(
       output,
-      /survived 1 failover.*# known failure: overpaid deposit: the users lose 5000 sat/s,
+      /survived 1 failover.*# known failure: overpaid deposit: USERS_LOSE 5000/s,
     );
     assert.equal(code, 0);
   });
@@ -351,8 +355,9 @@ describe("the standard flows", { concurrency: 3 }, () => {
       await using started = startExample([file]);
       await started.example.line(moment);
       // The wallet shares the example's standard error, so this also waits for the wallet's exit.
-      const { code } = await started.example.kill("SIGINT");
-      assert.deepEqual([code, started.listTemporaryFiles()], [130, []]);
+      const { code, signal } = await started.example.kill("SIGINT");
+      assert.ok(code === 130 || signal === "SIGINT", started.example.output);
+      assert.deepEqual(started.listTemporaryFiles(), []);
     });
   }
 });

@@ -9,5 +9,5 @@
  * @module
  */
 
-export type { Flow, FlowAdapter } from "@leaderlab/flows";
+export type { FeeOperation, Flow, FlowAdapter } from "@leaderlab/flows";
 export { flowContract } from "@leaderlab/flows";

@@ -1,13 +1,14 @@
 import { pluralize } from "@leaderlab/text";
 import pLimit from "p-limit";
+import { SetupFailure } from "./clean-run.ts";
 import { describeRemovedCalls } from "./harness/flow-lab.ts";
 import { Session } from "./harness/session.ts";
 import type { PlannedFlow } from "./list-flows.ts";
 import { AdapterError, checkAdapter, type FlowAdapter } from "./model/adapter.ts";
-import { readMessage } from "./model/failure.ts";
+import { Failure, readFirstLine } from "./model/failure.ts";
 import { readSettings } from "./model/settings.ts";
 import type { TestContext } from "./model/test-context.ts";
-import { type FlowResult, runFlow, SetupFailure } from "./run-flow.ts";
+import { type FlowResult, runFlow } from "./run-flow.ts";
 
 /** Runs the cases of one contract, one at a time, and reports their results to the test runner. */
 export class CaseRunner {
@@ -17,6 +18,7 @@ export class CaseRunner {
   /** The error that keeps every flow from running with an adapter, and the flow that has reported it. */
   #broken: { readonly adapter: unknown; readonly flow: string; readonly error: Error } | undefined;
   #stopCount = 0;
+  #tally = createTally();
 
   constructor(flows: readonly PlannedFlow[]) {
     this.#flows = flows;
@@ -34,25 +36,44 @@ export class CaseRunner {
         return void context.skip(`not run, for the reason that "${broken.flow}" reports`);
       }
       this.#broken = undefined;
-      await this.#run(flow, adapter, context).catch((error) => {
+      const skipReason = await this.#run(flow, adapter, context).catch(async (error) => {
+        this.#tally.failed += 1;
         if (error instanceof AdapterError || error instanceof SetupFailure)
           this.#broken = { adapter, flow: flow.name, error };
+        // After Ctrl-C, no result is worth printing.
+        await this.#session?.interruption;
         throw error;
       });
+      if (skipReason === undefined) return;
+      // In Vitest, `skip` throws.
+      if (context?.skip) context.skip(skipReason);
+      else this.#session?.settings.log(`${flow.name}: skipped, because ${skipReason}`);
     });
   }
 
+  /** Stops the lab, and prints the summary. Throws if the cases have run, but have tested nothing. */
   async stop(): Promise<void> {
     this.#stopCount += 1;
     await this.#session?.close();
+    const { passed, failed, untested, partlyTested, leftOut } = this.#tally;
+    this.#tally = createTally();
+    if (untested + leftOut === 0) return;
+    const skipped = [
+      untested > 0 && `${untested} skipped because the app refused or avoided what they test`,
+      leftOut > 0 && `${leftOut} in settings.skip`,
+    ].filter(Boolean);
+    const summary = `Flows: ${passed} passed, ${failed} failed, ${skipped.join(", ")}.`;
+    if (passed + failed + partlyTested > 0) return this.#session?.settings.log(summary);
+    throw new Failure(`No flow has tested anything. Each one's skip says why. ${summary}`);
   }
 
+  /** Returns the reason to skip the flow, if there is one. */
   async #run(flow: PlannedFlow, adapter: FlowAdapter, context: TestContext | undefined) {
     const session = await this.#getSession(adapter);
     const log = (line: string) => session.settings.log(`${flow.name}: ${line}`);
     if (session.settings.skip.includes(flow.name)) {
-      const reason = "it is in settings.skip";
-      return void (context?.skip ? context.skip(reason) : log(`skipped, because ${reason}`));
+      this.#tally.leftOut += 1;
+      return "it is in settings.skip";
     }
     const close = () => void session.close().catch(() => {});
     context?.signal?.addEventListener("abort", close);
@@ -61,9 +82,13 @@ export class CaseRunner {
       const result = await runFlow(session, flow, log).finally(() => requireCurrentCalls(session));
       context?.signal?.throwIfAborted();
       this.#report(flow, result, session, context);
+      this.#tally[result.skipReason ? "untested" : "passed"] += 1;
+      if (result.isPartlyTested) this.#tally.partlyTested += 1;
+      return result.skipReason;
     } catch (error) {
-      if (defersReasons(context) && !context?.signal?.aborted)
-        log(`Failure: ${readMessage(error)}`);
+      // Most test runners say why a test has failed only after all tests, and never after Ctrl-C.
+      if (!context?.signal?.aborted && !session.interruption)
+        log(`failed: ${readFirstLine(error)}`);
       // An unknown failure may have left a payment pending, so the next flow gets a new lab.
       await session.close().catch(() => {});
       throw error;
@@ -101,11 +126,7 @@ export class CaseRunner {
   }
 }
 
-/** Most test runners say why a test has failed only after all tests, and never after Ctrl-C. */
-function defersReasons(context: TestContext | undefined): boolean {
-  const isNodeTest = context?.diagnostic !== undefined;
-  return !isNodeTest || Number.parseInt(process.versions.node, 10) >= 22;
-}
+const createTally = () => ({ passed: 0, failed: 0, untested: 0, partlyTested: 0, leftOut: 0 });
 
 /** Throws if the app cannot pay on this version of lnd. Many flows would pass it, as one that refuses. */
 async function requireCurrentCalls({ lab }: Session): Promise<void> {

@@ -86,7 +86,9 @@ for (const [settings, message] of badSettings) {
 
 test("an error names the user's function that is missing, or returns the wrong type", async () => {
   const create = (fields: object) =>
-    createCheckedUser({ ...adapter, createUser: () => ({ ...user, ...fields }) });
+    createCheckedUser({ ...adapter, createUser: () => ({ ...user, ...fields }) }).then(
+      ({ requests }) => requests,
+    );
   await assert.rejects(create({ withdraw: undefined }), /user without the function withdraw/);
   const wrong = await create({ deposit: () => ({ id: 1 }), balance: () => "5" });
   await assert.rejects(wrong.deposit(1), /deposit returned \{"id":1\}. Return the invoice/);

@@ -24,7 +24,10 @@ export interface FlowContract {
      */
     run(adapter: FlowAdapter, context?: TestContext): Promise<void>;
   }[];
-  /** Stops the lab and the app that the cases share. Call it after the last test. */
+  /**
+   * Stops the lab and the app that the cases share. Call it after the last test. It rejects if every
+   * flow was skipped.
+   */
   stop(): Promise<void>;
 }
 

@@ -5,5 +5,5 @@
  */
 
 export { flowContract } from "./flow-contract.ts";
-export type { FlowAdapter } from "./model/adapter.ts";
+export type { FeeOperation, FlowAdapter } from "./model/adapter.ts";
 export type { Flow } from "./model/flow.ts";

@@ -1,20 +1,31 @@
 import { checkOptions, invalidType, is } from "@leaderlab/options";
 import { quoteInput } from "@leaderlab/text";
 import type { NamedFlow } from "./harness/harness.ts";
+import type { StandardFlow } from "./harness/steps.ts";
 import type { Flow } from "./model/flow.ts";
 import { basicFlows } from "./standard/basic-flows.ts";
+import { boundaryFlows } from "./standard/boundary-flows.ts";
 import { depositFlows } from "./standard/deposit-flows.ts";
 import { ownInvoiceFlows } from "./standard/own-invoice-flows.ts";
+import { raceFlows } from "./standard/race-flows.ts";
 import { restartFlow } from "./standard/restart-flow.ts";
 import { withdrawalFlows } from "./standard/withdrawal-flows.ts";
 
-const standardFlows = {
+const standardFlows: Readonly<Record<string, StandardFlow>> = {
   ...basicFlows,
   ...depositFlows,
   ...withdrawalFlows,
   ...ownInvoiceFlows,
+  ...raceFlows,
+  ...boundaryFlows,
   restart: restartFlow,
 };
+
+/** Returns a standard flow, even if the user has replaced it. */
+export const getStandardFlow = (name: string): NamedFlow => ({
+  ...(standardFlows[name] as StandardFlow),
+  name,
+});
 
 /** A flow, and whether this run sweeps it. */
 export interface PlannedFlow extends NamedFlow {

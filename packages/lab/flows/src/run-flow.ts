@@ -1,30 +1,20 @@
 import { LabError } from "@leaderlab/lab-core";
+import { type CleanRun, failSetup, runWithoutFaults } from "./clean-run.ts";
 import type { Harness, NamedFlow } from "./harness/harness.ts";
-import { clock } from "./harness/real-time.ts";
 import type { Session } from "./harness/session.ts";
-import type { PlannedFlow } from "./list-flows.ts";
-import { AdapterError } from "./model/adapter.ts";
-import { Failure, readMessage } from "./model/failure.ts";
-import { restartFlow } from "./standard/restart-flow.ts";
+import { getStandardFlow, type PlannedFlow } from "./list-flows.ts";
+import { Failure, readFirstLine, readMessage } from "./model/failure.ts";
 import { sweepFlow } from "./sweep-flow.ts";
-
-/** The books can be right for a moment, just before a wrong entry. */
-const settleMs = 100;
-
-/** The app cannot be started or funded, which would fail every other flow too. */
-export class SetupFailure extends Failure {}
 
 /** What to tell the user about a flow that has not failed. */
 export interface FlowResult {
+  /** Why the flow has not tested what it is about. */
+  readonly skipReason?: string | undefined;
+  /** Whether it has still tested some other payment. */
+  readonly isPartlyTested?: boolean | undefined;
   readonly reasonNotToSweep?: string | undefined;
   /** The summary of a sweep that has passed. */
   readonly summary?: string | undefined;
-}
-
-/** How a run without faults has ended. */
-interface CleanRun extends Pick<FlowResult, "reasonNotToSweep"> {
-  /** Whether a known failure has ended the flow's steps early. */
-  readonly isCutShort: boolean;
 }
 
 /** Runs a flow without faults, and then sweeps it if that is planned. Throws unless each failure is known. */
@@ -36,84 +26,90 @@ export async function runFlow(
   // A sweep gets a new app, so that it behaves the same when it is replayed alone.
   if (flow.isSwept) await session.removeApp();
   const harness = await session.open().catch(failSetup);
-  if (flow.isSwept && !session.hasVerifiedKill) {
-    const restart = { ...restartFlow, name: "restart" };
-    await takeSteps(session, harness, restart);
-    await check(harness, restart);
+  if (flow.isSwept && !harness.context.seen.hasKilled) {
+    const { wrongBooks } = await runWithoutFaults(harness, getStandardFlow("restart"));
+    if (wrongBooks) throw wrongBooks;
   }
-  const run = await takeSteps(session, harness, flow);
-  if (!flow.isSwept || run.reasonNotToSweep) {
-    await check(harness, flow);
+  const run = await runWithoutFaults(harness, flow);
+  if (!flow.isSwept || run.refusal || run.skipReason) {
+    if (run.wrongBooks) throw run.wrongBooks;
     // The error that has ended the steps may have left the app in any state.
     if (run.isCutShort) await session.removeApp();
-    return run;
+    return judgeEvidence(session, flow, run);
   }
-  const wrongBooks = await check(harness, flow).catch((error) => tolerate(harness, error, log));
+  let result: FlowResult;
   try {
-    const result = await sweepUnlessPointless(harness, flow, run, log);
-    if (wrongBooks === undefined) return result;
-  } catch (error) {
-    if (wrongBooks === undefined) throw error;
-    const entries = [...wrongBooks.entries, ...(error instanceof Failure ? error.entries : [])];
-    const reason = error instanceof Failure ? error.reason : readMessage(error);
-    throw new Failure(`${wrongBooks.reason}\n${reason}`, entries);
+    result = await sweepDespite(harness, flow, run, log);
   } finally {
     // A known failure may have left the app in any state.
     await session.removeApp();
   }
-  throw wrongBooks;
+  const evidence = await judgeEvidence(session, flow, run);
+  return evidence.skipReason ? evidence : result;
 }
 
-async function takeSteps(session: Session, harness: Harness, flow: NamedFlow): Promise<CleanRun> {
-  await harness.setUp(flow).catch((error) => {
-    if (session.hasFunded) throw error;
-    failSetup(error);
-  });
-  session.hasFunded ||= flow.funded !== 0;
-  try {
-    const reasonNotToSweep = await harness.run();
-    session.hasVerifiedKill ||= flow.run === restartFlow.run;
-    return { reasonNotToSweep, isCutShort: false };
-  } catch (error) {
-    if (error instanceof Failure || error instanceof AdapterError) throw error;
-    harness.known.reportError(flow.name, error);
-    return { isCutShort: true };
+/** Decides whether a run with right books has tested anything. */
+async function judgeEvidence(
+  session: Session,
+  { control }: NamedFlow,
+  { refusal, skipReason, isPartlyTested }: CleanRun,
+): Promise<FlowResult> {
+  if (skipReason) return { skipReason, isPartlyTested };
+  if (control === undefined) {
+    const reason = refusal && `the app refuses the request: ${readFirstLine(refusal.error)}`;
+    return { skipReason: reason, isPartlyTested };
   }
+  if (!(await isAccepted(session, control)))
+    return { skipReason: `it shows nothing, because the app does not even accept "${control}"` };
+  return refusal ? { reasonNotToSweep: "the app refuses this request" } : {};
 }
 
-async function check(harness: Harness, flow: NamedFlow): Promise<undefined> {
-  await clock.sleep(settleMs, harness.app.signal);
-  try {
-    await harness.eventually(() => harness.check());
-    // A new process may have booked any earlier run a second time.
-    if (flow.run === restartFlow.run) await harness.eventually(() => harness.audit());
-  } catch (error) {
-    if (!(error instanceof Failure && flow.explain)) throw error;
-    throw new Failure(
-      [error.reason, ...(await flow.explain(harness.lab))].join("\n"),
-      error.entries,
-    );
+/** Whether the app accepts a flow's request. If that flow has not run yet, it is tried now. */
+async function isAccepted(session: Session, name: string): Promise<boolean> {
+  const harness = await session.open().catch(failSetup);
+  const { seen, known } = harness.context;
+  if (!seen.accepted.has(name)) {
+    const used = [...known.used];
+    const run = await runWithoutFaults(harness, getStandardFlow(name)).catch((error) => {
+      if (!(error instanceof Failure)) throw error;
+      seen.accepted.set(name, false);
+    });
+    // Its failures are for its own test to report.
+    known.reset(used);
+    if (!run || run.wrongBooks || run.isCutShort) await session.removeApp();
   }
-  await harness.cancelInvoices();
+  return seen.accepted.get(name) === true;
 }
 
 /**
- * Lets a sweep ignore what was wrong without faults, such as a rounding error, because faults may
- * reveal something worse. Returns that failure, or throws it if more is wrong.
+ * Sweeps a flow, and ignores what was wrong without faults, such as a rounding error, because faults
+ * may reveal something worse. Afterwards, it throws that failure too.
  */
-async function tolerate(harness: Harness, error: unknown, log: (line: string) => void) {
-  if (!(error instanceof Failure)) throw error;
-  harness.known.tolerate(error.entries);
-  await harness.check().catch(() => Promise.reject(error));
-  log(`failed without faults: ${error.reason}`);
+async function sweepDespite(
+  harness: Harness,
+  flow: NamedFlow,
+  { wrongBooks, isCutShort }: CleanRun,
+  log: (line: string) => void,
+): Promise<FlowResult> {
+  if (wrongBooks === undefined) return sweepUnlessPointless(harness, flow, isCutShort, log);
+  harness.context.known.tolerate(wrongBooks.entries);
+  await harness.check().catch(() => Promise.reject(wrongBooks));
+  log(`failed without faults: ${readFirstLine(wrongBooks.reason)}`);
   log("The sweep ignores that result, and looks for other failures.");
-  return error;
+  try {
+    await sweepUnlessPointless(harness, flow, isCutShort, log);
+  } catch (error) {
+    const entries = [...wrongBooks.entries, ...(error instanceof Failure ? error.entries : [])];
+    const reason = error instanceof Failure ? error.reason : readMessage(error);
+    throw new Failure(`${wrongBooks.reason}\n${reason}`, entries);
+  }
+  throw wrongBooks;
 }
 
 async function sweepUnlessPointless(
   harness: Harness,
   flow: NamedFlow,
-  { isCutShort }: CleanRun,
+  isCutShort: boolean,
   log: (line: string) => void,
 ): Promise<FlowResult> {
   try {
@@ -124,10 +120,4 @@ async function sweepUnlessPointless(
     log(error.message);
     return { reasonNotToSweep: "a known failure cuts it short" };
   }
-}
-
-function failSetup(error: unknown): never {
-  // A TypeError already names the option or the function that is wrong.
-  const prefix = error instanceof TypeError && !error.cause ? "" : "The app could not be set up: ";
-  throw new SetupFailure(`${prefix}${readMessage(error)}`);
 }

@@ -1,8 +1,12 @@
 import { nextTurn } from "@leaderlab/clock";
 import { LabError } from "@leaderlab/lab-core";
 import type { Harness, NamedFlow } from "./harness/harness.ts";
-import { clock } from "./harness/real-time.ts";
+import { clock, mayFail, waitAtMost } from "./harness/real-time.ts";
 import { Failure } from "./model/failure.ts";
+import { nameProblem } from "./model/problem.ts";
+
+/** How much longer than a stall any fault may last, with the recovery from it. */
+const faultMarginMs = 7000;
 
 /**
  * Repeats a flow with each fault at each point. Throws unless each failure is a known one. Returns the
@@ -27,6 +31,7 @@ export async function sweepFlow(
   await nextTurn();
   if (reviewed.size > 0)
     log(`Your app left funds for a person to check after ${[...reviewed].join(", ")}.`);
+  await harness.stopTraffic();
   if (error) reportFailures(harness, flow, error);
   await harness.eventually(() => harness.audit());
   return summary;
@@ -38,19 +43,33 @@ async function runSweep(
   log: (line: string) => void,
   reviewed: Set<string>,
 ) {
-  const { lab, app, settings, known } = harness;
+  const { lab, app, settings, known } = harness.context;
   const { outageMs } = flow;
   // This user has nothing pending, so asking for the balance cannot repair anything.
-  const idleUser = await app.createUser();
+  const idleUser = (await app.createUser()).requests;
+  const longestFaultMs = Math.max(settings.stallMs, outageMs ?? 0) + faultMarginMs;
   let hasCrashed = false;
   return lab.sweep({
     keepGoing: true,
     stall: settings.stallMs,
     setup: () => harness.setUp(flow),
-    run: () =>
-      harness.run().catch((error) => {
-        if (!known.acceptsError(flow.name, error)) throw error;
-      }),
+    async run() {
+      try {
+        await harness.run();
+      } catch (error) {
+        const problem = harness.accounts?.log.toProblem(error);
+        if (!problem || !known.accepts(flow.name, nameProblem(problem))) throw error;
+      }
+      // The app has accepted this request before, so it has not recovered until it does so again.
+      if (harness.notes.refusal) throw harness.notes.refusal.error;
+    },
+    // If the app cannot even start these payments, the run that follows says so.
+    beforeFault: (kind) => mayFail(harness.others.begin(kind)),
+    duringFault(over) {
+      harness.startTraffic();
+      // An app may wait for its pending payments before it serves, and a crash ends only then.
+      harness.others.endDuring(waitAtMost(longestFaultMs, over, app.signal));
+    },
     async check({ fault, point }) {
       const name = fault && `${fault} ${point}`;
       const { needsReview } = await harness.check(name).catch(dropAdvice);
@@ -77,11 +96,16 @@ function dropAdvice(error: unknown): never {
   throw error instanceof Failure ? new Failure(error.reason) : error;
 }
 
-function reportFailures({ known }: Harness, { name }: NamedFlow, error: LabError): void {
+function reportFailures(
+  { context: { known } }: Harness,
+  { name }: NamedFlow,
+  error: LabError,
+): void {
   const { failures = [], untried = [] } = error;
   const unknown = failures
     .map(({ fault, point }) => `${fault} ${point}`)
-    .filter((fault) => !known.accepts(name, fault));
+    // An outage is a longer kill.
+    .filter((fault) => !known.accepts(name, [fault, fault.replace(/^outage /, "kill ")]));
   if (unknown.length === 0 && untried.length === 0) return;
   const rest = untried.length > 0 ? `\nThe sweep did not try ${untried.length} of its faults.` : "";
   throw new Failure(

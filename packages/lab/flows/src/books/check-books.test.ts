@@ -1,6 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkBooks, type InvoiceEntry, resolveReviews } from "./check-books.ts";
+import type { FlowSettings } from "../model/adapter.ts";
+import { describeProblem } from "../model/problem.ts";
+import { readSettings } from "../model/settings.ts";
+import { checkBooks, resolveReviews } from "./check-books.ts";
+import type { InvoiceEntry } from "./outcomes.ts";
 
 const deposit = (owner: 0 | 1, sats: number): InvoiceEntry => ({
   sats,
@@ -16,8 +20,17 @@ const withdrawal = (sats: number, fields?: Partial<InvoiceEntry>): InvoiceEntry 
   isSettled: true,
   ...fields,
 });
-const judge = (invoices: InvoiceEntry[], nodeGainSats: number, balances: number[], feeSats = 0) =>
-  checkBooks({ invoices, balances, nodeGainSats, feeSats }).map(({ result }) => result);
+const toBooks = (
+  invoices: InvoiceEntry[],
+  nodeGainSats: number,
+  balances: number[],
+  feeSats: FlowSettings["feeSats"] = 0,
+) => {
+  const { fees } = readSettings({ feeSats }, []);
+  return { names: ["the first user", "the second user"], invoices, balances, nodeGainSats, fees };
+};
+const judge = (...args: Parameters<typeof toBooks>) =>
+  checkBooks(toBooks(...args)).map((problem) => describeProblem(problem).split(":")[0]);
 
 test("a payer bears the routing fee, and may be rounded against by less than a satoshi", () => {
   const check = (sats: number, feeSats?: number) =>
@@ -26,6 +39,36 @@ test("a payer bears the routing fee, and may be rounded against by less than a s
   assert.deepEqual(check(6994.501), ["the app loses 0.001 sat"]);
   assert.deepEqual(check(6993.5), ["the users lose 1 sat"]);
   assert.deepEqual(check(6995, 100), ["the app loses 0.5 sat"]);
+});
+
+test("an exact fee must be charged, no more and no less, on each side of a transfer too", () => {
+  const fee: FlowSettings["feeSats"] = ({ kind, sats, isTransfer }) =>
+    kind === "deposit" ? (isTransfer ? 1 : 2) : sats / 100;
+  const paid = (sats: number) =>
+    judge([deposit(0, 10_000), withdrawal(3000)], 6994.5, [sats, 0], fee);
+  assert.deepEqual(paid(6962.5), []);
+  assert.deepEqual(paid(6992.5), ["the app loses 30 sat"]);
+  assert.deepEqual(paid(6961.5), ["the users lose 1 sat"]);
+  const transfer = withdrawal(3000, { owner: 1, isReportedPaid: false, isSettled: false });
+  const moved = (...balances: number[]) =>
+    judge([deposit(0, 10_000), transfer], 10_000, balances, fee);
+  assert.deepEqual([moved(6968, 2999), moved(9998, 0)], [[], []]);
+  assert.deepEqual(moved(6968, 3000), ["the app loses 1 sat"]);
+});
+
+test("an app may charge a flat fee in place of the routing fee", () => {
+  const fee: FlowSettings["feeSats"] = ({ kind, routingFeeSats }) =>
+    kind === "deposit" ? 0 : 2 - routingFeeSats;
+  const invoices = [deposit(0, 10_000), withdrawal(3000, { routingFeeSats: 5.5 })];
+  assert.deepEqual(judge(invoices, 6994.5, [6998, 0], fee), []);
+  assert.deepEqual(judge(invoices, 6994.5, [7000, 0], fee), ["the app loses 2 sat"]);
+});
+
+test("a limit on fees grows with the amounts, so that a percentage stays within it", () => {
+  assert.deepEqual(judge([deposit(0, 10_000), withdrawal(9000)], 1000, [955, 0], 15), []);
+  assert.deepEqual(judge([deposit(0, 10_000), withdrawal(3000)], 7000, [6955, 0], 15), [
+    "the users lose 45 sat",
+  ]);
 });
 
 test("each payment's fee may be rounded up", () => {
@@ -37,7 +80,7 @@ test("each payment's fee may be rounded up", () => {
 test("funds under review pay for a withdrawal that was made, and otherwise go back to their user", () => {
   const resolve = (isSettled: boolean, nodeGainSats: number, sats: number) => {
     const invoices = [deposit(0, 10_000), withdrawal(3000, { isSettled })];
-    return resolveReviews({ invoices, nodeGainSats, balances: [sats, 0] }, [3050, 0]);
+    return resolveReviews(toBooks(invoices, nodeGainSats, [sats, 0]), [3050, 0]);
   };
   assert.deepEqual(resolve(true, 6994.5, 6950), [6994.5, 0]);
   assert.deepEqual(resolve(false, 10_000, 6950), [10_000, 0]);
@@ -47,14 +90,10 @@ test("funds under review pay for a withdrawal that was made, and otherwise go ba
 });
 
 test("a second deposit adds to the first", () => {
-  const [found] = checkBooks({
-    invoices: [deposit(0, 10_000), deposit(0, 3000)],
-    balances: [3000, 0],
-    nodeGainSats: 13_000,
-    feeSats: 0,
-  });
+  const [found] = checkBooks(toBooks([deposit(0, 10_000), deposit(0, 3000)], 13_000, [3000, 0]));
   assert.deepEqual(found, {
-    result: "the users lose 10000 sat",
+    code: "USERS_LOSE",
+    sats: 10_000,
     facts: "the first user has 3000 sat, expected 13000; the node gained 13000 sat",
   });
 });

@@ -1,85 +1,68 @@
-/** Compares two users' balances with the invoices that they have issued and paid. */
-
-/** One of a run's two users: 0 is the one who makes the requests. */
-export type UserIndex = 0 | 1;
-
-/** What a run has done with one invoice. */
-export interface InvoiceEntry {
-  /** The amount that a payer owes, before fees. */
-  sats: number;
-  /** The user whose deposit it is. Undefined for a foreign invoice. */
-  readonly owner?: UserIndex;
-  /** The users who tried to pay it, until one was told that it had been paid. */
-  readonly payers: UserIndex[];
-  /** What customers have paid to it over Lightning. */
-  receivedSats: number;
-  isReportedPaid?: boolean;
-  /** Whether a foreign invoice has really been paid. */
-  isSettled?: boolean;
-  /** Whether the app's node has issued it for another app, which owns what it receives. */
-  readonly isOtherApp?: boolean;
-  /** Whether its payee does not exist. */
-  readonly isForged?: boolean;
-}
+/** Compares users' balances with the invoices that they have issued and paid. */
+import type { Problem } from "../model/problem.ts";
+import type { Fees } from "../model/settings.ts";
+import { type InvoiceEntry, listOutcomes, type Outcome, round, sum } from "./outcomes.ts";
 
 /** What the balances are compared with. */
 export interface Books {
+  /** What the report calls each user, such as "the first user". */
+  readonly names: readonly string[];
   readonly invoices: readonly InvoiceEntry[];
   readonly balances: readonly number[];
-  /** What the node has gained since the run began, after routing fees. */
+  /** What the node has gained for these users, after routing fees. */
   readonly nodeGainSats: number;
-  /** The most that the app may keep as its own fees. */
-  readonly feeSats: number;
+  readonly fees: Fees;
 }
-
-/** Something that is wrong. `result` identifies it in `knownFailures`, and `facts` has the balances. */
-export interface Discrepancy {
-  readonly result: string;
-  readonly facts: string;
-}
-
-/** A pair of balances, before any fees, that could rightly follow from the invoices. */
-type Outcome = readonly { readonly sats: number; readonly hasPaid: boolean }[];
-
-const users: readonly UserIndex[] = [0, 1];
-
-/** Rounds to millisatoshis, which removes the errors of floating-point sums. */
-const round = (sats: number) => Math.round(1000 * sats) / 1000;
 
 /** Says what one user has, and should have. */
-export const describeBalance = (user: number, sats: unknown, expected: unknown) =>
-  `the ${user === 0 ? "first" : "second"} user has ${sats} sat, expected ${expected}`;
+export const describeBalance = (name: unknown, sats: unknown, expected: unknown) =>
+  `${name} has ${sats} sat, expected ${expected}`;
 
 /** The app may never credit too much. */
 const isTooHigh = (sats: number, expected: number) => round(sats - expected) > 0;
 
 /** It may keep its fees, and round against a user by less than a satoshi for each payment. */
-function isTooLow(sats: number, expected: number, { invoices, feeSats }: Books): boolean {
-  const paymentCount = invoices.filter(({ isSettled }) => isSettled).length;
-  return round(expected - sats) >= feeSats + Math.max(1, paymentCount);
+function isTooLow(sats: number, expected: number, books: Books): boolean {
+  const paymentCount = books.invoices.filter(({ isSettled }) => isSettled).length;
+  return round(expected - sats) >= getFeeLimitSats(books) + Math.max(1, paymentCount);
 }
 
-const sum = (amounts: readonly number[]) => amounts.reduce((total, sats) => total + sats, 0);
+/** The declared limit is for two deposits of 18,000 sat in all and a withdrawal of 3,000, so more raises it. */
+function getFeeLimitSats({ invoices, fees }: Books): number {
+  const withdrawals = invoices.filter(({ payers }) => payers.length > 0);
+  const paid = withdrawals.filter(({ isSettled, owner }) => isSettled || owner !== undefined);
+  const deposits = invoices.flatMap(({ receivedSats }) => receivedSats || []);
+  const scale = Math.max(
+    1,
+    sum(deposits) / 18_000,
+    deposits.length / 2,
+    sum(paid.map(({ sats }) => sats)) / 3000,
+    withdrawals.length,
+  );
+  return fees.limitSats * Math.ceil(scale);
+}
 
 /** Returns what the node has gained for this app. */
-function getGainSats({ invoices, nodeGainSats }: Pick<Books, "invoices" | "nodeGainSats">): number {
+function getGainSats({ invoices, nodeGainSats }: Books): number {
   const otherApps = invoices.filter(({ isSettled, isOtherApp }) => isSettled && isOtherApp);
   return nodeGainSats - sum(otherApps.map(({ sats }) => sats));
 }
+
+const listOutcomesOf = ({ invoices, balances, fees }: Books) =>
+  listOutcomes(invoices, balances.length, fees.charge);
 
 /**
  * Returns the balances once a person has checked the withdrawals that are under review. Their reserve
  * covers a payment that was made after all, and the rest goes back to its user.
  */
-export function resolveReviews(
-  books: Pick<Books, "invoices" | "balances" | "nodeGainSats">,
-  reviewSats: readonly number[],
-): number[] {
-  let spentSats = Math.max(0, sum(books.balances) + sum(reviewSats) - getGainSats(books));
+export function resolveReviews(books: Books, reviewSats: readonly number[]): number[] {
+  const owedSats =
+    getGainSats(books) - Math.min(...listOutcomesOf(books).map(({ feeSats }) => feeSats));
+  let spentSats = Math.max(0, sum(books.balances) + sum(reviewSats) - owedSats);
   return books.balances.map((sats, user) => {
     const reserveSats = reviewSats[user] ?? 0;
     const hasPaid = books.invoices.some(
-      ({ isSettled, payers }) => isSettled && payers.includes(user as UserIndex),
+      ({ isSettled, payers }) => isSettled && payers.includes(user),
     );
     const coveredSats = hasPaid ? Math.min(reserveSats, spentSats) : 0;
     spentSats -= coveredSats;
@@ -88,90 +71,56 @@ export function resolveReviews(
 }
 
 /** Lists what is wrong with the balances, the most serious first. */
-export function checkBooks(books: Books): Discrepancy[] {
-  const { invoices, balances } = books;
-  const gainSats = getGainSats(books);
-  const outcomes = listOutcomes(invoices);
-  const facts = describeWrongBalances(books, outcomes, gainSats);
-  const found: Discrepancy[] = [];
+export function checkBooks(books: Books): Problem[] {
+  const { names, invoices, balances } = books;
+  const [closest] = listOutcomesOf(books)
+    .map((outcome) => compare(books, outcome))
+    .sort((a, b) => a.problems.length - b.problems.length || a.distanceSats - b.distanceSats);
+  const { facts = "", problems = [] } = closest ?? {};
+  const found: Problem[] = [];
   if (invoices.some((each) => each.isReportedPaid && !each.isSettled && each.owner === undefined))
-    found.push({ result: "an unpaid invoice was reported as paid", facts });
+    found.push({ code: "UNPAID_REPORTED_PAID", facts });
   for (const [user, sats] of balances.entries()) {
     if (sats < 0)
-      found.push({
-        result: "a user is overdrawn",
-        facts: describeBalance(user, sats, "0 or more"),
-      });
+      found.push({ code: "OVERDRAWN", facts: describeBalance(names[user], sats, "0 or more") });
   }
-  const total = sum(balances);
-  const excessSats = isTooHigh(total, gainSats) ? round(total - gainSats) : 0;
-  const missingSats = isTooLow(total, gainSats, books) ? round(gainSats - total) : 0;
-  if (excessSats > 0) found.push({ result: `the app loses ${excessSats} sat`, facts });
-  if (missingSats > 0) found.push({ result: `the users lose ${missingSats} sat`, facts });
-
-  // Apart from what is wrong with the sum, whatever a payer lacks is the routing fee.
-  const fits = (outcome: Outcome) =>
-    outcome.every(({ sats, hasPaid }, user) => {
-      const balance = balances[user] ?? 0;
-      if (isTooHigh(balance, sats + excessSats)) return false;
-      return hasPaid || !isTooLow(balance, sats - missingSats, books);
-    });
-  if (!outcomes.some(fits)) found.push({ result: "the wrong user has the money", facts });
-  return found;
+  return [...found, ...problems];
 }
 
-function listOutcomes(invoices: readonly InvoiceEntry[]): Outcome[] {
-  let outcomes: Outcome[] = [users.map(() => ({ sats: 0, hasPaid: false }))];
-  for (const invoice of invoices) {
-    const isOwn = invoice.owner !== undefined;
-    // The app may have paid one of its own invoices in its books, even if the request has failed.
-    const payers = new Set<UserIndex | undefined>(isOwn || invoice.isSettled ? invoice.payers : []);
-    if (payers.size === 0 || (isOwn && !invoice.isReportedPaid)) payers.add(undefined);
-    const next = outcomes.flatMap((outcome) =>
-      [...payers].map((payer) => book(outcome, invoice, payer)),
-    );
-    // Equal outcomes are merged, or their number would double with each invoice.
-    outcomes = [...new Map(next.map((outcome) => [JSON.stringify(outcome), outcome])).values()];
-  }
-  return outcomes;
-}
-
-function book(outcome: Outcome, invoice: InvoiceEntry, payer: UserIndex | undefined): Outcome {
-  const transferSats = payer === undefined ? 0 : invoice.sats;
-  return outcome.map(({ sats, hasPaid }, user) => {
-    const creditSats = user === invoice.owner ? invoice.receivedSats + transferSats : 0;
-    const debitSats = user === payer ? transferSats : 0;
-    return { sats: sats + creditSats - debitSats, hasPaid: hasPaid || user === payer };
+/** Compares the balances with one of the outcomes that would be right. */
+function compare(books: Books, outcome: Outcome) {
+  const { names, balances } = books;
+  const gainSats = getGainSats(books);
+  const [total, owedSats] = [sum(balances), gainSats - outcome.feeSats];
+  const excessSats = isTooHigh(total, owedSats) ? round(total - owedSats) : 0;
+  const missingSats = isTooLow(total, owedSats, books) ? round(owedSats - total) : 0;
+  // Whatever else the node has spent is a further routing fee, which the payer bears.
+  const routingSats = sum(outcome.accounts.map(({ sats }) => sats)) - owedSats;
+  const payer = outcome.accounts.findIndex(({ hasPaid }) => hasPaid);
+  const rows = outcome.accounts.map(({ sats, hasPaid }, user) => {
+    const actual = balances[user] ?? 0;
+    const expected = round(user === payer ? sats - routingSats : sats);
+    // Apart from what is wrong with the sum, only a payer may lack something.
+    const fits =
+      !isTooHigh(actual, sats + excessSats) &&
+      (hasPaid || !isTooLow(actual, sats - missingSats, books));
+    const isWrong = isTooHigh(actual, expected) || isTooLow(actual, expected, books);
+    return { name: names[user], actual, expected, fits, isWrong };
   });
-}
 
-/** Describes each balance that is wrong, compared with the closest of the right outcomes. */
-function describeWrongBalances(
-  books: Books,
-  outcomes: readonly Outcome[],
-  gainSats: number,
-): string {
-  const { balances, feeSats } = books;
-  const candidates = outcomes.map((outcome) => {
-    // Whatever else the node has spent is the routing fee, which the payer bears.
-    const routingSats = sum(outcome.map(({ sats }) => sats)) - gainSats;
-    const payer = outcome.findIndex(({ hasPaid }) => hasPaid);
-    return outcome.map(({ sats }, user) => ({
-      user,
-      actual: balances[user] ?? 0,
-      expected: round(user === payer ? sats - routingSats : sats),
-    }));
-  });
-  const distance = (rows: (typeof candidates)[number]) =>
-    sum(rows.map(({ actual, expected }) => Math.abs(actual - expected)));
-  const [closest = []] = candidates.sort((a, b) => distance(a) - distance(b));
-  const wrong = closest.filter(
-    ({ actual, expected }) => isTooHigh(actual, expected) || isTooLow(actual, expected, books),
-  );
-  const fees = feeSats > 0 ? ` less up to ${feeSats} in fees` : "";
+  const limitSats = getFeeLimitSats(books);
+  const fees = limitSats > 0 ? ` less up to ${limitSats} in fees` : "";
   // Each balance may be plausible by itself, although their sum is not.
-  const texts = (wrong.length > 0 ? wrong : closest).map(({ user, actual, expected }) =>
-    describeBalance(user, actual, `${expected}${fees}`),
+  const wrong = rows.filter(({ isWrong }) => isWrong);
+  const texts = (wrong.length > 0 ? wrong : rows).map(({ name, actual, expected }) =>
+    describeBalance(name, actual, `${expected}${fees}`),
   );
-  return `${texts.join("; ")}; the node gained ${round(gainSats)} sat`;
+  const kept = outcome.feeSats ? `, of which ${round(outcome.feeSats)} are your fees` : "";
+  const facts = `${texts.join("; ")}; the node gained ${round(gainSats)} sat${kept}`;
+  const problems: Problem[] = [];
+  if (excessSats > 0) problems.push({ code: "APP_LOSES", sats: excessSats, facts });
+  if (missingSats > 0) problems.push({ code: "USERS_LOSE", sats: missingSats, facts });
+  if (!rows.every(({ fits }) => fits)) problems.push({ code: "WRONG_USER", facts });
+  const distanceSats = sum(rows.map(({ actual, expected }) => Math.abs(actual - expected)));
+  return { problems, facts, distanceSats };
 }

@@ -1,16 +1,16 @@
 import { setMaxListeners } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { formatSeconds, ignoreTimeout, withTimeout } from "@leaderlab/clock";
-import type { Lab } from "@leaderlab/lab-core";
 import pLimit from "p-limit";
 import {
   AdapterError,
+  type AppUser,
   type CheckedUser,
   createCheckedUser,
   type FlowAdapter,
 } from "../model/adapter.ts";
+import type { FlowLab } from "./flow-lab.ts";
 import { clock } from "./real-time.ts";
 
 /** How long a request may take that only asks whether the app runs. An adapter may wait for its return. */
@@ -23,9 +23,9 @@ const connectionErrors = ["ECONNREFUSED", "ECONNRESET", "UND_ERR_SOCKET"];
 /** One installation of the user's app, with its data folder. */
 export class App {
   readonly #adapter: FlowAdapter;
-  readonly #lab: Lab;
+  readonly #flowLab: FlowLab;
   readonly #timeoutMs: number;
-  readonly #dir = mkdtempSync(join(tmpdir(), "flows-"));
+  readonly #dir: string;
   readonly #queue = pLimit(1);
   readonly #removed = new AbortController();
   /** The current process. It is undefined while the app is meant to be down. */
@@ -33,9 +33,10 @@ export class App {
   #starting: Promise<unknown> = Promise.resolve();
 
   /** `timeoutMs` limits each call of the adapter. */
-  constructor(adapter: FlowAdapter, lab: Lab, timeoutMs: number) {
+  constructor(adapter: FlowAdapter, flowLab: FlowLab, timeoutMs: number) {
     this.#adapter = adapter;
-    this.#lab = lab;
+    this.#flowLab = flowLab;
+    this.#dir = mkdtempSync(join(flowLab.lab.runFolder, "_app-"));
     this.#timeoutMs = timeoutMs;
     setMaxListeners(0, this.signal);
   }
@@ -45,12 +46,18 @@ export class App {
     return this.#removed.signal;
   }
 
+  /** Whether the app has started, and has not been killed since. */
+  get isRunning(): boolean {
+    return this.#process !== undefined;
+  }
+
   /** Starts the app. If it was started before, it is killed first. */
   start(): Promise<void> {
     return this.#queue(async () => {
       if (this.#process) await this.#kill();
       await this.#call("start", () => {
-        this.#starting = Promise.resolve(this.#adapter.start(this.#lab, this.#dir));
+        const { lab, watchdog } = this.#flowLab;
+        this.#starting = watchdog.adoptChildrenOf(() => this.#adapter.start(lab, this.#dir));
         return this.#starting;
       });
       this.#process = { hasLostConnection: false };
@@ -74,14 +81,13 @@ export class App {
     }
   }
 
-  async createUser(): Promise<CheckedUser> {
+  async createUser(): Promise<AppUser> {
     const user = await this.#call("createUser", () => createCheckedUser(this.#adapter));
-    return {
-      deposit: (...args) => this.#call("deposit", () => user.deposit(...args)),
-      withdraw: (...args) => this.#call("withdraw", () => user.withdraw(...args)),
-      balance: () => this.#call("balance", () => user.balance()),
-      underReview: () => this.#call("underReview", () => user.underReview()),
-    };
+    const requests = Object.entries(user.requests).map(([name, call]) => [
+      name,
+      (...args: unknown[]) => this.#call(name, () => call(...args)),
+    ]);
+    return { ...user, requests: Object.fromEntries(requests) };
   }
 
   /**
@@ -101,7 +107,7 @@ export class App {
 
   /** Whether the app still serves a new user. */
   async answers(): Promise<boolean> {
-    const request = this.createUser().then((user) => user.deposit(1000));
+    const request = this.createUser().then(({ requests }) => requests.deposit(1000));
     const [{ status }] = await Promise.allSettled([this.#probe(request)]);
     return status === "fulfilled";
   }

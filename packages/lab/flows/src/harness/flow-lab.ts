@@ -2,36 +2,57 @@ import { once } from "node:events";
 import { request } from "node:https";
 import { text } from "node:stream/consumers";
 import { type Lab, type LabOptions, startLab } from "@leaderlab/lab-core";
+import { Watchdog } from "./watchdog.ts";
 
 /** How many invoices or payments lnd lists by default. */
 const pageSize = 100;
 /** What alice charges. It has a fraction of a satoshi, to expose rounding. */
-const routingFeeMsat = 5500;
+export const defaultRoutingFeeSats = 5.5;
+const peers = ["alice", "bob"];
+const lookups = [
+  "DecodePayReq",
+  "LookupInvoice",
+  "LookupInvoiceV2",
+  "ListInvoices",
+  "ListPayments",
+  "TrackPaymentV2",
+  "CancelInvoice",
+];
+const lookupMs = 10;
+
+/** The lab of the flows, and the watchdog that cleans up after it if this process dies. */
+export interface FlowLab {
+  readonly lab: Lab;
+  readonly watchdog: Watchdog;
+  stop(): Promise<void>;
+}
 
 /**
  * Starts the lab of the flows. Payments to bob go through alice, who charges 5.5 sat. The node has
  * more invoices and payments than lnd lists at once, as any node in use has.
  */
-export async function startFlowLab(options: LabOptions): Promise<Lab> {
+export async function startFlowLab(options: LabOptions): Promise<FlowLab> {
   const lab = await startLab({
     nodes: 2,
-    peers: ["alice", "bob"],
+    peers,
     channels: ["lnd:alice=16000000,15000000", "alice:bob=16000000"],
     ...options,
     lndFlags: [
       ...(options.lndFlags ?? []),
-      `--bitcoin.basefee=${routingFeeMsat}`,
+      `--bitcoin.basefee=${1000 * defaultRoutingFeeSats}`,
       "--bitcoin.feerate=0",
     ],
     replaysByCreation: true,
   });
+  const watchdog = new Watchdog(lab.runFolder);
+  const stop = () => lab.stop().finally(() => watchdog.dismiss());
   try {
     await addHistory(lab);
   } catch (error) {
-    await lab.stop();
+    await stop();
     throw error;
   }
-  return lab;
+  return { lab, watchdog, stop };
 }
 
 async function addHistory({ counterparty }: Lab): Promise<void> {
@@ -43,32 +64,31 @@ async function addHistory({ counterparty }: Lab): Promise<void> {
   }
 }
 
-/** Calls a peer's REST API, for what the counterparty cannot do. A stream must have one message. */
-export async function callPeer<Reply>(
-  lab: Lab,
-  peer: "alice" | "bob",
-  path: string,
-  body?: object,
-): Promise<Reply> {
-  const { restUrl, cert, macaroon } = lab.node(peer);
+/** Calls bob's REST API, for what the counterparty cannot do. */
+export async function callBob<Reply>(lab: Lab, path: string, body?: object): Promise<Reply> {
+  const { restUrl, cert, macaroon } = lab.node("bob");
   const headers = { "Grpc-Metadata-macaroon": macaroon };
   const call = request(restUrl + path, { ca: cert, headers, method: body ? "POST" : "GET" });
   const [response] = await once(call.end(JSON.stringify(body)), "response");
   const reply = JSON.parse(await text(response));
-  if (response.statusCode === 200 && !reply.error) return reply.result ?? reply;
-  throw new Error(`${peer} refused a step of the flow: ${(reply.error ?? reply).message}`);
+  if (response.statusCode === 200) return reply;
+  throw new Error(`bob refused a step of the flow: ${reply.message}`);
 }
 
-/** Lets alice charge another routing fee while `act` runs. */
-export async function withRoutingFee(lab: Lab, sats: number, act: () => Promise<unknown>) {
-  const setFee = (base_fee_msat: number) =>
-    callPeer(lab, "alice", "/v1/chanpolicy", { global: true, base_fee_msat, time_lock_delta: 80 });
-  await setFee(1000 * sats);
-  try {
-    await act();
-  } finally {
-    await setFee(routingFeeMsat);
-  }
+/**
+ * Lets the leader's lookups take a moment, as they do on a real node, so that requests which the app
+ * gets together also overlap. Returns a function that ends this.
+ */
+export async function slowLookups(lab: Lab): Promise<() => void> {
+  const leader = await lab.waitForLeader();
+  leader.override({ callDelayMs: Object.fromEntries(lookups.map((name) => [name, lookupMs])) });
+  return () => leader.override({ callDelayMs: {} });
+}
+
+/** Returns the latest calls of the app. */
+export async function listAppCalls(lab: Lab, filter?: { method?: string; limit?: number }) {
+  const calls = await lab.counterparty.calls(filter);
+  return calls.filter(({ node }) => !peers.includes(node));
 }
 
 /**
@@ -78,9 +98,8 @@ export async function withRoutingFee(lab: Lab, sats: number, act: () => Promise<
 export async function describeRemovedCalls(lab: Lab): Promise<string | undefined> {
   const { calls } = lab.counterparty;
   if (!(await calls({ failed: true })).some(({ notice }) => notice?.kind === "removed")) return;
-  const isOwn = ({ node }: { node: string }) => node !== "alice" && node !== "bob";
   for (const method of ["SendPaymentV2", "SendToRouteV2"]) {
-    if ((await calls({ method })).some(isOwn)) return;
+    if ((await listAppCalls(lab, { method })).length > 0) return;
   }
   // The lab's own hints name the newest version that has each method.
   const hints = lab.status().hints.map((hint) => `\n  ${hint}`);

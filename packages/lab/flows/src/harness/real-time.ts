@@ -1,4 +1,4 @@
-import { poll } from "@leaderlab/clock";
+import { ignoreTimeout, poll, withTimeout } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { AdapterError } from "../model/adapter.ts";
 
@@ -23,12 +23,22 @@ export async function eventually<T>(
   };
   const result = await poll(clock, tryOnce, {
     timeoutMs,
-    intervalMs: 20,
-    maxIntervalMs: 500,
+    intervalMs: 10,
+    maxIntervalMs: 200,
     signal,
   });
   if (result === undefined) throw lastError;
   return result.value;
+}
+
+/** Waits until a promise has settled, but for at most `ms`. */
+export async function waitAtMost(
+  ms: number,
+  promise: unknown,
+  signal?: AbortSignal,
+): Promise<void> {
+  const settled = Promise.allSettled([promise]);
+  await withTimeout(clock, ms, settled, { signal }).catch(ignoreTimeout);
 }
 
 /** Ignores a request's error. The check of the balances decides whether the app has acted correctly. */

@@ -1,36 +1,40 @@
-import { constants } from "node:os";
-import { withTimeout } from "@leaderlab/clock";
 import type { Lab } from "@leaderlab/lab-core";
 import pLimit from "p-limit";
 import type { FlowAdapter } from "../model/adapter.ts";
-import { KnownFailures, readMessage } from "../model/failure.ts";
+import { readMessage } from "../model/failure.ts";
+import { KnownFailures } from "../model/known-failures.ts";
 import type { Settings } from "../model/settings.ts";
 import { App } from "./app.ts";
-import { startFlowLab } from "./flow-lab.ts";
+import { createObservations } from "./context.ts";
+import { type FlowLab, startFlowLab } from "./flow-lab.ts";
 import { Harness } from "./harness.ts";
-import { clock } from "./real-time.ts";
+import { waitAtMost } from "./real-time.ts";
+import { onStopSignal } from "./stop-signals.ts";
 
-const stopSignals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 /** How long Ctrl-C waits for the adapter, whose `start` or `kill` may hang. */
 const stopTimeoutMs = 20_000;
 /** How long one of the adapter's functions may take, unless the patience is longer. */
 const callTimeoutMs = 300_000;
+
+/** What is running. `open` goes from any phase to `app`, `removeApp` back to `lab`, and `close` to `idle`. */
+type Phase =
+  | { readonly name: "idle" }
+  | { readonly name: "lab"; readonly flowLab: FlowLab }
+  | { readonly name: "app"; readonly flowLab: FlowLab; readonly harness: Harness };
 
 /** The lab and the app that the flows of one adapter share. */
 export class Session {
   readonly adapter: FlowAdapter;
   readonly settings: Settings;
   readonly known: KnownFailures;
-  /** Whether the adapter's `kill` has been seen to work. */
-  hasVerifiedKill = false;
-  /** Whether the app has ever credited a deposit. Until then, a failure to set up would hit every flow. */
-  hasFunded = false;
-  /** An uncaught error fails the whole run, but not every test runner stops the flow in which it occurs. */
-  hasUncaughtError = false;
-  /** Labs start and stop one at a time, so that Ctrl-C can wait for one that is starting. */
+  /** It outlasts each lab and each installation of the app. */
+  readonly #seen = createObservations();
+  /** Phases change one at a time, so that Ctrl-C can wait for a lab that is starting. */
   readonly #queue = pLimit(1);
-  #lab: Lab | undefined;
-  #harness: Harness | undefined;
+  #phase: Phase = { name: "idle" };
+  #stopListening: (() => void) | undefined;
+  #interruption: Promise<void> | undefined;
+  #hasUncaughtError = false;
 
   constructor(adapter: FlowAdapter, settings: Settings) {
     this.adapter = adapter;
@@ -40,26 +44,36 @@ export class Session {
 
   /** The running lab, if there is one. */
   get lab(): Lab | undefined {
-    return this.#lab;
+    return this.#phase.name === "idle" ? undefined : this.#phase.flowLab.lab;
+  }
+
+  /** Set once a signal has ended the session for good. It resolves if the process outlives that signal. */
+  get interruption(): Promise<void> | undefined {
+    return this.#interruption;
+  }
+
+  /** An uncaught error fails the whole run, but not every test runner stops the flow in which it occurs. */
+  get hasUncaughtError(): boolean {
+    return this.#hasUncaughtError;
   }
 
   /** Starts the lab and the app, unless they are running. */
   async open(): Promise<Harness> {
-    if (this.#harness) return this.#harness;
+    if (this.#phase.name === "app") return this.#phase.harness;
     const harness = await this.#queue(async () => {
-      this.#listen("on");
-      this.#lab ??= await startFlowLab(this.settings.lab);
+      if (this.#interruption) throw new Error("The flows were stopped.");
       const { settings, known } = this;
-      const app = new App(
-        this.adapter,
-        this.#lab,
-        Math.max(callTimeoutMs, settings.patienceMs ?? 0),
-      );
-      this.#harness = new Harness({ lab: this.#lab, app, settings, known });
-      return this.#harness;
+      this.#stopListening ??= this.#listen();
+      const flowLab =
+        this.#phase.name === "idle" ? await startFlowLab(settings.lab) : this.#phase.flowLab;
+      this.#phase = { name: "lab", flowLab };
+      const app = new App(this.adapter, flowLab, Math.max(callTimeoutMs, settings.patienceMs ?? 0));
+      const harness = new Harness({ lab: flowLab.lab, app, settings, known, seen: this.#seen });
+      this.#phase = { name: "app", flowLab, harness };
+      return harness;
     });
     // This is outside the queue, so that `close` can end a start that hangs.
-    await harness.app.start();
+    await harness.context.app.start();
     return harness;
   }
 
@@ -74,39 +88,34 @@ export class Session {
       try {
         await this.#removeApp();
       } finally {
-        await this.#lab?.stop();
-        this.#lab = undefined;
-        this.#listen("off");
+        const phase = this.#phase;
+        this.#phase = { name: "idle" };
+        if (phase.name !== "idle") await phase.flowLab.stop();
+        this.#stopListening?.();
+        this.#stopListening = undefined;
       }
     });
   }
 
   async #removeApp(): Promise<void> {
-    const app = this.#harness?.app;
-    this.#harness = undefined;
-    await app?.remove();
+    if (this.#phase.name !== "app") return;
+    const { flowLab, harness } = this.#phase;
+    this.#phase = { name: "lab", flowLab };
+    await harness.context.app.remove();
   }
 
-  /** Test runners skip their hooks after a signal, which would leave the app running. */
-  #listen(action: "on" | "off"): void {
-    for (const signal of stopSignals) {
-      process.off(signal, this.#onSignal);
-      if (action === "on") process.on(signal, this.#onSignal);
-    }
-    process.off("uncaughtExceptionMonitor", this.#onUncaughtError);
-    if (action === "on") process.on("uncaughtExceptionMonitor", this.#onUncaughtError);
+  #listen(): () => void {
+    const onError = (error: unknown) => {
+      if (!this.#hasUncaughtError) this.settings.log(`uncaught error: ${readMessage(error)}`);
+      this.#hasUncaughtError = true;
+    };
+    process.on("uncaughtExceptionMonitor", onError);
+    const stopListening = onStopSignal((pass) => {
+      this.#interruption = waitAtMost(stopTimeoutMs, this.close()).then(pass);
+    });
+    return () => {
+      stopListening();
+      process.off("uncaughtExceptionMonitor", onError);
+    };
   }
-
-  readonly #onUncaughtError = (error: unknown) => {
-    if (!this.hasUncaughtError) this.settings.log(`uncaught error: ${readMessage(error)}`);
-    this.hasUncaughtError = true;
-  };
-
-  readonly #onSignal = (signal: (typeof stopSignals)[number]) => {
-    const exit = () => process.exit(128 + constants.signals[signal]);
-    const closed = this.close();
-    // No later flow may start anything.
-    void this.#queue(async () => exit());
-    withTimeout(clock, stopTimeoutMs, closed).catch(exit);
-  };
 }

@@ -1,135 +1,137 @@
 import type { Lab } from "@leaderlab/lab-core";
-import { describeBalance, type InvoiceEntry, type UserIndex } from "../books/check-books.ts";
-import type { CheckedUser } from "../model/adapter.ts";
-import type { Flow, FlowSteps, InvoiceTerms } from "../model/flow.ts";
-import type { Settings } from "../model/settings.ts";
-import type { App } from "./app.ts";
-import { callPeer } from "./flow-lab.ts";
-import { eventually } from "./real-time.ts";
+import { Failure, readFirstLine } from "../model/failure.ts";
+import type { Flow, FlowSteps } from "../model/flow.ts";
+import { ProblemError } from "../model/problem.ts";
+import type { Accounts, ForeignTerms } from "./accounts.ts";
+import type { Context } from "./context.ts";
+import { type Arrival, type Release, startHeldPayment } from "./held-payment.ts";
+import type { OtherPayments } from "./other-payments.ts";
+import { waitAtMost } from "./real-time.ts";
+import type { Traffic } from "./traffic.ts";
 
-/** How long an app may take to credit a deposit, unless the user has set a patience. */
-const creditTimeoutMs = 20_000;
+/** The longest that a payment is held for `whileHeld`. */
+const maxHoldMs = 1000;
 
 /** The steps of the standard flows, which have more than those of a user. */
-export interface Steps extends FlowSteps {
-  createInvoice(sats: number, terms?: InvoiceTerms & { readonly payee?: "lnd" }): Promise<string>;
-  /** Like `pay`, but does not wait for the app. */
-  send(invoice: string, sats?: number): Promise<void>;
-  /** Records a foreign invoice that the flow has created by itself. */
-  record(invoice: string, entry: Pick<InvoiceEntry, "sats" | "isForged">): string;
-  /** Awaits a request that the app may refuse. The flow is then not swept. */
+export interface Steps extends FlowSteps, Pick<Accounts, "record" | "send"> {
+  createInvoice(sats: number, terms?: ForeignTerms): Promise<string>;
+  /** Lets the first user withdraw to a hold invoice, and releases the payment. Returns whether it arrived. */
+  withdrawHeld(invoice: string, release: Release, timing?: HoldTiming): Promise<boolean>;
+  /** Awaits a request that the app may refuse, and returns undefined if it does. */
   mayRefuse<T>(request: Promise<T>): Promise<T | undefined>;
-  /** Says why a sweep of this flow would show nothing. */
-  skipSweep(reason: string): void;
-  readonly app: App;
-  readonly settings: Settings;
+  /** Throws if the app has canceled the invoice of a deposit that it has not credited. */
+  requireOpen(invoice: string): Promise<void>;
+  /** What the run has found out about itself. */
+  readonly notes: RunNotes;
+  /** Aborts when the app is removed. */
+  readonly signal: AbortSignal;
+}
+
+interface HoldTiming extends Arrival {
+  readonly whileHeld?: () => unknown;
+  /** Whether all that matters is that the payment arrives, so that it is released at once. */
+  readonly isProbe?: boolean;
+}
+
+/** What a run's steps have found out, apart from the books. */
+export interface RunNotes {
+  /** The error with which the app has refused the flow's request. */
+  refusal?: { readonly error: unknown };
+  /** Why the run has not tested what its flow is about. */
+  skipReason?: string;
+  /** Whether it has still tested some other payment. */
+  isPartlyTested?: boolean;
+  hasRestarted?: boolean;
 }
 
 /** A flow of ours. */
 export interface StandardFlow extends Flow<Steps> {
   /** The least time for which each fault lasts. */
   readonly outageMs?: number;
-  /** Multiplies `settings.feeSats`, for a flow that moves more than that setting allows for. */
-  readonly feeFactor?: number;
-  /** Returns the lines to add to a failure of the flow's run without faults. */
-  explain?(lab: Lab): Promise<readonly string[]>;
+  /**
+   * The name of a flow with the same kind of request, which has no reason to be refused. This flow
+   * counts only if the app accepts that one, and then even if it is refused.
+   */
+  readonly control?: string;
+  /** Returns the mistake that a failure of the flow's run without faults points to, if it can tell. */
+  explain?(lab: Lab): Promise<{ readonly facts?: string; readonly fix?: string }>;
 }
 
 /** The dependencies of `createSteps`. */
-export interface StepsDeps extends Pick<Steps, "lab" | "app" | "settings" | "skipSweep"> {
-  readonly users: readonly [CheckedUser, CheckedUser];
-  /** The steps record here who has issued and paid each invoice. */
-  readonly invoices: Map<string, InvoiceEntry>;
+export interface StepsDeps {
+  readonly context: Context;
+  readonly accounts: Accounts;
+  readonly traffic: Traffic;
+  readonly others: OtherPayments;
 }
 
 /** Creates the steps of one run. */
 export function createSteps(deps: StepsDeps): Steps {
-  const { lab, app, settings, users, invoices, skipSweep } = deps;
-  const record = (invoice: string, entry: Omit<InvoiceEntry, "payers" | "receivedSats">) => {
-    invoices.set(invoice, { payers: [], receivedSats: 0, ...entry });
-    return invoice;
-  };
-  const watch = (index: UserIndex): CheckedUser => ({
-    ...users[index],
-    deposit: async (sats, terms) =>
-      record(await users[index].deposit(sats, terms), { sats, owner: index }),
-    async withdraw(invoice, terms) {
-      const entry = getEntry(deps, invoice);
-      if (!entry.isReportedPaid) entry.payers.push(index);
-      entry.sats ||= Math.max(0, terms?.sats ?? 0);
-      await users[index].withdraw(invoice, terms);
-      entry.isReportedPaid = true;
-    },
-  });
+  const { context, accounts, traffic } = deps;
+  const { lab, app } = context;
+  const notes: RunNotes = {};
+  const user = accounts.getUser(0);
   return {
     lab,
-    app,
-    settings,
-    user: watch(0),
-    other: watch(1),
-    record,
-    createInvoice: async (sats, terms) =>
-      record(await createInvoice(lab, sats, terms), { sats, isOtherApp: terms?.payee === "lnd" }),
-    send: (invoice, sats) => send(deps, invoice, sats),
-    pay: (invoice, sats) => pay(deps, invoice, sats),
-    skipSweep,
-    mayRefuse: (request) => request.catch(() => void skipSweep("the app refuses this request")),
+    notes,
+    signal: app.signal,
+    user,
+    other: accounts.getUser(1),
+    record: (invoice, entry) => accounts.record(invoice, entry),
+    createInvoice: (sats, terms) => accounts.createInvoice(sats, terms),
+    send: (invoice, sats) => accounts.send(invoice, sats),
+    pay: (invoice, sats) => accounts.pay(invoice, sats),
+    mayRefuse: (request) =>
+      request.catch((error) => {
+        notes.refusal ??= { error };
+        return undefined;
+      }),
+    restartApp(whileDown) {
+      notes.hasRestarted = true;
+      return restartApp(deps, whileDown);
+    },
+    async withdrawHeld(invoice, how, { whileHeld, isProbe, ...arrival } = {}) {
+      const { hasArrived, request, release } = await startHeldPayment(
+        context,
+        user,
+        invoice,
+        arrival,
+      );
+      const ask = () => hasArrived && !isProbe && traffic.ask(accounts.users.slice(0, 1));
+      if (hasArrived) await waitAtMost(maxHoldMs, whileHeld?.(), app.signal);
+      await ask();
+      await release(how);
+      // The user asks again just as the app learns of the outcome.
+      await Promise.all([request, ask()]);
+      return hasArrived;
+    },
+    async requireOpen(invoice) {
+      const { state } = await lab.counterparty.lookupInvoice(invoice);
+      // lnd may be set to delete an invoice as it is canceled.
+      if (state !== "canceled" && state !== "unknown") return;
+      // A customer's error says what that means to the user.
+      const error = await accounts.send(invoice).then(() => undefined, readFirstLine);
+      const facts = "nobody has paid it, and no customer can pay it any more";
+      if (error) throw new ProblemError({ code: "DEPOSIT_CANCELED", error, facts });
+    },
   };
 }
 
-function getEntry({ invoices }: StepsDeps, invoice: string): InvoiceEntry {
-  const entry = invoices.get(invoice);
-  if (entry !== undefined) return entry;
-  throw new TypeError(
-    "The flow used an unknown invoice. Pass one that its createInvoice or deposit has returned, and await that call.",
-  );
-}
-
-async function createInvoice(lab: Lab, sats: number, terms?: InvoiceTerms): Promise<string> {
-  if (Number.isInteger(sats) || terms !== undefined)
-    return (await lab.counterparty.createInvoice({ satoshis: sats, payee: "bob", ...terms }))
-      .invoice;
-  // The counterparty takes only whole satoshis.
-  const request = { value_msat: Math.round(1000 * sats) };
-  return (await callPeer<{ payment_request: string }>(lab, "bob", "/v1/invoices", request))
-    .payment_request;
-}
-
-async function send(deps: StepsDeps, invoice: string, sats: number | undefined): Promise<void> {
-  const entry = getEntry(deps, invoice);
-  if (sats === undefined || Number.isInteger(sats)) {
-    const payment = await deps.lab.counterparty.pay(invoice, { satoshis: sats, wait: true });
-    entry.receivedSats += payment.satoshis;
-    return;
+async function restartApp({ context, accounts, others }: StepsDeps, whileDown?: () => unknown) {
+  const { app, seen } = context;
+  // Only a sweep lets a crash meet pending payments, because `knownFailures` names those by their fault.
+  await others.end();
+  await accounts.log.take("restartApp", "your app is killed", () => app.kill());
+  try {
+    await whileDown?.();
+    // A crash that kills nothing would pass any app.
+    if (!seen.hasKilled && (await app.answers())) {
+      throw new Failure(
+        "The app still answers after the adapter's kill. Kill its whole process group.",
+      );
+    }
+    seen.hasKilled = true;
+  } finally {
+    await accounts.log.take("restartApp", "your app is started again", () => app.start());
   }
-  const { status } = await callPeer<{ status: string }>(deps.lab, "alice", "/v2/router/send", {
-    payment_request: invoice,
-    amt_msat: Math.round(1000 * sats),
-    timeout_seconds: 10,
-    no_inflight_updates: true,
-  });
-  if (status !== "SUCCEEDED") throw new Error("The customer's payment has failed.");
-  entry.receivedSats += sats;
-}
-
-async function pay(deps: StepsDeps, invoice: string, sats: number | undefined): Promise<void> {
-  const { users, invoices, settings, app } = deps;
-  const entry = getEntry(deps, invoice);
-  const { owner = 0 } = entry;
-  const isFunded = [...invoices.values()].some(
-    (each) => each.owner === owner && (each.receivedSats > 0 || each.payers.length > 0),
-  );
-  const beforeSats = isFunded ? await users[owner].balance() : 0;
-  await send(deps, invoice, sats);
-  // The app may keep all of a tiny deposit as its fee.
-  if (entry.receivedSats <= settings.feeSats && entry.receivedSats < 1000) return;
-  const requireCredit = async () => {
-    const balance = await users[owner].balance();
-    if (balance !== beforeSats) return;
-    const facts = describeBalance(owner, balance, beforeSats + entry.receivedSats);
-    throw new Error(
-      `no deposit was credited\nAfter the payment, ${facts}. If your app is just slow, raise settings.sweep.patience.`,
-    );
-  };
-  await eventually(requireCredit, settings.patienceMs ?? creditTimeoutMs, app.signal);
 }

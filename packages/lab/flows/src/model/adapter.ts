@@ -15,7 +15,10 @@ export interface FlowAdapter {
   readonly settings?: FlowSettings | undefined;
 }
 
-/** The requests that one of your app's users can make. All amounts are in satoshis. */
+/**
+ * The requests that one of your app's users can make. All amounts are in satoshis. Any further function
+ * is a request too. The flows keep calling each one that has no parameters, such as a list of payments.
+ */
 export interface FlowUser {
   /** Returns an invoice whose payment is credited to the user. With 0 sat, it has no amount. */
   deposit(sats: number, terms?: { readonly expirySeconds?: number }): string | Promise<string>;
@@ -33,12 +36,25 @@ export interface FlowSettings {
   readonly knownFailures?: readonly string[];
   /** The names of the flows to leave out. */
   readonly skip?: readonly string[];
-  /** The most that your app keeps as fees for two deposits and a payment, of 21,000 sat in all. Default: 0. */
-  readonly feeSats?: number;
+  /**
+   * Returns exactly what your app charges for an operation. A number is only an upper limit, for two
+   * deposits and a withdrawal of 21,000 sat in all. Default: 0.
+   */
+  readonly feeSats?: number | ((operation: FeeOperation) => number);
   /** Options of `startLab`, such as `lndVersion` and `lndFlags`. */
   readonly lab?: LabOptions;
   /** Options of `lab.sweep`, such as `patience` and `only`. `stall` defaults to 11 s. */
   readonly sweep?: Omit<SweepOptions, "run" | "check" | "setup" | "crash" | "restart">;
+}
+
+/** A deposit or withdrawal that has succeeded. */
+export interface FeeOperation {
+  readonly kind: "deposit" | "withdrawal";
+  readonly sats: number;
+  /** What your node has paid for the route. The user bears it on top of your fee. */
+  readonly routingFeeSats: number;
+  /** Whether one of your users has paid another. That is both a withdrawal and a deposit. */
+  readonly isTransfer: boolean;
 }
 
 /** A mistake in the adapter or its settings. No flow can run until it has been corrected. */
@@ -54,7 +70,7 @@ export function checkAdapter(adapter: unknown): asserts adapter is FlowAdapter {
 }
 
 /** Returns a new user of the adapter, whose functions throw if they return something of the wrong type. */
-export async function createCheckedUser(adapter: FlowAdapter): Promise<CheckedUser> {
+export async function createCheckedUser(adapter: FlowAdapter): Promise<AppUser> {
   const user = await adapter.createUser();
   const optional = Object(user).underReview ? ["underReview"] : [];
   const missing = findMissing(user, ["deposit", "withdraw", "balance", ...optional]);
@@ -63,7 +79,13 @@ export async function createCheckedUser(adapter: FlowAdapter): Promise<CheckedUs
       `The adapter's createUser returned a user without the function ${missing}. Return an object with deposit, withdraw and balance.`,
     );
   }
-  return {
+  const further = Object.entries(user).filter(
+    ([name, value]) => typeof value === "function" && !standardRequests.includes(name),
+  );
+  const requests: StandardRequests = {
+    ...Object.fromEntries(
+      further.map(([name, call]) => [name, async (...args: unknown[]) => call.apply(user, args)]),
+    ),
     async deposit(sats, terms) {
       const invoice: unknown = await user.deposit(sats, terms);
       if (typeof invoice === "string" && invoice !== "") return invoice;
@@ -74,10 +96,25 @@ export async function createCheckedUser(adapter: FlowAdapter): Promise<CheckedUs
     balance: async () => requireSats("balance", await user.balance()),
     underReview: async () => requireSats("underReview", (await user.underReview?.()) || 0),
   };
+  const reads = further.flatMap(([name, call]) => (call.length === 0 ? name : []));
+  return { requests: requests as CheckedUser, reads: ["balance", ...reads] };
 }
 
-/** A user whose functions are all asynchronous. */
-export interface CheckedUser {
+const standardRequests = ["deposit", "withdraw", "balance", "underReview"];
+
+/** One user of the app. */
+export interface AppUser {
+  readonly requests: CheckedUser;
+  /** The names of the requests that the user can make at any time. */
+  readonly reads: readonly string[];
+}
+
+/** A user whose functions are all asynchronous, including the adapter's further requests. */
+export type CheckedUser = StandardRequests &
+  Readonly<Record<string, (...args: unknown[]) => Promise<unknown>>>;
+
+/** The requests that every user has. */
+export interface StandardRequests {
   deposit(...args: Parameters<FlowUser["deposit"]>): Promise<string>;
   withdraw(...args: Parameters<FlowUser["withdraw"]>): Promise<void>;
   balance(): Promise<number>;

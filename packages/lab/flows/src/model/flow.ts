@@ -28,13 +28,15 @@ export interface FlowSteps {
   readonly user: CheckedUser;
   /** A second new user. */
   readonly other: CheckedUser;
-  /** Creates an invoice of another node. With 0 sat, it has no amount. Paying it costs 5.5 sat in fees. */
+  /** Creates an invoice of another node. With 0 sat, it has no amount. */
   createInvoice(sats: number, terms?: InvoiceTerms): Promise<string>;
   /**
    * Lets a customer pay an invoice that `deposit` has returned, with its own amount or with `sats`,
    * and waits until the user's balance has changed.
    */
   pay(invoice: string, sats?: number): Promise<void>;
+  /** Kills your app, awaits `whileDown`, and starts your app again. */
+  restartApp(whileDown?: () => unknown): Promise<void>;
   /** The running lab, for steps such as `lab.counterparty.settleInvoice`. */
   readonly lab: Lab;
 }
@@ -44,4 +46,6 @@ export interface InvoiceTerms {
   /** Whether the payee accepts the payment, keeps it pending or rejects it. Default: `settle`. */
   readonly outcome?: "settle" | "hold" | "fail";
   readonly expirySeconds?: number;
+  /** What the only route to the payee costs. Default: 5.5. */
+  readonly routingFeeSats?: number;
 }

@@ -1,6 +1,17 @@
 import { is, suggestName } from "@leaderlab/options";
 import { nearest, quoteInput } from "@leaderlab/text";
-import { AdapterError, type FlowSettings } from "./adapter.ts";
+import { AdapterError, type FeeOperation, type FlowSettings } from "./adapter.ts";
+
+/** The name that `skip` and `knownFailures` have for the withdrawals that are pending during each flow. */
+export const otherPayments = "other payments";
+/** The same as a sweep's. */
+export const defaultPatienceMs = 10_000;
+
+/** What the app charges: `charge` exactly, and up to `limitSats` more for a flow of ordinary size. */
+export interface Fees {
+  readonly limitSats: number;
+  charge(operation: FeeOperation): number;
+}
 
 export type Settings = ReturnType<typeof readSettings>;
 
@@ -11,18 +22,17 @@ export function readSettings(given: FlowSettings | undefined, flowNames: readonl
     if (!Array.isArray(list) || list.some((entry) => typeof entry !== "string"))
       throw new AdapterError(`settings.${key} must be an array of strings.`);
   }
-  for (const name of skip.filter((each) => !flowNames.includes(each))) {
-    const meant = nearest(name, flowNames);
+  const names = [...flowNames, otherPayments];
+  for (const name of skip.filter((each) => !names.includes(each))) {
+    const meant = nearest(name, names);
     const advice = meant ? ` Did you mean "${meant}"?` : "";
     throw new AdapterError(`settings.skip: there is no flow ${quoteInput(name)}.${advice}`);
   }
-  for (const entry of knownFailures.filter((each) => flowNames.includes(each))) {
+  for (const entry of knownFailures.filter((each) => names.includes(each))) {
     throw new AdapterError(
       `settings.knownFailures: "${entry}" is a whole flow. Add the entry that its failure prints, or put the flow into settings.skip.`,
     );
   }
-  if (!Number.isFinite(feeSats) || feeSats < 0)
-    throw new AdapterError("settings.feeSats must be a number, 0 or more.");
   for (const key of Object.keys(rest)) {
     const meant = suggestName(key, ["skip", "knownFailures", "feeSats", "lab", "sweep"]);
     const advice = meant ? `Did you mean ${meant}?` : "Remove it.";
@@ -31,7 +41,7 @@ export function readSettings(given: FlowSettings | undefined, flowNames: readonl
   return {
     skip,
     knownFailures,
-    feeSats,
+    fees: readFees(feeSats),
     lab,
     sweep,
     /** Undefined unless the user has set it, because the default depends on what is awaited. */
@@ -39,6 +49,22 @@ export function readSettings(given: FlowSettings | undefined, flowNames: readonl
     stallMs: readDuration("stall", sweep.stall ?? "11s"),
     log: sweep.log ?? ((line: string) => console.log(line)),
   };
+}
+
+function readFees(feeSats: NonNullable<FlowSettings["feeSats"]>): Fees {
+  if (typeof feeSats !== "function") {
+    if (Number.isFinite(feeSats) && feeSats >= 0) return { limitSats: feeSats, charge: () => 0 };
+    throw new AdapterError("settings.feeSats must be a number, 0 or more, or a function.");
+  }
+  const charge: Fees["charge"] = (operation) => {
+    const sats = feeSats(operation);
+    if (Number.isFinite(sats))
+      return operation.kind === "deposit" ? Math.min(sats, operation.sats) : sats;
+    throw new AdapterError(
+      `settings.feeSats returned ${sats} for ${JSON.stringify(operation)}. Return a number of satoshis, or 0.`,
+    );
+  };
+  return { limitSats: 0, charge };
 }
 
 function readDuration(name: string, value: unknown): number {

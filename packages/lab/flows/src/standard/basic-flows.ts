@@ -75,8 +75,20 @@ async function runVariant(steps: Steps, variant: Variant): Promise<void> {
       ? await steps.createInvoice(invoiceSats)
       : await ask((operation === "deposit" ? user : other).deposit(invoiceSats));
   if (invoice === undefined) return;
-  if (operation === "deposit") await steps.pay(invoice, payerSats);
-  else await ask(user.withdraw(invoice, payerSats === undefined ? undefined : { sats: payerSats }));
+  if (operation === "deposit") return steps.pay(invoice, payerSats);
+  await ask(user.withdraw(invoice, payerSats === undefined ? undefined : { sats: payerSats }));
+  if (operation === "transfer" && steps.notes.refusal) await steps.requireOpen(invoice);
+}
+
+/** Returns the flow that differs only in that the user can afford it, if this one should be refused. */
+function findControl(variant: Variant): Pick<StandardFlow, "control"> {
+  const { operation, isFunded, amount } = variant;
+  if (operation === "deposit" || (isFunded && amount !== "whole" && amount !== "negative"))
+    return {};
+  // The whole of an empty account is asked for with an invoice that has no amount.
+  const isOpen = amount === "negative" || (amount === "whole" && !isFunded);
+  const affordable = isOpen ? "open" : amount === "whole" ? "ordinary" : amount;
+  return { control: nameVariant({ operation, isFunded: true, amount: affordable }) };
 }
 
 function toFlow(variant: Variant): StandardFlow {
@@ -88,7 +100,7 @@ function toFlow(variant: Variant): StandardFlow {
   return {
     run: (steps) => runVariant(steps, variant),
     funded: isFunded ? fundedCount : 0,
-    feeFactor: amount === "whole" ? 2 : 1,
+    ...findControl(variant),
     ...(sweep ?? { sweep: false }),
   };
 }

@@ -1,10 +1,12 @@
 /** Deposits that are overpaid, expire, or arrive while the app is down. */
 import { type Lab, usualFixes } from "@leaderlab/lab-core";
-import { callPeer } from "../harness/flow-lab.ts";
+import { callBob, listAppCalls } from "../harness/flow-lab.ts";
 import { clock, mayFail } from "../harness/real-time.ts";
 import type { StandardFlow, Steps } from "../harness/steps.ts";
 
 const expirySeconds = 3;
+/** How long a flow waits for an expiry that the app has chosen itself. */
+const maxWaitSeconds = 15;
 
 export const depositFlows: Readonly<Record<string, StandardFlow>> = {
   "overpaid deposit": {
@@ -15,7 +17,6 @@ export const depositFlows: Readonly<Record<string, StandardFlow>> = {
   "deposit that expires": { funded: 0, outageMs: 3500, run: depositBriefly },
   "deposits while the app is down": {
     sweep: false,
-    feeFactor: 2,
     run: depositWhileDown,
     explain: explainReplay,
   },
@@ -26,60 +27,51 @@ export const depositFlows: Readonly<Record<string, StandardFlow>> = {
   },
 };
 
-/** Returns whether an invoice has the short expiry that the app was asked for. */
-async function expiresSoon({ lab, skipSweep }: Steps, invoice: string): Promise<boolean> {
-  const { expiry } = await callPeer<{ expiry: string }>(lab, "bob", `/v1/payreq/${invoice}`);
-  if (Number(expiry) <= expirySeconds) return true;
-  skipSweep("the invoice does not have the expirySeconds that were asked for");
-  return false;
+/** Asks for a deposit that expires soon. Returns undefined unless it does so within `limitSeconds`. */
+async function askForBriefInvoice({ user, lab, mayRefuse, notes }: Steps, limitSeconds: number) {
+  const invoice = await mayRefuse(user.deposit(10_000, { expirySeconds }));
+  if (invoice === undefined) return undefined;
+  const { expiry } = await callBob<{ expiry: string }>(lab, `/v1/payreq/${invoice}`);
+  if (Number(expiry) <= limitSeconds)
+    return { invoice, endMs: clock.now() + 1000 * Number(expiry) };
+  notes.skipReason = `the app chose an expiry of ${expiry} s, and the flow waits for at most ${limitSeconds} s`;
+  return undefined;
 }
 
 async function depositBriefly(steps: Steps): Promise<void> {
-  const invoice = await steps.mayRefuse(steps.user.deposit(10_000, { expirySeconds }));
-  if (invoice === undefined) return;
-  await mayFail(steps.send(invoice));
-  await expiresSoon(steps, invoice);
+  const brief = await askForBriefInvoice(steps, expirySeconds);
+  if (brief) await mayFail(steps.send(brief.invoice));
 }
 
 async function expireWhileDown(steps: Steps): Promise<void> {
-  const { user, app, send, mayRefuse, skipSweep } = steps;
-  const invoice = await mayRefuse(user.deposit(10_000, { expirySeconds }));
-  const expiryMs = clock.now() + 1000 * expirySeconds;
-  if (invoice === undefined || !(await expiresSoon(steps, invoice))) return;
-  await whileDown(app, async () => {
-    await send(invoice).catch(() => skipSweep("the invoice could not be paid before it expired"));
-    await clock.sleep(Math.max(0, expiryMs - clock.now()), app.signal);
+  const { restartApp, send, notes, signal } = steps;
+  const brief = await askForBriefInvoice(steps, maxWaitSeconds);
+  if (brief === undefined) return;
+  await restartApp(async () => {
+    await send(brief.invoice).catch(() => {
+      notes.skipReason = "the invoice could not be paid before it expired";
+    });
+    await clock.sleep(Math.max(0, brief.endMs - clock.now()), signal);
   });
-}
-
-async function whileDown(app: Steps["app"], act: () => Promise<void>): Promise<void> {
-  await app.kill();
-  try {
-    await act();
-  } finally {
-    await app.start();
-  }
 }
 
 /**
  * Pays the newest invoice first. The lab replays paid invoices in the order of their creation, so
  * each has a lower settle index than the one before. The user's funding has given the app an index.
  */
-async function depositWhileDown({ user, other, send, app }: Steps): Promise<void> {
+async function depositWhileDown({ user, other, send, restartApp }: Steps): Promise<void> {
   const invoices = [await user.deposit(1000), await other.deposit(2000), await user.deposit(4000)];
-  await whileDown(app, async () => {
+  await restartApp(async () => {
     for (const invoice of invoices.toReversed()) await send(invoice);
   });
 }
 
-async function explainReplay(lab: Lab): Promise<string[]> {
-  const [call] = await lab.counterparty.calls({ method: "SubscribeInvoices", limit: 1 });
+async function explainReplay(lab: Lab) {
+  const [call] = await listAppCalls(lab, { method: "SubscribeInvoices", limit: 1 });
   const settleIndex = Number(Object(call?.request).settle_index ?? 0);
-  const wasMissed = lab.status().missedEvents.length > 0;
-  const replay = `Your app asked for a replay from settle_index ${settleIndex}. As with native SQL, lnd sent it in the order of creation, which had the highest index first.`;
-  return [
-    "Invoices of 1000, 2000 and 4000 sat were paid in reverse order while your app was down.",
-    ...(settleIndex > 0 ? [replay] : []),
-    ...(settleIndex > 0 || wasMissed ? [`Usual fix: ${usualFixes.catchUp}`] : []),
-  ];
+  if (settleIndex === 0) return {};
+  return {
+    facts: `Your app asked for a replay from settle_index ${settleIndex}. As with native SQL, lnd sent it in the order of creation, which had the highest index first.`,
+    fix: usualFixes.catchUp,
+  };
 }

@@ -1,8 +1,7 @@
 /** Withdrawals to invoices that the app has issued, or could mistake for its own. */
-import { callPeer } from "../harness/flow-lab.ts";
+import { callBob } from "../harness/flow-lab.ts";
 import { mayFail } from "../harness/real-time.ts";
 import type { StandardFlow, Steps } from "../harness/steps.ts";
-import { withdrawAndRelease } from "./held-payments.ts";
 
 export const ownInvoiceFlows: Readonly<Record<string, StandardFlow>> = {
   "own invoice twice": {
@@ -20,6 +19,7 @@ export const ownInvoiceFlows: Readonly<Record<string, StandardFlow>> = {
     },
   },
   "own invoice, paid from outside first": {
+    control: "transfer",
     sweep: false,
     async run({ user, other, pay, mayRefuse }) {
       const invoice = await other.deposit(3000);
@@ -28,22 +28,27 @@ export const ownInvoiceFlows: Readonly<Record<string, StandardFlow>> = {
     },
   },
   "own invoice, paid from both sides at once": {
+    control: "transfer",
     async run({ user, other, send }) {
       const invoice = await other.deposit(3000);
       await Promise.allSettled([user.withdraw(invoice), send(invoice)]);
     },
   },
   "own invoice, paid by its owner": {
+    control: "transfer",
     run: async ({ user, mayRefuse }) => mayRefuse(user.withdraw(await user.deposit(3000))),
   },
   "another app's invoice": {
+    control: "withdrawal",
     run: async ({ user, createInvoice, mayRefuse }) =>
       mayRefuse(user.withdraw(await createInvoice(3000, { payee: "lnd" }))),
   },
   "another node's invoice with a deposit's hash": {
+    control: "withdrawal",
     async run(steps) {
       const invoice = await steps.other.deposit(3000);
-      await withdrawAndRelease(steps, await wrapInvoice(steps, invoice, 1000), "cancelInvoice");
+      await steps.withdrawHeld(await wrapInvoice(steps, invoice, 1000), "cancelInvoice");
+      await steps.requireOpen(invoice);
       await steps.send(invoice);
     },
   },
@@ -51,16 +56,11 @@ export const ownInvoiceFlows: Readonly<Record<string, StandardFlow>> = {
 
 /** Creates a hold invoice with the hash of another invoice, as a proxy or a liquidity provider does. */
 async function wrapInvoice({ lab, record }: Steps, invoice: string, sats: number) {
-  const decoded = await callPeer<{ payment_hash: string }>(lab, "bob", `/v1/payreq/${invoice}`);
+  const decoded = await callBob<{ payment_hash: string }>(lab, `/v1/payreq/${invoice}`);
   const request = {
     hash: Buffer.from(decoded.payment_hash, "hex").toString("base64"),
     value: sats,
   };
-  const reply = await callPeer<{ payment_request: string }>(
-    lab,
-    "bob",
-    "/v2/invoices/hodl",
-    request,
-  );
+  const reply = await callBob<{ payment_request: string }>(lab, "/v2/invoices/hodl", request);
   return record(reply.payment_request, { sats });
 }

@@ -1,12 +1,12 @@
 /** Withdrawals that fail, take a while, are repeated or overlap. */
 import { bech32 } from "@scure/base";
-import { withRoutingFee } from "../harness/flow-lab.ts";
+import type { Release } from "../harness/held-payment.ts";
 import { clock, mayFail } from "../harness/real-time.ts";
 import type { StandardFlow, Steps } from "../harness/steps.ts";
-import { type Release, withdrawAndRelease } from "./held-payments.ts";
 
 export const withdrawalFlows: Readonly<Record<string, StandardFlow>> = {
   "failed withdrawal": {
+    control: "withdrawal",
     run: async ({ user, createInvoice }) =>
       mayFail(user.withdraw(await createInvoice(3000, { outcome: "fail" }))),
   },
@@ -26,14 +26,17 @@ export const withdrawalFlows: Readonly<Record<string, StandardFlow>> = {
   },
   "two withdrawals at once": { run: withdrawTwice },
   "withdrawal whose fee exceeds the rest of the balance": {
+    control: "withdrawal",
     sweep: false,
-    async run({ user, createInvoice, mayRefuse, lab }) {
-      // The fee is below 5 %, which is the limit of lnd's older calls if the app sets none.
-      const invoice = await createInvoice(9700);
-      await withRoutingFee(lab, 400, () => mayRefuse(user.withdraw(invoice)));
-    },
+    // The fee is below 5 %, which is the limit of lnd's older calls if the app sets none.
+    run: async ({ user, createInvoice, mayRefuse }) =>
+      mayRefuse(user.withdraw(await createInvoice(9700, { routingFeeSats: 400 }))),
   },
-  "withdrawal of an amount out of range": { funded: 0, run: withdrawOutOfRange },
+  "withdrawal of an amount out of range": {
+    control: "withdrawal",
+    funded: 0,
+    run: withdrawOutOfRange,
+  },
   "withdrawal that expires": {
     // The invoice expires during each fault.
     outageMs: 3500,
@@ -44,23 +47,22 @@ export const withdrawalFlows: Readonly<Record<string, StandardFlow>> = {
 
 async function withdrawHeld(steps: Steps, release: Release): Promise<void> {
   const invoice = await steps.createInvoice(3000, { outcome: "hold" });
-  const wasHeld = await withdrawAndRelease(steps, invoice, release, {
-    // After a fault, the app may still send the payment, although the user's request has ended.
-    graceMs: 4000,
-    // Some apps look up a pending payment when they are asked for the balance.
-    whileHeld: () => steps.user.balance(),
-  });
+  // After a fault, the app may still send the payment, although the user's request has ended.
+  const wasHeld = await steps.withdrawHeld(invoice, release, { graceMs: 4000 });
   if (!wasHeld) throw new Error("the app did not send the payment");
 }
 
-async function retry({ user, createInvoice, lab, skipSweep }: Steps): Promise<void> {
+async function retry({ user, createInvoice, lab, mayRefuse, notes }: Steps): Promise<void> {
   const invoice = await createInvoice(3000);
   await lab.counterparty.failNextPayment("no_route");
   const [first] = await Promise.allSettled([user.withdraw(invoice)]);
-  if (first.status === "rejected") return user.withdraw(invoice);
-  skipSweep("the app retries by itself, or pays over its own route");
-  // In the latter case, the failure would hit the next customer, so use it up.
-  await mayFail(lab.counterparty.pay(await createInvoice(1), { from: "alice" }));
+  // If the failure is left over, it would hit the next customer.
+  const unused = lab.faults.find(({ spec }) => spec.kind === "failNextPayment");
+  await unused?.undo();
+  notes.isPartlyTested = first.status === "fulfilled" || unused === undefined;
+  if (first.status === "fulfilled")
+    notes.skipReason = "the app retries by itself, or pays over its own route";
+  else await mayRefuse(user.withdraw(invoice));
 }
 
 /** The balance covers both amounts, but not their routing fees too. */
@@ -69,15 +71,14 @@ async function withdrawTwice(steps: Steps): Promise<void> {
   const invoices = [await create(), await create()];
   // The payee holds each payment while the other request lasts, so that the two always overlap.
   const withdrawals: Promise<boolean>[] = invoices.map((invoice, index) =>
-    withdrawAndRelease(steps, invoice, "settleInvoice", {
-      whileHeld: async () => withdrawals[1 - index],
-    }),
+    steps.withdrawHeld(invoice, "settleInvoice", { whileHeld: () => withdrawals[1 - index] }),
   );
-  await Promise.all(withdrawals);
+  if (!(await Promise.all(withdrawals)).includes(true))
+    steps.notes.skipReason = "the app sends neither of the payments";
 }
 
 async function withdrawOutOfRange(steps: Steps): Promise<void> {
-  const { user, createInvoice, lab, app } = steps;
+  const { user, createInvoice, lab, signal } = steps;
   // DecodePayReq reports this amount as -2,000,000 sat, so reserving it would credit the user.
   const text = replaceAmount(await createInvoice(1), 2n ** 64n - 2_000_000_000n);
   const forged = steps.record(text, { sats: 0, isForged: true });
@@ -89,7 +90,7 @@ async function withdrawOutOfRange(steps: Steps): Promise<void> {
     let isOver = false;
     void steps.mayRefuse(user.withdraw(forged)).then(() => (isOver = true));
     while (!isOver) {
-      await clock.sleep(20, app.signal);
+      await clock.sleep(20, signal);
       await mayFail(user.withdraw(invoice));
     }
   } finally {

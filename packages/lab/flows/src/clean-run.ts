@@ -1,0 +1,92 @@
+import { slowLookups } from "./harness/flow-lab.ts";
+import type { Harness, NamedFlow } from "./harness/harness.ts";
+import { clock } from "./harness/real-time.ts";
+import type { RunNotes } from "./harness/steps.ts";
+import { AdapterError } from "./model/adapter.ts";
+import { Failure, readMessage } from "./model/failure.ts";
+import { ProblemError } from "./model/problem.ts";
+import { explainFailure, findLastCallId } from "./report/explain-failure.ts";
+
+/** The books can be right for a moment, just before a wrong entry. */
+const settleMs = 100;
+
+/** The app cannot be started or funded, which would fail every other flow too. */
+export class SetupFailure extends Failure {}
+
+/** How a run without faults has ended. */
+export interface CleanRun extends RunNotes {
+  /** Whether a known failure has ended the flow's steps early. */
+  readonly isCutShort: boolean;
+  /** Set if the steps have succeeded, but the books are wrong. */
+  readonly wrongBooks?: Failure | undefined;
+}
+
+/** Runs a flow once without faults, among the other payments, and checks the books. */
+export async function runWithoutFaults(harness: Harness, flow: NamedFlow): Promise<CleanRun> {
+  const { lab, app, settings, seen } = harness.context;
+  const lastCallId = await findLastCallId(harness);
+  const explain = async (error: unknown) => {
+    if (!(error instanceof Failure) || app.signal.aborted) throw error;
+    harness.others.noteFailure();
+    return explainFailure(error, harness, flow, lastCallId);
+  };
+  // A delay on a virtual clock would last until something moves that clock.
+  const endDelay = settings.lab.clock === "virtual" ? undefined : await slowLookups(lab);
+  try {
+    const isCutShort = await takeSteps(harness, flow).catch(async (error) => {
+      throw await explain(error);
+    });
+    const { notes } = harness;
+    seen.accepted.set(flow.name, !notes.refusal && !notes.skipReason && !isCutShort);
+    return {
+      ...notes,
+      isCutShort,
+      wrongBooks: await check(harness).then(() => undefined, explain),
+    };
+  } finally {
+    if (!app.signal.aborted) {
+      endDelay?.();
+      await harness.stopTraffic();
+    }
+  }
+}
+
+/** Returns whether a known failure has ended the steps. */
+async function takeSteps(harness: Harness, flow: NamedFlow): Promise<boolean> {
+  const { known, seen } = harness.context;
+  const toProblem = (error: unknown) => {
+    const log = harness.accounts?.log;
+    if (error instanceof Failure || error instanceof AdapterError || !log) throw error;
+    return log.toProblem(error);
+  };
+  await harness.setUp(flow, { hasOtherPayments: true }).catch((error) => {
+    if (!seen.hasFunded) failSetup(error);
+    // Without its funds, a flow tests nothing, so no entry of `knownFailures` accepts this.
+    const problem = toProblem(error);
+    throw new Failure(new ProblemError(problem).message, [], problem);
+  });
+  harness.startTraffic();
+  try {
+    await harness.run();
+    return false;
+  } catch (error) {
+    known.report(flow.name, toProblem(error));
+    return true;
+  }
+}
+
+async function check(harness: Harness): Promise<void> {
+  await Promise.all([harness.others.end(), clock.sleep(settleMs, harness.context.app.signal)]);
+  await harness.eventually(() => harness.check());
+  // A new process may have booked any earlier run a second time.
+  if (harness.notes.hasRestarted) await harness.eventually(() => harness.audit());
+  await harness.accounts?.cancelInvoices();
+}
+
+export function failSetup(error: unknown): never {
+  // A TypeError already names the option or the function that is wrong.
+  const prefix = error instanceof TypeError && !error.cause ? "" : "The app could not be set up: ";
+  const isLate = error instanceof ProblemError && error.problem.code === "NOT_CREDITED";
+  const advice = isLate ? ". If your app is just slow, raise settings.sweep.patience." : "";
+  throw new SetupFailure(`${prefix}${readMessage(error)}${advice}`);
+}

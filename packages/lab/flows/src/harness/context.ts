@@ -1,0 +1,37 @@
+import type { Lab } from "@leaderlab/lab-core";
+import type { KnownFailures } from "../model/known-failures.ts";
+import type { Settings } from "../model/settings.ts";
+import type { App } from "./app.ts";
+
+/** What the parts of a harness share. */
+export interface Context {
+  readonly lab: Lab;
+  readonly app: App;
+  readonly settings: Settings;
+  readonly known: KnownFailures;
+  readonly seen: Observations;
+}
+
+/** What a session has found out about the app and its adapter, so that it does so only once. */
+export interface Observations {
+  /** Whether the adapter's `kill` has been seen to work. */
+  hasKilled: boolean;
+  /** Whether the app has ever credited a deposit. Until then, a failure to set up would hit every flow. */
+  hasFunded: boolean;
+  /** Whether the user has been told which requests the flows keep making. */
+  hasListedReads: boolean;
+  /** Whether the app has accepted a flow's request, by the name of the flow. */
+  readonly accepted: Map<string, boolean>;
+  /** Which of the other payments the app can have pending at once, by index. */
+  otherPayments?: readonly number[];
+  /** The kinds of fault, or `none`, at which the other payments have failed. */
+  readonly otherPaymentsFailedAt: Set<string>;
+}
+
+export const createObservations = (): Observations => ({
+  hasKilled: false,
+  hasFunded: false,
+  hasListedReads: false,
+  accepted: new Map(),
+  otherPaymentsFailedAt: new Set(),
+});

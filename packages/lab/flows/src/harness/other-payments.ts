@@ -1,0 +1,245 @@
+import { checkBooks } from "../books/check-books.ts";
+import { round, sum } from "../books/outcomes.ts";
+import type { AppUser } from "../model/adapter.ts";
+import type { Problem } from "../model/problem.ts";
+import { otherPayments } from "../model/settings.ts";
+import { Accounts } from "./accounts.ts";
+import type { Context } from "./context.ts";
+import { type HeldPayment, type Release, startHeldPayment } from "./held-payment.ts";
+import { mayFail, waitAtMost } from "./real-time.ts";
+import type { Traffic } from "./traffic.ts";
+
+interface Withdrawal {
+  readonly user: number;
+  readonly sats: number;
+  readonly release: Release;
+  /** Whether it ends during a fault, and not after it. */
+  readonly isEarly: boolean;
+}
+
+/** An app that can have only some of them pending at once gets the first ones. */
+const withdrawals: readonly Withdrawal[] = [
+  { user: 0, sats: 1000, release: "cancelInvoice", isEarly: true },
+  { user: 1, sats: 1100, release: "settleInvoice", isEarly: false },
+  { user: 0, sats: 1200, release: "settleInvoice", isEarly: true },
+  { user: 1, sats: 1300, release: "cancelInvoice", isEarly: false },
+];
+const names = ["the third user", "the fourth user"];
+const initialSats = 10_000;
+/** With less than this, a user may not be able to afford two withdrawals and their fee reserves. */
+const minSats = 3500;
+/** How long the app may take to send one of the payments, or to answer one of the requests. */
+const requestTimeoutMs = 3000;
+/** A failure that is known in one of these flows would show in the other payments too. */
+const similarFlows = [
+  "deposit",
+  "withdrawal",
+  "held withdrawal that succeeds",
+  "held withdrawal that fails",
+];
+
+interface Pending extends Withdrawal {
+  readonly payment: HeldPayment;
+}
+
+/** Two more users, who each have withdrawals pending while a flow runs or a fault lasts. */
+export class OtherPayments {
+  readonly #context: Context;
+  readonly #traffic: Traffic;
+  /** One for each user. They are reused for as long as their books are right. */
+  #accounts: Accounts[] = [];
+  /** Their balances at the last check that has passed. Undefined if they have paid since. */
+  #balances: readonly number[] | undefined;
+  /** What the node has gained through earlier users. */
+  #retiredSats = 0;
+  #pending: Pending[] = [];
+  #ending: Promise<unknown> = Promise.resolve();
+  /** The kind of fault that the payments were started for. */
+  #fault = "none";
+  /** The user whose books were wrong at the last check. */
+  #failed: Accounts | undefined;
+
+  constructor(context: Context, traffic: Traffic) {
+    this.#context = context;
+    this.#traffic = traffic;
+  }
+
+  /** What the node has gained through these users, as of the last `end`. */
+  get gainSats(): number {
+    return this.#retiredSats + sum(this.#accounts.map(getGainSats));
+  }
+
+  get users(): readonly AppUser[] {
+    return this.#balances ? [] : this.#accounts.flatMap(({ users }) => users);
+  }
+
+  get pendingCount(): number {
+    return this.#pending.length;
+  }
+
+  get failed(): Accounts | undefined {
+    return this.#failed;
+  }
+
+  /** Starts the withdrawals, unless they would only repeat a failure. `fault` is a kind, or `none`. */
+  async begin(fault: string): Promise<void> {
+    await this.dropUnchecked();
+    // An outage is a longer kill.
+    this.#fault = fault === "outage" ? "kill" : fault;
+    if (this.#isOff()) return;
+    const { seen } = this.#context;
+    const isSpent = this.#balances?.some((sats) => sats < minSats);
+    if (isSpent) await this.#retire();
+    this.#balances = undefined;
+    if (this.#accounts.length === 0) await Promise.all(names.map((name) => this.#addUser(name)));
+    seen.otherPayments ??= await this.#findCapacity();
+    const chosen = withdrawals.filter((_, index) => seen.otherPayments?.includes(index));
+    this.#pending = await Promise.all(chosen.map((each) => this.#start(each)));
+  }
+
+  /** Ends some withdrawals now, and the others once the fault is `over`. */
+  endDuring(over: Promise<unknown>): void {
+    const pending = this.#pending.splice(0);
+    if (pending.length === 0) return;
+    const late = pending.filter(({ isEarly }) => !isEarly);
+    this.#ending = mayFail(
+      Promise.all([
+        this.#release(pending.filter(({ isEarly }) => isEarly)),
+        mayFail(over.then(() => this.#overspend(late))).then(() => this.#release(late)),
+      ]),
+    );
+  }
+
+  /** Ends every withdrawal. */
+  async end(): Promise<void> {
+    await this.#ending;
+    const pending = this.#pending.splice(0);
+    if (pending.length > 0) await this.#traffic.ask(this.users);
+    await this.#release(pending);
+    const requests = Promise.all(pending.map(({ payment }) => payment.request));
+    await waitAtMost(requestTimeoutMs, requests, this.#context.app.signal);
+    for (const accounts of this.#accounts) await accounts.lookUpInvoices();
+  }
+
+  /** Throws unless the users' books are right. The app may have given up waiting, so it may leave a review. */
+  async check(flow: string): Promise<void> {
+    if (this.#accounts.length === 0) return;
+    const { known } = this.#context;
+    const balances: number[] = [];
+    this.#balances = undefined;
+    this.#failed = undefined;
+    for (const accounts of this.#accounts) {
+      const books = await accounts.readBooks(getGainSats(accounts), true);
+      const isKnown = (problem: Problem) => known.hasCodeOf([flow, ...similarFlows], problem);
+      const problems = checkBooks(books);
+      this.#failed = accounts;
+      for (const problem of problems) if (!isKnown(problem)) known.report(otherPayments, problem);
+      this.#failed = undefined;
+      // A known failure would add up from run to run, so its user counts as having nothing left.
+      balances.push(problems.length > 0 || books.needsReview ? 0 : sum(books.balances));
+    }
+    this.#balances = balances;
+  }
+
+  /** Drops the users unless they have passed a check, or have withdrawals pending for the next run. */
+  async dropUnchecked(): Promise<void> {
+    if (this.#balances || this.#pending.length > 0) return;
+    this.noteFailure();
+    await this.#retire();
+  }
+
+  /** Turns the payments off for the current kind of fault, if their last check has failed. */
+  noteFailure(): void {
+    const { seen, settings } = this.#context;
+    if (!this.#failed || seen.otherPaymentsFailedAt.has(this.#fault)) return;
+    seen.otherPaymentsFailedAt.add(this.#fault);
+    const scope = this.#fault === "none" ? "remaining flows" : `later faults "${this.#fault}"`;
+    settings.log(`The ${scope} go without ${otherPayments}, which would only fail again.`);
+  }
+
+  #isOff(): boolean {
+    const { settings, known, seen } = this.#context;
+    if (settings.skip.includes(otherPayments) || seen.otherPayments?.length === 0) return true;
+    const hasFailed = (kind: string) =>
+      seen.otherPaymentsFailedAt.has(kind) || known.hasFault(kind);
+    // Each of these payments stalls.
+    return ["none", "stall", this.#fault].some(hasFailed);
+  }
+
+  async #addUser(name: string): Promise<void> {
+    const accounts = await Accounts.open(this.#context, [name]);
+    this.#accounts.push(accounts);
+    await accounts.pay(await accounts.getUser(0).deposit(initialSats));
+  }
+
+  async #retire(): Promise<void> {
+    await this.end();
+    for (const accounts of this.#accounts) {
+      await accounts.cancelInvoices();
+      await accounts.lookUpInvoices();
+    }
+    this.#retiredSats = this.gainSats;
+    this.#accounts = [];
+    this.#failed = undefined;
+  }
+
+  async #start(withdrawal: Withdrawal): Promise<Pending> {
+    const accounts = this.#accounts[withdrawal.user] as Accounts;
+    const terms = { outcome: "hold", routingFeeSats: 0 } as const;
+    const invoice = await accounts.createInvoice(withdrawal.sats, terms);
+    const arrival = { timeoutMs: requestTimeoutMs };
+    const payment = await startHeldPayment(this.#context, accounts.getUser(0), invoice, arrival);
+    return { ...withdrawal, payment };
+  }
+
+  async #release(pending: readonly Pending[]): Promise<void> {
+    await Promise.allSettled(pending.map(({ payment, release }) => payment.release(release)));
+  }
+
+  /** Finds out which withdrawals the app sends at once, while it still has room for one of the flow's. */
+  async #findCapacity(): Promise<number[]> {
+    const { settings } = this.#context;
+    const standIn = {
+      user: names.length,
+      sats: 1000,
+      release: "cancelInvoice",
+      isEarly: false,
+    } as const;
+    await this.#addUser("the fifth user");
+    const probes: Pending[] = [];
+    for (const each of [...withdrawals, standIn]) probes.push(await this.#start(each));
+    this.#pending = probes.map((probe) => ({ ...probe, release: "cancelInvoice" }));
+    await this.end();
+    // The last one that has arrived is either the stand-in, or takes the place that the flow needs.
+    const indexes = probes.flatMap(({ payment }, index) => (payment.hasArrived ? index : []));
+    indexes.pop();
+    if (indexes.length < withdrawals.length) {
+      settings.log(
+        `Your app does not send all withdrawals at once, so ${indexes.length} of the ${withdrawals.length} ${otherPayments} are under way in each flow.`,
+      );
+    }
+    return indexes;
+  }
+
+  /** Tries to spend what is reserved for a withdrawal that will succeed. A restart may have lost that reserve. */
+  async #overspend(late: readonly Pending[]): Promise<void> {
+    const accounts = this.#accounts[late[0]?.user ?? -1];
+    const reserved = late.find(
+      ({ release, payment }) => release === "settleInvoice" && payment.hasArrived,
+    );
+    if (accounts === undefined || reserved === undefined) return;
+    const sats = Math.floor(getGainSats(accounts)) - reserved.sats + 1;
+    const invoice = await accounts.createInvoice(sats, { routingFeeSats: 0 });
+    const { lab, app } = this.#context;
+    await waitAtMost(requestTimeoutMs, accounts.getUser(0).withdraw(invoice), app.signal);
+    await mayFail(lab.counterparty.cancelInvoice(invoice));
+  }
+}
+
+/** These payments cost no routing fee, so the node's gain follows from the invoices. */
+function getGainSats({ invoices }: Accounts): number {
+  const gains = [...invoices.values()].map(({ receivedSats, isSettled, sats }) =>
+    isSettled ? -sats : receivedSats,
+  );
+  return round(sum(gains));
+}
