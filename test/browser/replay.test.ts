@@ -56,6 +56,7 @@ describe("the replay of a recording", { ...needs(parts.chromium), timeout: 600_0
         await up.line(/"state":"SERVER_ACTIVE"/);
         await fetch(`${webUrl}api/nodes/lnd-1/kill`, { method: "POST" });
         await up.line(/"kind":"failover"/);
+        await up.kill("SIGINT");
       },
       async (page) => {
         assert.match(await page.locator("[data-part=title]").innerText(), /lnd-2 is the leader/);
@@ -82,6 +83,14 @@ describe("the replay of a recording", { ...needs(parts.chromium), timeout: 600_0
         assert.match(steps, /Split brain: lnd-2 also became leader \| Split brain: 3 leaders/);
       },
     ));
+
+  test("the return of Postgres is a step", async () => {
+    const events = await simulate("postgres=1&do=20s.stop.postgres,30s.start.postgres&at=40s");
+    await replay(
+      (path) => writeFileSync(path, writeTimeline(events)),
+      async (page) => assert.match(await listSteps(page), /Postgres is back \|/),
+    );
+  });
 
   test("a recording whose last line is cut off opens, and says so", async () => {
     const text = writeTimeline(await simulate("members=3&do=20s.cut.etcd&at=30s"));
