@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { openPage } from "../../test/harness/browser.ts";
 import { leaderlab } from "../../test/harness/leaderlab.ts";
 import { rest } from "../../test/harness/lnd-peer.ts";
-import { shortLaptop } from "../../test/harness/looks.ts";
+import { laptop } from "../../test/harness/looks.ts";
 import { temporaryFolder } from "../../test/harness/temporary-folder.ts";
 
 const freePorts = ["--port=0", "--rest-port=0", "--rpc-port=0", "--etcd-port=0"];
@@ -11,7 +11,10 @@ const freePorts = ["--port=0", "--rest-port=0", "--rpc-port=0", "--etcd-port=0"]
 export async function photographPlayground(path: string): Promise<void> {
   await using up = leaderlab(["up", "--json", ...freePorts]);
   const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/));
-  await using opened = await openPage(webUrl, shortLaptop);
+  await using opened = await openPage(webUrl, {
+    ...laptop,
+    viewport: { width: 1366, height: 720 },
+  });
   const { page } = opened;
   // The second tick is drawn once invoices have been measured for a while.
   await page.locator('.mark.good[d*="v10M"]').waitFor();
