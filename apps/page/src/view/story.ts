@@ -70,8 +70,6 @@ function describe(
       return event.code === "OK"
         ? [`${event.node} answered ${event.method}`]
         : [`${event.method} failed on ${event.node}: ${event.message ?? event.code}`, "problem"];
-    case "postgresStarted":
-      return before.isPostgresRunning === false ? ["Postgres is back", "action"] : undefined;
     case "memberStopped":
       return [`${event.member} went down`, "action"];
     case "memberPaused":
@@ -109,12 +107,14 @@ function describe(
     case "exited":
       return [`${event.node} exited`];
     default:
-      return describeServer(event) ?? describeMoney(event, state);
+      return describeServer(event, before) ?? describeMoney(event, state);
   }
 }
 
 /** Describes a step that acts on etcd, Postgres or bitcoind, in the terminal's words. */
-function describeServer(event: TimelineEvent): Description | undefined {
+function describeServer(event: TimelineEvent, before: ClusterState): Description | undefined {
+  if (event.kind === "postgresStarted" && before.isPostgresRunning === false)
+    return ["Postgres is back", "action"];
   if (event.kind === "etcdStopped") return ["etcd went down", "action"];
   if (event.kind === "bitcoindStopped") return ["bitcoind went down", "action"];
   if (event.kind === "bitcoindStarted") return ["bitcoind is back up", "action"];

@@ -35,16 +35,18 @@ const closeAnd = (closeMenu: (() => void) | undefined, action: () => void) => ()
   action();
 };
 
+function toSavedRun({ player, ttlMs, race, comparison }: SharedRun): SavedRun {
+  const { presentMs, cursorMs } = player;
+  return { ...player.capture(ttlMs), position: { presentMs, cursorMs }, race, comparison };
+}
+
 /** The top bar's buttons for a run, and their dialogs. */
 export function RunTools({ hasQuiz = false, simulateTo, more, ...run }: RunToolsProps) {
-  const { player, link, ttlMs, race, comparison } = run;
+  const { player, link } = run;
   const { togglePresenting, showShortcuts } = usePage();
   const [dialog, setDialog] = useState<DialogName>();
   const onClose = () => setDialog(undefined);
-  const getSaved = (): SavedRun => {
-    const { presentMs, cursorMs } = player;
-    return { ...player.capture(ttlMs), position: { presentMs, cursorMs }, race, comparison };
-  };
+  const getSaved = () => toSavedRun(run);
   // Others cannot open a loopback address, so a file is offered instead.
   const prefersFile = isLoopback && player.events.length > 0;
   const open = (name: DialogName, close?: () => void) => closeAnd(close, () => setDialog(name));

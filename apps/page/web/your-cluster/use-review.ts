@@ -1,5 +1,9 @@
 import { useState } from "preact/hooks";
-import type { ClusterForm, RunLink } from "../../src/your-cluster/cluster-link.ts";
+import {
+  type ClusterForm,
+  type RunLink,
+  writeClusterLink,
+} from "../../src/your-cluster/cluster-link.ts";
 import type { Refusal, ReviewedCluster } from "../../src/your-cluster/read-form.ts";
 import type { RecordedRun } from "../../src/your-cluster/record-run.ts";
 import { planWorstRun } from "../../src/your-cluster/worst-run.ts";
@@ -14,13 +18,13 @@ export interface Review {
   readonly error?: string;
 }
 
-/** Has the worker review a form, and then simulate its worst run. */
-export function useReview() {
+/** Has the worker review a form, and then simulate its worst run. An edit outdates the results. */
+export function useReview(form: ClusterForm) {
   const { simulation } = usePage();
   const [review, setReview] = useState<Review>({});
-  const [reviewedForm, setReviewedForm] = useState<ClusterForm>();
-  const start = async (form: ClusterForm) => {
-    setReviewedForm(form);
+  const [reviewedLink, setReviewedLink] = useState("");
+  const start = async () => {
+    setReviewedLink(writeClusterLink(form));
     simulation.dropResponses();
     setReview({ isWorking: true });
     try {
@@ -36,5 +40,6 @@ export function useReview() {
       setReview((last) => ({ ...last, isWorking: false, error: (error as Error).message }));
     }
   };
-  return [review, start, reviewedForm] as const;
+  const isOutdated = review.cluster !== undefined && reviewedLink !== writeClusterLink(form);
+  return [review, start, isOutdated] as const;
 }

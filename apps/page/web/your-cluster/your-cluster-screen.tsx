@@ -38,13 +38,11 @@ const previews = {
 /** "Your cluster": recommends settings, and answers three questions about the user's lnd.conf and probe. */
 export function YourClusterScreen({ hash }: { hash: string }) {
   const [form, bind] = useFields(readClusterLink(hash));
-  const [{ cluster, worst, refusal, error, isWorking }, review, reviewedForm] = useReview();
-  const isOutdated =
-    cluster && reviewedForm && writeClusterLink(form) !== writeClusterLink(reviewedForm);
+  const [{ cluster, worst, refusal, error, isWorking }, review, isOutdated] = useReview(form);
   const answers = useRef<HTMLElement>(null);
   const start = () => {
     history.replaceState(null, "", `#${writeClusterLink(form)}`);
-    void review(form);
+    void review();
   };
   useWindowEvent(
     "keydown",
