@@ -111,7 +111,8 @@ test("a channel whose close has stalled can only be force closed, and the error 
   const [response] = await once(close.end(), "response");
   response.destroy();
   await assert.rejects(lab.closeChannel(point), {
-    message: /is stuck in a close to an address that is not segwit\. Pass `force: true` to force/,
+    message:
+      /is stuck in a close to an address that is not segwit\. Force close it with `force: true`/,
   });
   assert.equal((await lab.closeChannel(point, { force: true })).isForced, true);
 });

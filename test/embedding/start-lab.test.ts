@@ -186,7 +186,10 @@ test("only the other side can close the channel of a paused node", async () => {
   ] as const) {
     const { channelPoint } = await lab.openChannel(`${paused}:${other}=100000`);
     await lab.node(paused).pause();
-    await assert.rejects(lab.closeChannel(channelPoint), /is paused \(resume it\), or pass `force/);
+    await assert.rejects(
+      lab.closeChannel(channelPoint),
+      /is paused \(resume it\), or force close it with `force/,
+    );
     await assert.rejects(lab.closeChannel(channelPoint, { by: paused, force: true }), /is paused/);
     assert.equal((await lab.closeChannel(channelPoint, { force: true })).isForced, true);
     await lab.node(paused).resume();

@@ -33,6 +33,7 @@ export { findLeader, isServing, toLabNode } from "./cluster/find-leader.ts";
 export { toNodeName } from "./cluster/node-name.ts";
 export { NodeStateError } from "./cluster/node-state-error.ts";
 export { awaitsPassword, isHeld } from "./cluster/pause-when-serving.ts";
+export { getPostgresStatus } from "./cluster/postgres-process.ts";
 export {
   type ClusterSnapshot,
   describeActive,

@@ -29,9 +29,9 @@ test("a method's error names no flag of the command, but its route's error does"
     message: /^lnd rejects its flags: .*no-such-flag/,
   });
   await lab.node("lnd").kill();
-  await assert.rejects(lab.removePeer("alice"), /or pass `force: true` to force close it/);
+  await assert.rejects(lab.removePeer("alice"), /or force close it with `force: true`/);
   const response = await fetch(`${lab.apiUrl}api/peers/alice`, { method: "DELETE" });
-  assert.match(await response.text(), /or pass --force to force close it/);
+  assert.match(await response.text(), /or force close it with --force/);
 });
 
 test("a lab warns of each lnd flag that has no effect here, and of no other", async (t) => {

@@ -64,7 +64,7 @@ export { DatabaseError, type KeyValueStore, type KeyValueTx } from "./db/key-val
 export { createMemoryStore } from "./db/memory-store.ts";
 export { observeCommits } from "./db/observe-commits.ts";
 export { openLocalStore } from "./db/open-local-store.ts";
-export { listPostgresDatabases } from "./db/postgres-databases.ts";
+export { isPostgresListening, listPostgresDatabases } from "./db/postgres-databases.ts";
 export { prefixStore } from "./db/prefix-store.ts";
 export { hexKey, numberKey, readRecord, readRecordsAsync, writeRecord } from "./db/records.ts";
 export { type PlannedTransaction, planReads, runTransactions } from "./db/transaction-plan.ts";

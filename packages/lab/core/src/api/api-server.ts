@@ -2,6 +2,7 @@ import type { Clock } from "@leaderlab/clock";
 import type { Cluster } from "@leaderlab/cluster-core";
 import type { LabNetwork } from "@leaderlab/lnd-sim";
 import express from "express";
+import { watchExternalPostgres } from "../nodes/watch-postgres.ts";
 import type { RunningLab } from "../running/running-lab.ts";
 import { handleError } from "./http/handle-error.ts";
 import { PendingChanges } from "./http/pending-changes.ts";
@@ -80,7 +81,10 @@ export async function startApiServer(options: ApiServerOptions): Promise<ApiServ
   }
   app.use(rejectUnknownRoute, handleError);
   const server = await serveApp(app, host, port);
+  const stopping = new AbortController();
+  if (hasPage) void watchExternalPostgres(cluster, clock, stopping.signal);
   const stop = async () => {
+    stopping.abort();
     await lightning.save?.()?.catch(() => changes.drain(clock));
     api.close();
     return server.stop();

@@ -22,6 +22,10 @@ export const spellFlag: Spelling = (option, value = true) => {
   return `--${flag} ${value}`;
 };
 
+/** Spells an option for the web UI, which has a button for `force`. The rest are flags of `up`. */
+export const spellControl: Spelling = (option, value) =>
+  option === "force" ? "the channel’s “Force close” button" : spellFlag(option, value);
+
 const singularNames: Readonly<Record<string, string>> = {
   channels: "channel",
   lndFlags: "lndFlag",

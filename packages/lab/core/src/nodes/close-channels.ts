@@ -42,10 +42,8 @@ export async function closeChannels(
       })
       .catch((error) => {
         if (!isLabRefusal(error)) throw error;
-        throw conflict(
-          `${closer} cannot close the channel ${channelPoint}: ${error.message}`,
-          error,
-        );
+        const cause = error.message.replace(/^cannot close the channel: /, "");
+        throw conflict(`cannot close ${nameChannel(channel, nodes)}: ${cause}`, error);
       });
     closed.push({ channelPoint, closingTxid, isForced: options.force });
   }
@@ -53,6 +51,11 @@ export async function closeChannels(
 }
 
 const listSides = ({ terms }: Channel) => [terms.funder, terms.fundee];
+
+function nameChannel(channel: Channel, nodes: LabNodes): string {
+  const names = listSides(channel).map((side) => nodes.getName(side));
+  return `the channel between ${names.join(" and ")}`;
+}
 
 /**
  * Is met when the sides that have to close these channels are ready. A force close needs only one
@@ -97,7 +100,7 @@ function chooseCloser(channel: Channel, nodes: LabNodes, { force, by }: CloseOpt
   const online = sides.filter((side) => isOnline(side, nodes) && !channel.lostBy.has(side));
   const closers = online.map((side) => nodes.getName(side));
   const closer = closers.find((name) => name === by) ?? closers[0];
-  const subject = `the channel between ${names.join(" and ")}`;
+  const subject = nameChannel(channel, nodes);
   const problem = findProblem(
     nodes.cluster,
     names.filter((name) => !closers.includes(name)),
@@ -108,17 +111,17 @@ function chooseCloser(channel: Channel, nodes: LabNodes, { force, by }: CloseOpt
   if (force || (blocker ?? problem) === undefined) return closer;
   if (channel.hasStalledClose) {
     throw conflict(
-      (spell) => `${subject} ${blocker}. Pass ${spell("force", true)} to force close it.`,
+      (spell) => `${subject} ${blocker}. Force close it with ${spell("force", true)}.`,
     );
   }
   if (problem !== undefined && channel.lostBy.size === 0) {
     throw unavailable(
       (spell) =>
-        `cannot close ${subject}: ${problem}, or pass ${spell("force", true)} to force close it.`,
+        `cannot close ${subject}: ${problem}, or force close it with ${spell("force", true)}.`,
     );
   }
   throw conflict(
-    (spell) => `${subject} ${blocker}, or pass ${spell("force", true)} to force close it.`,
+    (spell) => `${subject} ${blocker}, or force close it with ${spell("force", true)}.`,
   );
 }
 

@@ -11,7 +11,7 @@ import type { NodeChanges } from "./lab-status.ts";
 const maxAliasBytes = 32;
 const maxFlags = 50;
 /** The names under which commands know other parts of a lab. */
-const reservedName = /^(etcd|proxy|postgres)(-\d+)?$/;
+const reservedName = /^((etcd|proxy|postgres)(-\d+)?|bitcoind)$/;
 /** The names of the cluster and its nodes, which are free in a lab that has only peers. */
 const clusterNames = new RegExp(`^${clusterName}(-\\d+)?$`);
 

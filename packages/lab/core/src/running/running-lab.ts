@@ -3,6 +3,7 @@ import {
   type Cluster,
   type ClusterNode,
   findLeader,
+  getPostgresStatus,
   withLeaderName,
 } from "@leaderlab/cluster-core";
 import { type ClusterState, nextState, placeOf } from "@leaderlab/cluster-core/state";
@@ -197,7 +198,7 @@ export class RunningLab implements LaunchedLab {
       dir: deps.stored?.paths.dir ?? null,
       height: network?.height ?? null,
       leader: findLeaderWithKey(this.cluster, state) ?? null,
-      postgres: this.cluster.snapshot().postgresStatus,
+      postgres: this.settings.postgres ? getPostgresStatus(this.cluster.postgres) : null,
       envPath: deps.paths.env,
       nodes: this.nodes.describe(),
       channels: state.channels,

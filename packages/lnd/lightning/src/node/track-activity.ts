@@ -151,7 +151,8 @@ function summarizeInvoice(invoice: InvoiceRecord): InvoiceSummary {
     paidMsat: paid.reduce((total, { amountMsat }) => total + Number(amountMsat), 0),
     createdUnixMs: invoice.createdUnixMs,
     expiresUnixMs: expiresAtUnixMs(invoice),
-    state: invoice.state,
+    // An AMP invoice stays open for more payments, but lnd reports it as settled after the first.
+    state: invoice.settledSets === undefined ? invoice.state : "SETTLED",
   };
 }
 

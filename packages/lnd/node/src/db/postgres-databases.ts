@@ -1,7 +1,9 @@
+import { once } from "node:events";
+import { connect } from "node:net";
 import { type Clock, withTimeout } from "@leaderlab/clock";
 import { ForeignDataError } from "../errors/foreign-data-error.ts";
 import { connectPostgres, type RealConnection } from "./postgres-client.ts";
-import { type PostgresDsn, parsePostgresDsn } from "./postgres-dsn.ts";
+import { isSocketFolder, type PostgresDsn, parsePostgresDsn } from "./postgres-dsn.ts";
 import { createPostgresEnvironment } from "./postgres-environment.ts";
 import { logIn } from "./postgres-login.ts";
 
@@ -36,6 +38,27 @@ export async function refuseRealDatabase(dsn: string, clock: Clock): Promise<voi
   } catch (error) {
     if (error instanceof ForeignDataError) throw error;
   }
+}
+
+/** Whether any server of a DSN accepts a connection. It does not log in, so it needs no password. */
+export async function isPostgresListening(
+  dsn: string,
+  clock: Clock,
+  stopSignal: AbortSignal,
+): Promise<boolean> {
+  for (const { host, port } of parsePostgresDsn(dsn, createPostgresEnvironment())) {
+    if (stopSignal.aborted) break;
+    const socket = isSocketFolder(host) ? connect(`${host}/.s.PGSQL.${port}`) : connect(port, host);
+    const isConnected = await withTimeout(
+      clock,
+      queryTimeoutMs,
+      (signal) => once(socket, "connect", { signal }),
+      { signal: stopSignal },
+    ).then(Boolean, () => false);
+    socket.destroy();
+    if (isConnected) return true;
+  }
+  return false;
 }
 
 /** Runs one query on a connection of its own. */

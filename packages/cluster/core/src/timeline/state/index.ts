@@ -45,8 +45,10 @@ export {
   quorumSize,
   viewMembers,
 } from "./member-view.ts";
+export { readNodeHealth } from "./node-health.ts";
 export {
   describeRole,
+  findLinkCut,
   getNodeAppearance,
   getRole,
   isPartitioned,
@@ -54,6 +56,7 @@ export {
   lacksQuorum,
   type NodeAppearance,
   reachesEtcd,
+  reachesPostgres,
   roleNames,
 } from "./node-role.ts";
 export { measureService, type Outage, ServiceMeter } from "./service-meter.ts";

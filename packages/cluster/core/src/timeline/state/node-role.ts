@@ -1,5 +1,5 @@
 /** Names a node's state, in the same words for the playground, the lessons and `leaderlab status`. */
-import { isPartition, selectsEtcdLink } from "@leaderlab/cluster-faults";
+import { isPartition, selectsEtcdLink, selectsLink } from "@leaderlab/cluster-faults";
 import { type ClusterState, type NodeState, placeOf } from "./cluster-state.ts";
 import { viewMembers } from "./member-view.ts";
 
@@ -113,6 +113,17 @@ function describeExit({ status, exit, watchdogReason }: NodeState): string {
 /** Whether a node is partitioned from etcd. */
 export function isPartitioned({ faults }: ClusterState, node: string): boolean {
   return faults.some(({ spec }) => isPartition(spec) && selectsEtcdLink(spec.link, node));
+}
+
+/** Whether Postgres can answer a node: it runs, and the link is up. True without Postgres. */
+export function reachesPostgres(state: ClusterState, node: string): boolean {
+  return state.isPostgresRunning !== false && findLinkCut(state, node, "postgres") === undefined;
+}
+
+/** Returns the kind of the fault that cuts a link, if one does. */
+export function findLinkCut({ faults }: ClusterState, from: string, to: string) {
+  return faults.find(({ spec }) => isPartition(spec) && selectsLink(spec.link, { from, to }))?.spec
+    .kind;
 }
 
 /** Whether a node still reaches its member, but that member has no quorum behind it. */

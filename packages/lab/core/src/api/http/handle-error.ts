@@ -6,7 +6,7 @@ import { createCommandMasker } from "@leaderlab/secrets";
 import { visibleLines } from "@leaderlab/text";
 import type { ErrorRequestHandler } from "express";
 import { canDescribe } from "../../messages/lab-error.ts";
-import { spellFlag } from "../../messages/lab-message.ts";
+import { type Spelling, spellControl, spellFlag } from "../../messages/lab-message.ts";
 
 /** Sends an error as JSON. Express recognizes error handlers by their four parameters. */
 export const handleError: ErrorRequestHandler = (error, request, response, _next) => {
@@ -14,15 +14,15 @@ export const handleError: ErrorRequestHandler = (error, request, response, _next
     response.destroy();
     return;
   }
+  const spell = request.get("Leaderlab-Client") === "page" ? spellControl : spellFlag;
   response.status(toHttpStatus(error)).json({
-    error: error instanceof Error ? maskBody(describeError(error), request.body) : "failed",
+    error: error instanceof Error ? maskBody(describeError(error, spell), request.body) : "failed",
     ...(error instanceof PaymentError && { reason: error.reason, code: error.code }),
   });
 };
 
-/** The commands print these messages, so options are spelled as flags. */
-function describeError(error: Error): string {
-  return canDescribe(error) ? visibleLines(error.describe(spellFlag)).join("\n") : error.message;
+function describeError(error: Error, spell: Spelling): string {
+  return canDescribe(error) ? visibleLines(error.describe(spell)).join("\n") : error.message;
 }
 
 /** How much of a body is searched for secrets, in characters. Only an etcd dump can be longer. */

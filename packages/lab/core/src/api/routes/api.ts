@@ -47,7 +47,7 @@ export function createApi(deps: ApiDeps): Api {
     ...deps,
     lifecycle: lab?.lifecycle ?? new LabLifecycle(cluster, clock),
     counterparty: lab?.counterparty ?? createClusterCounterparty(cluster, network),
-    eventStreams: createEventStreams(cluster, clock),
+    eventStreams: createEventStreams(deps),
     programs: new Map(),
     dumpLoads: { pending: 0, queue: pLimit(1) },
     sweep: { id: 0 },

@@ -11,10 +11,12 @@ import {
 } from "../../nodes/control-node.ts";
 import { bitcoindName } from "../../nodes/lab-bitcoind.ts";
 import type { LabLifecycle } from "../../nodes/lab-lifecycle.ts";
-import { listOf } from "../schemas/json-schema.ts";
+import { queryState } from "../../nodes/query-state.ts";
+import { listOf, object, oneOf, orNull, text } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
 import { describeConnections } from "./describe-connections.ts";
 import { route } from "./route.ts";
+import { takeSnapshot } from "./take-snapshot.ts";
 
 type EtcdMember = Cluster["etcd"]["members"][number];
 
@@ -32,7 +34,7 @@ export const clusterRoutes = [
   route("GET /api/snapshot", {
     summary: "The state of the nodes, peers, election, faults and clock.",
     reply: ref("Snapshot"),
-    handle: ({ cluster }) => cluster.snapshot(),
+    handle: takeSnapshot,
   }),
   route("GET /api/connections", {
     summary: "The addresses, certificates and macaroons of the nodes, peers and proxy.",
@@ -77,7 +79,9 @@ export const clusterRoutes = [
       measure: z
         .string()
         .optional()
-        .describe("service: while connected, a dry run of an invoice every second."),
+        .describe(
+          "service: a dry run of an invoice every second, until 5 minutes after the last such client or failure.",
+        ),
     }),
     replyType: "text/event-stream",
     errors: [503],
@@ -99,11 +103,18 @@ export const clusterRoutes = [
       const node = findNode(cluster, name);
       if (lab && node === undefined && name === bitcoindName) {
         await lab.controlBitcoind(toNodeAction(action));
-        return { ...cluster.snapshot(), node: name };
+        return { ...takeSnapshot({ cluster, lab }), node: name };
       }
       await runNodeAction(lifecycle, node ?? name, action);
-      return { ...cluster.snapshot(), node: node?.name ?? name };
+      return { ...takeSnapshot({ cluster, lab }), node: node?.name ?? name };
     },
+  }),
+  route("GET /api/nodes/{name}/state", {
+    summary: "Asks a node or peer for its state over its clients' link, and waits up to 2 s.",
+    params: { name: "A node or peer, such as lnd-1 or alice, or lnd for the leader." },
+    reply: object({ state: orNull(text) }, { failure: oneOf("timeout", "unavailable") }),
+    errors: [404, 409],
+    handle: ({ cluster, clock, params }) => queryState(requireNode(cluster, params.name), clock),
   }),
   route("PATCH /api/nodes/{name}/knobs", {
     summary: "Changes the simulation-only settings of a node or peer.",
@@ -112,9 +123,9 @@ export const clusterRoutes = [
     passesUnknownFields: true,
     reply: ref("Snapshot"),
     errors: [404, 409],
-    handle({ cluster, params }, knobs) {
-      findNodeWithKnobs(cluster, params.name).override(parseOverrides(knobs));
-      return cluster.snapshot();
+    handle({ cluster, lab, params }, knobs) {
+      requireNode(cluster, params.name).override(parseOverrides(knobs));
+      return takeSnapshot({ cluster, lab });
     },
   }),
 ];
@@ -139,7 +150,7 @@ async function runMemberAction(member: EtcdMember, action: string): Promise<void
   });
 }
 
-function findNodeWithKnobs(cluster: Cluster, name: string): ClusterNode {
+function requireNode(cluster: Cluster, name: string): ClusterNode {
   const node = findNode(cluster, name);
   if (node !== undefined) return node;
   const names = [...cluster.nodes, ...cluster.peers.nodes]

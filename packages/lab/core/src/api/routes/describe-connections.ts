@@ -1,6 +1,7 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type Cluster, type ClusterNode, findLeader } from "@leaderlab/cluster-core";
+import { findLinkCut, nextState, readNodeHealth } from "@leaderlab/cluster-core/state";
 import type { BitcoindInfo } from "../../folder/lab-info.ts";
 import { usesBitcoind } from "../../nodes/lab-bitcoind.ts";
 import type { RunningLab } from "../../running/running-lab.ts";
@@ -26,8 +27,11 @@ export function describeConnections(
   const lacksBitcoind = (isPeer: boolean) =>
     lab?.nodes.deps.bitcoind.isDown === true && usesBitcoind(lab.settings, isPeer);
   const { dir = null, listen = "127.0.0.1", hosts = [], bitcoind = null } = options;
+  const state = cluster.timeline.events.reduce(nextState, cluster.timeline.before);
+  const health = readNodeHealth(state, cluster.timeline.events);
   const nodes = cluster.nodes.map((node) => ({
     ...describeNode(node, "node"),
+    ...(health.get(node.name) ?? { role: "Stopped" }),
     isLeader: node === findLeader(cluster),
     lacksBitcoind: lacksBitcoind(false),
   }));
@@ -38,13 +42,19 @@ export function describeConnections(
   const { proxy } = cluster;
   // The nodes behind a proxy share one certificate and one wallet.
   const leader = nodes.find(({ name }) => name === proxy?.leader) ?? nodes[0];
+  // Like `.env`, it names the first node's files, so that they stay the same after a failover.
+  const { tlsCertPath, cert, macaroons } = nodes.find((node) => node.macaroons.admin.hex) ?? {};
   const proxies =
     proxy && leader
       ? [
           {
             ...leader,
+            ...(macaroons && { tlsCertPath, cert, macaroons }),
             name: "proxy",
             kind: "proxy",
+            isCutOff: Boolean(
+              findLinkCut(state, "client", "proxy") ?? findLinkCut(state, "proxy", leader.name),
+            ),
             grpcHost: proxy.grpcHost,
             rpcAddress: proxy.snapshot.grpcAddress,
             restAddress: proxy.snapshot.restAddress,
@@ -54,7 +64,21 @@ export function describeConnections(
       : [];
   const height = cluster.lightning.ledger?.chain.tip.height ?? null;
   const unixMs = cluster.clock.unixNow();
-  return { dir, listen, hosts, height, unixMs, bitcoind, nodes: [...proxies, ...nodes, ...peers] };
+  return {
+    dir,
+    listen,
+    hosts,
+    height,
+    unixMs,
+    bitcoind,
+    ...(lab && { env: lab.env, binPath: findBinFolder(lab) }),
+    nodes: [...proxies, ...nodes, ...peers],
+  };
+}
+
+function findBinFolder({ nodes }: RunningLab): string | null {
+  const folder = join(dirname(nodes.deps.paths.env), "bin");
+  return existsSync(join(folder, "lncli")) ? folder : null;
 }
 
 function describeNode(node: ClusterNode, kind: "node" | "peer") {
@@ -65,6 +89,7 @@ function describeNode(node: ClusterNode, kind: "node" | "peer") {
     name,
     kind,
     state,
+    isPaused: node.isPaused,
     version,
     network,
     grpcHost: node.grpcHost,

@@ -9,7 +9,7 @@ import { streamEvents } from "./event-stream.ts";
 test("a client that stops reading is disconnected during a burst of events", async () => {
   await using cluster = await startMemoryCluster({ seed: 1, nodes: 0 });
   const response = Object.assign(new Writable({ write() {} }), { writeHead() {} });
-  streamEvents(cluster, createVirtualClock(), response as unknown as Response);
+  streamEvents({ cluster, clock: createVirtualClock() }, response as unknown as Response);
   const reason = "x".repeat(2 ** 20);
   for (let count = 0; count < 20; count++)
     cluster.timeline.append({ kind: "invoiceFailed", target: null, reason });

@@ -1,6 +1,9 @@
-import type { Clock } from "@leaderlab/clock";
-import { type Cluster, startDryRuns } from "@leaderlab/cluster-core";
 import type { Response } from "express";
+import type { ApiDeps } from "./route.ts";
+import { shareDryRuns } from "./share-dry-runs.ts";
+import { takeSnapshot } from "./take-snapshot.ts";
+
+type StreamDeps = Pick<ApiDeps, "cluster" | "clock" | "lab">;
 
 /** How often to send a snapshot when nothing changes, so that lease countdowns stay current. */
 const refreshMs = 500;
@@ -23,9 +26,9 @@ export interface EventStreams {
   close(): void;
 }
 
-export function createEventStreams(cluster: Cluster, clock: Clock): EventStreams {
+export function createEventStreams(deps: StreamDeps): EventStreams {
   const streams = new Set<Response>();
-  const measureWhileOpen = shareDryRuns(cluster, clock);
+  const dryRuns = shareDryRuns(deps.cluster, deps.clock);
   return {
     open(response, measuresService) {
       if (streams.size >= maxEventStreams) {
@@ -33,34 +36,21 @@ export function createEventStreams(cluster: Cluster, clock: Clock): EventStreams
         response.status(503).json({ error });
         return;
       }
-      streamEvents(cluster, clock, response);
+      streamEvents(deps, response);
       streams.add(response);
       response.on("close", () => streams.delete(response));
-      if (measuresService) measureWhileOpen(response);
+      if (measuresService) response.on("close", dryRuns.retain());
     },
     close() {
+      dryRuns.close();
       for (const stream of streams) stream.end();
     },
   };
 }
 
-/**
- * Returns a function that keeps the dry-run workload (see `startDryRuns`) running while a response
- * is open. All event streams share one workload.
- */
-function shareDryRuns(cluster: Cluster, clock: Clock): (response: Response) => void {
-  let subscribers = 0;
-  let stop = () => {};
-  return (response) => {
-    if (++subscribers === 1) stop = startDryRuns(cluster, clock);
-    response.on("close", () => {
-      if (--subscribers === 0) stop();
-    });
-  };
-}
-
 /** Sends `timeline` and `snapshot` server-sent events until the response closes. */
-export function streamEvents(cluster: Cluster, clock: Clock, response: Response): void {
+export function streamEvents(deps: StreamDeps, response: Response): void {
+  const { cluster, clock } = deps;
   response.writeHead(200, { "Content-Type": "text/event-stream", "Cache-Control": "no-store" });
   const send = (event: string, content: unknown) => {
     if (response.writableLength > maxBurstBytes) response.destroy();
@@ -70,7 +60,7 @@ export function streamEvents(cluster: Cluster, clock: Clock, response: Response)
   let pendingSnapshot: NodeJS.Immediate | undefined;
   const sendSnapshot = () => {
     pendingSnapshot = undefined;
-    send("snapshot", cluster.snapshot());
+    send("snapshot", takeSnapshot(deps));
   };
   for (const event of cluster.timeline.events.slice(-maxReplayedEvents)) send("timeline", event);
   sendSnapshot();
@@ -81,7 +71,7 @@ export function streamEvents(cluster: Cluster, clock: Clock, response: Response)
   });
   const timer = clock.setTimer(refreshMs, () => {
     if (response.writableLength > maxBacklogBytes) response.destroy();
-    send("snapshot", cluster.snapshot());
+    send("snapshot", takeSnapshot(deps));
     timer.reset(refreshMs);
   });
   response.on("close", () => {

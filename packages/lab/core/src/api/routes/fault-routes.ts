@@ -2,13 +2,10 @@ import { describeActive, withLeaderName } from "@leaderlab/cluster-core";
 import { faultKinds, faultNames, fieldsOfFault, parseFaultSpec } from "@leaderlab/cluster-faults";
 import * as z from "zod";
 import { notFound } from "../../messages/refusals.ts";
-import { describeLabFault, listFaults } from "../../running/lab-faults.ts";
 import { listOf } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
-import { type ApiDeps, route } from "./route.ts";
-
-const getFaults = ({ cluster, lab }: ApiDeps) => lab?.faults ?? listFaults(cluster);
-const describeFaults = (deps: ApiDeps) => getFaults(deps).map(describeLabFault);
+import { route } from "./route.ts";
+import { describeFaults, getFaults, takeSnapshot } from "./take-snapshot.ts";
 
 /** The routes for fault injection. */
 export const faultRoutes = [
@@ -73,9 +70,9 @@ export const faultRoutes = [
     actions: ["stop", "start"],
     reply: ref("Snapshot"),
     errors: [404, 409],
-    async handle({ cluster, params }) {
+    async handle({ cluster, lab, params }) {
       await (params.action === "stop" ? cluster.etcd.stop() : cluster.etcd.start());
-      return cluster.snapshot();
+      return takeSnapshot({ cluster, lab });
     },
   }),
 ];

@@ -43,15 +43,21 @@ export const counterpartySchemas = {
     },
     { failure: described(text, "The gRPC error code, or why the call's payment failed.") },
   ),
-  Connections: object({
-    dir: described(orNull(text), "The lab's folder, if it persists."),
-    listen: text,
-    hosts: described(listOf(text), "The names in the nodes' certificates, besides loopback."),
-    height: described(orNull(number), "The block height, or null without a chain."),
-    unixMs: described(number, "The time on the lab's clock."),
-    bitcoind: orNull(object({ url: text, user: text, password: text }, { cookiePath: text })),
-    nodes: listOf({ $ref: "#/components/schemas/Connection" }),
-  }),
+  Connections: object(
+    {
+      dir: described(orNull(text), "The lab's folder, if it persists."),
+      listen: text,
+      hosts: described(listOf(text), "The names in the nodes' certificates, besides loopback."),
+      height: described(orNull(number), "The block height, or null without a chain."),
+      unixMs: described(number, "The time on the lab's clock."),
+      bitcoind: orNull(object({ url: text, user: text, password: text }, { cookiePath: text })),
+      nodes: listOf({ $ref: "#/components/schemas/Connection" }),
+    },
+    {
+      env: described({ type: "object" }, "The variables of the lab's .env."),
+      binPath: described(orNull(text), "The folder that has the lab's lncli."),
+    },
+  ),
   Connection: object(
     {
       name: text,
@@ -68,7 +74,13 @@ export const counterpartySchemas = {
       cert: described(orNull(text), "In PEM format."),
       macaroons: object({ admin: macaroon, invoice: macaroon, readonly: macaroon }),
     },
-    { isLeader: boolean },
+    {
+      isLeader: boolean,
+      isPaused: boolean,
+      lacksPostgres: described(boolean, "Whether Postgres is down or cut off."),
+      isCutOff: described(boolean, "Whether a partition keeps clients from this address."),
+      role: described(text, "Such as Leader, Standby or Frozen."),
+    },
   ),
   Error: object(
     { error: text },
