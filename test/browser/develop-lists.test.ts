@@ -4,6 +4,7 @@ import { after, before, describe, test } from "node:test";
 import type { Page } from "playwright-core";
 import { type BrowserPage, openPage } from "../harness/browser.ts";
 import { inEveryLook } from "../harness/every-look.ts";
+import { clickAgain } from "../harness/lab-page.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { rest } from "../harness/lnd-peer.ts";
 import { laptop, looks } from "../harness/looks.ts";
@@ -118,7 +119,7 @@ describe("the Develop view's lists", options, () => {
     await see("7 sat for “Order 3” to lnd-1: open");
     await button("Pay", dialog()).click();
     await button("Copy preimage").waitFor();
-    await button("Pay", dialog()).click();
+    await clickAgain(button("Pay", dialog()));
     await see("the invoice is already paid");
     await page.keyboard.press("Escape");
   });

@@ -7,6 +7,7 @@ import type { Page } from "playwright-core";
 import { type BrowserPage, openPage } from "../harness/browser.ts";
 import { copyWithButton } from "../harness/clipboard.ts";
 import { assertAccessible, inEveryLook } from "../harness/every-look.ts";
+import { clickAgain } from "../harness/lab-page.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { rest } from "../harness/lnd-peer.ts";
 import { laptop, looks } from "../harness/looks.ts";
@@ -154,7 +155,7 @@ describe("the Develop view", options, () => {
     assert.equal((await app("/v1/channels", channel)).message, undefined);
     await see(/^Opening, needs \d blocks?$/);
     await button(/^With lnd/).click();
-    await page.locator(".inspector").getByRole("button", { name: /^Mine/ }).click();
+    await clickAgain(page.locator(".inspector").getByRole("button", { name: /^Mine/ }));
     await button(/carol has 0 sat\. Active, private\.$/).waitFor();
 
     // On a phone, the node is funded, stopped and started, and the channel is force closed.
@@ -180,7 +181,9 @@ describe("the Develop view", options, () => {
     await button(/carol has 0 sat\. Inactive/).waitFor();
     await button(/^With carol/).click();
     await button("Close").click();
-    await see("lnd-1 is stopped (start it), or force close it.");
+    await see(
+      "lnd-1 is stopped (start it), or force close it with the channel’s “Force close” button.",
+    );
     await button("lnd-1").click();
     await button("Start").click();
     await button(/carol has 0 sat\. Active/).click();
@@ -289,7 +292,7 @@ for (const { isStored, ...viewport } of screens) {
     await button("Close").click();
     await button(/bob has 40,000 sat\. Closing/).waitFor();
     await assertAccessible(page, "the network");
-    await page.locator(".inspector").getByRole("button", { name: /^Mine/ }).click();
+    await clickAgain(page.locator(".inspector").getByRole("button", { name: /^Mine/ }));
     await button(/^Channel: alice has/).waitFor({ state: "detached" });
     assert.equal(await button(/^Node /).count(), 3);
     assert.equal(await button(/^Channel: lnd\S* has .* alice has 40,00\d sat/).count(), 1);

@@ -4,6 +4,7 @@ import { after, before, describe, test } from "node:test";
 import type { Page } from "playwright-core";
 import { type BrowserPage, openPage } from "../harness/browser.ts";
 import { inEveryLook } from "../harness/every-look.ts";
+import { clickAgain } from "../harness/lab-page.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { rest } from "../harness/lnd-peer.ts";
 import { needs, parts } from "../harness/required-part.ts";
@@ -59,7 +60,7 @@ describe("the Develop view's one-click payments", options, () => {
   });
 
   test("a peer with too little balance says so, and the retry pays the same invoice", async () => {
-    await payButton().click();
+    await clickAgain(payButton());
     await seeResult(/bob.* 5,000 sat/);
     await button(/^Open a channel from .* and retry$/).click();
     await seeResult(/^Paid 10,000 sat/);
@@ -68,15 +69,15 @@ describe("the Develop view's one-click payments", options, () => {
 
   test("an open invoice is paid instead of a new one", async () => {
     await post("invoices", { payee: "lnd", satoshis: 2100, memo: "Order 1" });
-    await button(/^Receive a payment.*2,100 sat for “Order 1”/).click();
+    await clickAgain(button(/^Receive a payment.*2,100 sat for “Order 1”/));
     await seeResult(/^Paid 2,100 sat for “Order 1”/);
   });
 
   test("an invoice that cannot be paid does not block the next payment", async () => {
     await post("invoices", { payee: "lnd", satoshis: 2200, memo: "Order 2" });
     await post("invoices", { payee: "lnd", satoshis: 900_000_000, memo: "Too large" });
-    await button(/^Receive a payment.*“Too large”/).click();
-    await button(/^Receive a payment.*“Order 2”/).click();
+    await clickAgain(button(/^Receive a payment.*“Too large”/));
+    await clickAgain(button(/^Receive a payment.*“Order 2”/));
     await seeResult(/^Paid 2,200 sat for “Order 2”/);
   });
 
@@ -85,7 +86,7 @@ describe("the Develop view's one-click payments", options, () => {
     const at = { restPort: Number(restAddress.split(":").at(-1)), rpcPort: 0 };
     const macaroon = readFileSync(macaroonPath, "hex");
     await rest(at, "/v1/invoices", { method: "POST", macaroon, body: { value_msat: 1500 } });
-    await button(/^Receive a payment 1\.5 sat/).click();
+    await clickAgain(button(/^Receive a payment 1\.5 sat/));
     await seeResult(/^Paid 1\.5 sat/);
   });
 

@@ -70,12 +70,12 @@ test("with reduced motion, leases count down but nothing travels", options, asyn
   assert.equal(await page.evaluate("document.getAnimations().length"), 0);
 });
 
-test("a hidden tab stops its dry runs, and catches up when it is shown", options, async () => {
+test("a hidden tab leaves the dry runs on, and catches up later", options, async () => {
   await using lab = await openLab(laptop);
   const { page, up } = lab;
   await up.line(/"kind":"invoiceAdded"/);
   await setHidden(page, true);
-  await up.line(/"kind":"invoicesPaused"/);
+  await up.nextLine(/"kind":"invoiceAdded"/);
   await lab.post("nodes/lnd-1/stop");
   await up.line(/"kind":"failover"/);
   assert.equal(await page.locator('[data-node="lnd-1"]').getAttribute("data-look"), "leads");

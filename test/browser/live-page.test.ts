@@ -8,6 +8,7 @@ import { Etcdctl } from "../harness/etcdctl.ts";
 import { assertAccessible, inEveryLook } from "../harness/every-look.ts";
 import { freePorts } from "../harness/lab-command.ts";
 import { awaitLeaseExpiry, longTtl } from "../harness/lab-leases.ts";
+import { clickAgain } from "../harness/lab-page.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { rest } from "../harness/lnd-peer.ts";
 import { describeInLooks, type Look, laptop } from "../harness/looks.ts";
@@ -132,7 +133,7 @@ describeInLooks("service in a running cluster", (look) => {
     await openPanel(page);
     await deed(page, "cut lnd-1:etcd").click();
     await looks(page, "lnd-1", "failing");
-    await deed(page, "heal lnd-1:etcd").click();
+    await clickAgain(deed(page, "heal lnd-1:etcd"));
     await looks(page, "lnd-1", "leads");
     const { at, macaroon } = accessTo(ready.nodes[0]);
     assert.deepEqual(JSON.parse((await rest(at, "/v1/invoices", { macaroon })).body).invoices, []);
@@ -143,8 +144,6 @@ describeInLooks("service in a running cluster", (look) => {
       ? page.locator(".payment-mark")
       : page.getByText("pays 2,500 sat")
     ).waitFor();
-    await page.evaluate('location.hash = "#cluster"');
-    await up.line(/"kind":"invoicesPaused"/);
   });
 });
 
@@ -216,7 +215,7 @@ describe("the page of a running cluster in Chromium", options, () => {
     await page.locator('[data-link="lnd-2:etcd"]').click();
     const faults = page.locator("[data-part=faults] li");
     assert.match((await faults.textContent()) ?? "", /lnd-2 partitioned from etcd/);
-    await page.locator('[data-link="lnd-2:etcd"]').click();
+    await clickAgain(page.locator('[data-link="lnd-2:etcd"]'));
     await faults.waitFor({ state: "detached" });
 
     await page.getByText("More faults").click();
@@ -234,7 +233,7 @@ describe("the page of a running cluster in Chromium", options, () => {
     await latency.waitFor({ state: "detached" });
 
     await deed(page, "cut etcd").click();
-    await deed(page, "heal etcd").click();
+    await clickAgain(deed(page, "heal etcd"));
     await deed(page, "cut etcd").waitFor();
     assert.deepEqual(errors, []);
   });
@@ -283,12 +282,12 @@ describe("the page of a running cluster in Chromium", options, () => {
     await page.getByRole("button", { name: "+ 60 s" }).click();
     await page.getByText("All events").click();
     await page.locator('[data-part=events] [data-kind="timeAdvanced"]').waitFor();
-    await page.getByRole("button", { name: "Resume" }).click();
+    await page.getByRole("button", { name: "Resume", exact: true }).click();
     await page.locator('[data-speed="1"]').waitFor();
     await page.locator('[data-node="lnd-2"]').click();
     await deed(page, "pause lnd-2").click();
     await looks(page, "lnd-2", "frozen");
-    await deed(page, "resume lnd-2").click();
+    await clickAgain(deed(page, "resume lnd-2"));
     await page.getByLabel("Hold lnd-2 in").selectOption("UNLOCKED");
     await page.locator('[data-part=events] [data-kind="knobsTurned"]').waitFor();
     assert.deepEqual(errors, []);

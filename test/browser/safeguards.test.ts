@@ -72,7 +72,7 @@ describeInLooks("the fence and the watchdog", (look) => {
     await page.getByText("--watchdog").waitFor();
     await assertAccessible(page, "the help");
     await page.goto(`${lab.webUrl}#develop`);
-    await page.getByText(/lnd-2 only.*--proxy/).waitFor();
+    await page.getByText(/lnd-1 only.*--proxy/).waitFor();
   });
 });
 

@@ -1,26 +1,20 @@
 import assert from "node:assert/strict";
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { openPage } from "../harness/browser.ts";
 import { runToEnd } from "../harness/child-process.ts";
 import { copyWithButton } from "../harness/clipboard.ts";
-import { leaderlabBin } from "../harness/leaderlab.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { RunningLab } from "../harness/running-lab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const runners = [
-  ["curl", parts.curl, "app.sh", "bash app.sh"],
+  ["curl", parts.curl, "app.sh", "sh app.sh"],
   ["Node.js", parts.bash, "app.mjs", `"${process.execPath}" --env-file=.env app.mjs`],
   ["Python", parts.anyPython, "app.py", "set -a; source .env; python3 app.py"],
   ["Go", parts.go, "app.go", "set -a; source .env; go run app.go"],
-  [
-    "lncli",
-    parts.bash,
-    "app.sh",
-    `lncli() { "${process.execPath}" "${leaderlabBin}" lncli "$@"; }; source app.sh`,
-  ],
+  ["lncli", parts.bash, "app.sh", "sh app.sh"],
 ] as const;
 
 test("the Develop view's snippets", { ...needs(parts.chromium), timeout: 600_000 }, async (t) => {
@@ -30,6 +24,10 @@ test("the Develop view's snippets", { ...needs(parts.chromium), timeout: 600_000
   await using browser = await openPage(lab.info.apiUrl);
   const { page } = browser;
   const button = (name: string) => page.getByRole("button", { name, exact: true });
+  await t.test("the copied .env has all that the lab's has", async () => {
+    const file = readFileSync(join(folder.path, "my lab", ".env"), "utf8");
+    assert.equal(await copyWithButton(page, "Copy .env"), file.replace(/^#.*\n/, ""));
+  });
   await button("Details").click();
   await button("read-only").click();
   await page.getByText("readonly.macaroon").first().waitFor();

@@ -22,7 +22,7 @@ test(
     assert.doesNotMatch(await page.innerText("main"), /Ready/);
 
     await button(/^Send a payment/).click();
-    await page.getByText("lnd-1 cannot pay while bitcoind is stopped.").waitFor();
+    await page.getByText("Cannot pay: bitcoind is stopped").waitFor();
     await button(/^Receive a payment/).click();
     await page.getByText(/^Paid .*alice → lnd-1/).waitFor();
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startCluster } from "@leaderlab/cluster-core";
 import { StateHistory } from "@leaderlab/cluster-core/state";
-import { listAvailableActions } from "./available-actions.ts";
+import { listAvailableActions, listShortcuts } from "./available-actions.ts";
 import { buildFault, isFaultType } from "./faults.ts";
 import { cut, leads, members, type Script, stateAfter, waits } from "./testing/timelines.ts";
 import { getSafeguards } from "./view/safeguards.ts";
@@ -69,5 +69,22 @@ test("with the handover, the buttons promise no power cut, resignation or leftov
   for (const name of ["lnd-1", "lnd-2"]) {
     const [kill, stop] = listAvailableActions(state, name);
     assert.deepEqual([kill?.effect, stop?.effect], ["like a crash", "a planned stop"]);
+  }
+});
+
+test("a key undoes its fault after a failover, unless the user has chosen another node", () => {
+  const node = "lnd-1";
+  for (const [key, fault, undo] of [
+    ["K", { kind: "killed", node }, "start lnd-1"],
+    ["F", { kind: "paused", node }, "resume lnd-1"],
+    ["C", cut("lnd-1:etcd"), "heal lnd-1:etcd"],
+  ] as const) {
+    const state = stateAfter(leads(node), fault, leads("lnd-2"));
+    const press = (isChosen: boolean) => {
+      const found = listShortcuts(state, "lnd-2", isChosen).find((each) => each.key === key);
+      return `${found?.action.verb} ${found?.action.on}`;
+    };
+    assert.equal(press(false), undo);
+    assert.match(press(true), /^(kill|pause|cut) lnd-2/);
   }
 });

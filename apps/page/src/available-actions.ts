@@ -7,7 +7,12 @@ import {
 } from "@leaderlab/cluster-core/state";
 import { getFaultId } from "./faults.ts";
 import type { Action } from "./run-link.ts";
-import { type DisplayedState, type NodeView, viewNodes } from "./view/node-view.ts";
+import {
+  type DisplayedState,
+  type NodeView,
+  type PostgresStatus,
+  viewNodes,
+} from "./view/node-view.ts";
 
 /** An action that can currently be taken on a node or an etcd member. */
 export interface AvailableAction {
@@ -59,6 +64,78 @@ export function listStartActions(state: DisplayedState): readonly AvailableActio
     ...start(viewNodes(state), state.isStandalone ? "" : "joins the queue"),
     ...start(viewMembers(state), "catches up"),
   ];
+}
+
+/** Returns an action for each node and member that is frozen. */
+export function listResumeActions({ nodes, members }: DisplayedState): readonly AvailableAction[] {
+  return [...nodes, ...members]
+    .filter(({ isPaused }) => isPaused)
+    .map(({ name }) => ({
+      action: { verb: "resume", on: name },
+      caption: `Unfreeze ${name}`,
+      effect: "like SIGCONT",
+      key: "F",
+    }));
+}
+
+/** Returns the buttons that stop, start, freeze and unfreeze a live lab's own Postgres. */
+export function listPostgresButtons(
+  postgresStatus: PostgresStatus | null | undefined,
+): readonly FaultButton[] {
+  if (!postgresStatus || postgresStatus === "external") return [];
+  const button = (verb: Action["verb"], caption: string, effect = "") => ({
+    action: { verb, on: "postgres" },
+    caption: `${caption} Postgres`,
+    effect,
+    key: "",
+  });
+  const isStopped = postgresStatus === "stopped";
+  return [
+    isStopped ? button("start", "Start") : button("stop", "Stop", "calls fail"),
+    postgresStatus === "paused"
+      ? button("resume", "Unfreeze")
+      : { ...button("pause", "Freeze", "calls hang"), isDisabled: isStopped },
+  ];
+}
+
+/**
+ * Returns what each key does. A key undoes its fault, wherever the lead has gone since, unless the
+ * user has chosen the selected node, which is then the one that they mean.
+ */
+export function listShortcuts(
+  state: DisplayedState,
+  selected: string,
+  isChosen: boolean,
+): readonly AvailableAction[] {
+  const others = isChosen ? [] : state.nodes.map(({ name }) => name);
+  const actions = [
+    ...listUndoActions(state, selected),
+    ...others.flatMap((name) => listUndoActions(state, name)),
+    ...listAvailableActions(state, selected),
+    ...listEtcdActions(state),
+  ];
+  return actions.filter(({ key }, index) => actions.findIndex((a) => a.key === key) === index);
+}
+
+/** Returns the actions that undo a node's faults, each with the key that causes that fault. */
+function listUndoActions(state: DisplayedState, name: string): readonly AvailableAction[] {
+  const status = state.nodes.find((node) => node.name === name)?.status;
+  return listAvailableActions(state, name).flatMap((available) => {
+    const { verb } = available.action;
+    if (verb === "start" && status === "stopped") return { ...available, key: "S" };
+    const isUndo = verb === "start" ? status === "killed" : verb === "resume" || verb === "heal";
+    return isUndo ? available : [];
+  });
+}
+
+/** Whether an action brings a process back. */
+export function isRepair({ verb }: Action): boolean {
+  return verb === "resume" || verb === "start";
+}
+
+/** Returns the key that takes an action, or an empty string. */
+export function findShortcut(shortcuts: readonly AvailableAction[], { verb, on }: Action): string {
+  return shortcuts.find(({ action }) => action.verb === verb && action.on === on)?.key ?? "";
 }
 
 /** Returns the action that stops or starts etcd as a whole, if the lab has one. */

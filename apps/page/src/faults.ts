@@ -112,13 +112,15 @@ function getAmount(spec: FaultSpec): number | undefined {
  */
 export function listFaultTargets(
   type: FaultType,
-  { nodes, members, proxyTarget, programs = [], isStandalone }: DisplayedState,
+  { nodes, members, proxyTarget, programs = [], isStandalone, postgresStatus }: DisplayedState,
 ): readonly string[] {
   const names = nodes.map(({ name }) => name);
   const peers = members.map(({ name }) => name);
+  const hasOwnPostgres = postgresStatus !== undefined && postgresStatus !== "external";
   const targets = [
     ...[...names, ...programs].map((name) => `${name}:etcd`),
     "*:etcd",
+    ...(hasOwnPostgres ? names.map((name) => `${name}:postgres`) : []),
     ...(proxyTarget === undefined ? [] : names.map((name) => `proxy:${name}`)),
     ...names.map((name) => `client:${name}`),
     ...peers.map((name) => `*:${name}`),

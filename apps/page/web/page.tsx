@@ -6,6 +6,9 @@ import { createSimulationClient } from "./create-simulation-client.ts";
 import { Course } from "./lessons/course.ts";
 import { isFirstVisit } from "./lessons/is-first-visit.ts";
 import { isSavedPage } from "./screens/save.ts";
+import { guardGestures } from "./ui/guard-gestures.ts";
+
+guardGestures();
 
 const root = document.getElementById("app") as HTMLElement;
 const simulation = createSimulationClient();

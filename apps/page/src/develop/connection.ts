@@ -1,3 +1,4 @@
+import { roleNames } from "@leaderlab/cluster-core/state";
 import { formatEnvLine, program, quoteForShell } from "@leaderlab/text";
 import { clusterName, displayName } from "../view/money-view.ts";
 
@@ -13,6 +14,10 @@ export interface Connections {
   /** The block height, or null if the lab has no chain. */
   readonly height: number | null;
   readonly nodes: readonly NodeConnection[];
+  /** The variables of the lab's `.env`. */
+  readonly env: Readonly<Record<string, string>>;
+  /** The folder that has the lab's lncli, or null if the lab could not write one. */
+  readonly binPath: string | null;
 }
 
 export type MacaroonScope = "admin" | "invoice" | "readonly";
@@ -21,10 +26,17 @@ export type MacaroonScope = "admin" | "invoice" | "readonly";
 export interface NodeConnection {
   /** Whether its chain backend is stopped. */
   readonly lacksBitcoind?: boolean;
+  /** Whether its Postgres is down or cut off. */
+  readonly lacksPostgres?: boolean;
+  /** Whether a partition keeps clients from this address. */
+  readonly isCutOff?: boolean;
   readonly name: string;
   readonly kind: "node" | "peer" | "proxy";
   readonly isLeader?: boolean;
+  /** One of `roleNames`, or how it ended. A peer has none. */
+  readonly role?: string;
   readonly state: string | null;
+  readonly isPaused: boolean;
   readonly version: string;
   readonly network: string;
   readonly grpcHost: string;
@@ -85,17 +97,31 @@ export function describePinning(node: NodeConnection, all: readonly NodeConnecti
   return `Reaches ${node.name} only. To follow the leader, ${advice}.`;
 }
 
-/**
- * Describes one process of a cluster, such as `lnd-2: standby`. `describeRole` needs the timeline,
- * whereas this view polls only each process's state and whether it leads.
- */
-export function describeInstance({ name, state, isLeader }: NodeConnection): string {
-  const roles: Readonly<Record<string, string>> = {
-    SERVER_ACTIVE: isLeader ? "leader" : "no key",
-    WAITING_TO_START: isLeader ? "starting" : "standby",
-    LOCKED: "locked",
-  };
-  return `${name}: ${state === null ? "down" : (roles[state] ?? "starting")}`;
+/** Whether a process answers calls. */
+export function isServing({ state, isPaused }: NodeConnection): boolean {
+  return state === "SERVER_ACTIVE" && !isPaused;
+}
+
+/** The roles in the few letters that the graph has room for. Any other is `starting`. */
+const shortRoles: Readonly<Record<string, string>> = {
+  [roleNames.leads]: "leader",
+  [roleNames.serves]: "serving",
+  [roleNames.failing]: "failing",
+  [roleNames.servesFailing]: "failing",
+  [roleNames.noEtcd]: "no etcd",
+  [roleNames.noQuorum]: "no etcd",
+  [roleNames.keyless]: "no key",
+  [roleNames.waits]: "standby",
+  [roleNames.stranded]: "no key",
+  [roleNames.frozen]: "frozen",
+  [roleNames.locked]: "locked",
+  [roleNames.stopping]: "stopping",
+  [roleNames.stoppingKeyless]: "stopping",
+};
+
+/** Describes one process of a cluster in a word or two, such as `standby`. */
+export function describeInstance({ state, role = "" }: NodeConnection): string {
+  return state === null ? "down" : (shortRoles[role] ?? "starting");
 }
 
 /** Spells out `master`, which would otherwise read as a role. */
@@ -122,14 +148,37 @@ export function withHost(address: string, host: string | undefined): string {
   return `${host.includes(":") ? `[${host}]` : host}:${address.split(":").at(-1)}`;
 }
 
-/** Returns the lines of a `.env` file, with the names that `leaderlab up --dir` writes. */
-export function formatEnv(node: NodeConnection, scope: MacaroonScope, host?: string): string {
+/** The choices that make a `.env` differ from the lab's own. */
+export interface EnvOptions {
+  readonly node: NodeConnection;
+  readonly pubkey: string;
+  readonly scope: MacaroonScope;
+  readonly host: string | undefined;
+}
+
+/** Returns the lines of the lab's `.env`, with the chosen node, macaroon and host. */
+export function formatEnv(env: Connections["env"], options: EnvOptions): string {
+  const { node, pubkey, scope, host } = options;
+  const [cert, macaroon] = [textToHex(node.cert ?? ""), node.macaroons[scope].hex ?? ""];
+  // Dotenv libraries would read the `\n` of a Windows path as a line break.
+  const toPortable = (path: string) => (path.startsWith("/") ? path : path.replaceAll("\\", "/"));
   const variables = {
+    ...env,
     LND_GRPC_HOST: withHost(node.grpcHost, host),
     LND_REST_URL: node.restUrl.replace(node.restAddress, withHost(node.restAddress, host)),
-    LND_CERT_PATH: node.tlsCertPath,
-    LND_MACAROON_PATH: node.macaroons[scope].path,
+    LND_CERT_PATH: toPortable(node.tlsCertPath),
+    LND_MACAROON_PATH: toPortable(node.macaroons[scope].path),
     LND_NETWORK: node.network,
+    LND_PUBKEY: pubkey,
+    LND_CERT_HEX: cert,
+    LND_CERT_BASE64: hexToBase64(cert),
+    LND_MACAROON_HEX: macaroon,
+    LND_MACAROON_BASE64: hexToBase64(macaroon),
+    ...(host !== undefined &&
+      env["BITCOIND_RPC_PORT"] && {
+        BITCOIND_RPC_URL: `http://${withHost(env["BITCOIND_RPC_PORT"], host)}`,
+        BITCOIND_RPC_HOST: host,
+      }),
   };
   return Object.entries(variables)
     .map(([name, value]) => `${formatEnvLine(name, value)}\n`)

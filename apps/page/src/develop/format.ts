@@ -51,9 +51,10 @@ export function describeFee(feeMsat: number | null): string {
 /** Confirms a payment that the user has made on the page. */
 export function describePayment(payment: Payment): string {
   const route = `${payment.from ?? "a customer"} → ${payment.to ?? "the payee"}`;
+  const fee = payment.feeMsat === null ? "" : `, ${describeFee(payment.feeMsat)}`;
   return payment.status === "held"
     ? `Sent ${describeTerms(payment)}: ${route}. The payee is holding it.`
-    : `Paid ${describeTerms(payment)}: ${route}, ${describeFee(payment.feeMsat)}.`;
+    : `Paid ${describeTerms(payment)}: ${route}${fee}.`;
 }
 
 /** Turns a code such as `FAILURE_REASON_NO_ROUTE` into words. Other text stays as it is. */

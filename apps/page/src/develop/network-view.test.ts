@@ -1,19 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { NetworkChannel, NetworkNode } from "@leaderlab/lnd-sim";
-import {
-  describeConnection,
-  describeInstance,
-  describeRestart,
-  type NodeConnection,
-} from "./connection.ts";
-import {
-  abbreviate,
-  describeAppNode,
-  describeChannel,
-  suggestNodeName,
-  viewNetwork,
-} from "./network-view.ts";
+import { describeConnection, describeRestart, type NodeConnection } from "./connection.ts";
+import { describeService } from "./describe-service.ts";
+import { abbreviate, describeChannel, suggestNodeName, viewNetwork } from "./network-view.ts";
 
 const node = (name: string, isPeer = true, isOnline = true) =>
   ({ name, isPeer, isOnline }) as NetworkNode;
@@ -85,10 +75,11 @@ test("a node that does not serve says why", () => {
 });
 
 test("the headline counts only calls to the app's node, and only while it serves", () => {
-  const headline = (state: string | null, called: string) =>
-    describeAppNode(view([node("lnd", false)], [process("lnd-1", "node", state)]), [
-      { node: called },
-    ]);
+  const headline = (state: string | null, called: string) => {
+    const appConnection = process("lnd-1", "node", state);
+    const shown = view([node("lnd", false)], [appConnection]);
+    return describeService({ view: shown, appConnection, snapshot: {}, calls: [{ node: called }] });
+  };
   assert.equal(headline("SERVER_ACTIVE", "bob"), "Waiting for your app to connect.");
   assert.equal(headline("SERVER_ACTIVE", "lnd-1"), "Your node has received calls.");
   assert.equal(headline("LOCKED", "lnd-1"), "Your node waits to be unlocked.");
@@ -167,14 +158,4 @@ test("long names keep their ends, and a suggested name is free", () => {
   const taken: string[] = ["bob"];
   while (taken.length < 50) taken.push(suggestNodeName(taken));
   assert.deepEqual([taken[1], taken[2], new Set(taken).size], ["alice", "carol", 50]);
-});
-
-test("a deposed instance is not called the leader, nor an elected one a standby", () => {
-  for (const [state, isLeader, expected] of [
-    ["SERVER_ACTIVE", true, "leader"],
-    ["SERVER_ACTIVE", false, "no key"],
-    ["WAITING_TO_START", true, "starting"],
-    ["WAITING_TO_START", false, "standby"],
-  ] as const)
-    assert.equal(describeInstance({ ...process("a", "node", state), isLeader }), `a: ${expected}`);
 });

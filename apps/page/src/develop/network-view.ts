@@ -1,14 +1,21 @@
 /** Turns the lab's network into what the graph and the side panel show. */
 
 import { formatSatoshis } from "@leaderlab/cluster-core/state";
-import type { LabCall, NetworkChannel, NetworkNode, NetworkStatus } from "@leaderlab/lnd-sim";
+import type { NetworkChannel, NetworkNode, NetworkStatus } from "@leaderlab/lnd-sim";
 import { pluralize } from "@leaderlab/text";
-import type { NodeConnection } from "./connection.ts";
+import { describeInstance, isServing, type NodeConnection } from "./connection.ts";
 
 /** A node is `unknown` while the lab is offline, and `removed` while its last channel closes. */
 export type NodeStatus =
   | "ready"
+  | "split brain"
+  | "no database"
+  | "no etcd"
+  | "no key"
+  | "failing"
+  | "stopping"
   | "no bitcoind"
+  | "frozen"
   | "starting"
   | "locked"
   | "no wallet"
@@ -82,30 +89,9 @@ export function viewNetwork(
   return { nodes: nodes.sort((a, b) => Number(b.isOwn) - Number(a.isOwn)), channels };
 }
 
-/** Returns a node's latest call. The log does not say who made it, or whether they are still there. */
-export function findLastCall<Call extends Pick<LabCall, "node">>(
-  { instances }: NodeView,
-  calls: readonly Call[],
-) {
-  return calls.findLast(({ node }) => instances.some(({ name }) => name === node));
-}
-
 /** Whether a node's chain backend is stopped. The node itself may be running or not. */
 export function lacksBitcoind({ instances }: Pick<NodeView, "instances">): boolean {
   return instances.some((instance) => instance.lacksBitcoind);
-}
-
-/** Returns the Develop view's headline. */
-export function describeAppNode(
-  { nodes: [own] }: NetworkView,
-  calls: readonly Pick<LabCall, "node">[],
-): string {
-  if (own && lacksBitcoind(own)) return "bitcoind is stopped.";
-  if (own?.status === "locked") return "Your node waits to be unlocked.";
-  if (own?.status !== "ready") return "No node is serving your app.";
-  return findLastCall(own, calls)
-    ? "Your node has received calls."
-    : "Waiting for your app to connect.";
 }
 
 function getNodeStatus(
@@ -114,10 +100,17 @@ function getNodeStatus(
 ): NodeStatus {
   if (node === undefined) return "removed";
   const states = instances.map(({ state }) => state);
-  if (states.includes("SERVER_ACTIVE")) {
+  const [serving, ...others] = instances.filter(isServing);
+  if (others.length > 0) return "split brain";
+  if (serving !== undefined) {
     if (!node.isOnline) return "offline";
-    return lacksBitcoind({ instances }) ? "no bitcoind" : "ready";
+    if (serving.lacksPostgres) return "no database";
+    const role = describeInstance(serving);
+    if (role === "no etcd" || role === "failing" || role === "no key" || role === "stopping")
+      return role;
+    return serving.lacksBitcoind ? "no bitcoind" : "ready";
   }
+  if (states.includes("SERVER_ACTIVE")) return "frozen";
   if (states.includes("LOCKED")) return "locked";
   if (states.includes("NON_EXISTING")) return "no wallet";
   return states.some((state) => state !== null) ? "starting" : "stopped";

@@ -2,9 +2,10 @@
 
 import type { NetworkInvoice, NetworkStatus } from "@leaderlab/lnd-sim";
 import { program } from "@leaderlab/text";
+import { isServing } from "./connection.ts";
 import { explainNoRoute } from "./explain-no-route.ts";
 import { listNeighbours } from "./network-selection.ts";
-import { lacksBitcoind, type NetworkView, type NodeView } from "./network-view.ts";
+import type { NetworkView, NodeView } from "./network-view.ts";
 
 /** The amount of a new invoice, and what is paid for an invoice that has no amount. */
 const testSatoshis = 10_000;
@@ -58,9 +59,7 @@ export function planIncomingPayment(
     needsAmount: open?.satoshis === null,
     memo: open?.memo ?? testMemo,
     invoice: open?.invoice,
-    problem:
-      explainNotReady(view.nodes[0]) ??
-      (lacksPayer ? noPayer : explainStalledPayer(view, { to: appNode })),
+    problem: explainNotReady(view.nodes[0]) ?? (lacksPayer ? noPayer : undefined),
   };
 }
 
@@ -68,10 +67,11 @@ export function planIncomingPayment(
 export function planOutgoingPayment({ view, network, appNode }: PaymentContext): PaymentPlan {
   const [from, satoshis, memo] = [appNode, testSatoshis, "Test payment"];
   const neighbours = listNeighbours(view, from);
+  // Starting a stopped neighbour is a smaller step than opening a channel to a running stranger.
   const rank = ({ name, status }: NodeView) =>
-    4 * Number(status === "ready") +
-    2 * Number(explainNoRoute({ from, to: name, satoshis }, network) === undefined) +
-    Number(neighbours.includes(name));
+    4 * Number(explainNoRoute({ from, to: name, satoshis }, network) === undefined) +
+    2 * Number(neighbours.includes(name)) +
+    Number(status === "ready");
   const [payee] = view.nodes
     .filter(({ name, status }) => name !== from && status !== "removed")
     .sort((a, b) => rank(b) - rank(a));
@@ -86,21 +86,8 @@ export function planOutgoingPayment({ view, network, appNode }: PaymentContext):
     needsAmount: false,
     memo,
     invoice: findOpenInvoice(leftovers, payee?.name)?.invoice,
-    problem:
-      explainStalledPayer(view, { from }) ??
-      explainNotReady(view.nodes[0]) ??
-      explainNotReady(payee),
+    problem: explainNotReady(view.nodes[0]) ?? explainNotReady(payee),
   };
-}
-
-/** Returns a refusal if the payer, or else every node but the payee, would wait for bitcoind. */
-export function explainStalledPayer(
-  { nodes }: NetworkView,
-  { from, to }: { readonly from?: string; readonly to?: string | null | undefined },
-): string | undefined {
-  const payers = nodes.filter(({ name }) => (from ? name === from : name !== to));
-  if (payers[0] === undefined || !payers.every(lacksBitcoind)) return undefined;
-  return `${payers[0].name} cannot pay while bitcoind is stopped. Start bitcoind, and try again.`;
 }
 
 function findOpenInvoice(invoices: readonly NetworkInvoice[], payee: string | undefined) {
@@ -110,11 +97,12 @@ function findOpenInvoice(invoices: readonly NetworkInvoice[], payee: string | un
 }
 
 function explainNotReady(node: NodeView | undefined): string | undefined {
-  // A node can be paid without bitcoind.
-  if (node === undefined || node.status === "ready" || node.status === "no bitcoind")
-    return undefined;
+  // The lab knows best what a node can do without its bitcoind or its database.
+  if (node === undefined || node.instances.some(isServing)) return undefined;
   const { name, status } = node;
   if (status === "stopped") return `${name} is stopped. Select it in the network, and click Start.`;
+  if (status === "frozen")
+    return `${name} is frozen. Unfreeze it in Live, or with “${program} resume”.`;
   if (status === "locked")
     return `${name} is locked. Unlock it from your app, or with “${program} lncli --node ${name} unlock”.`;
   if (status === "no wallet") return `${name} has no wallet. Create one from your app.`;

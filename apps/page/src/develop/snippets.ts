@@ -1,10 +1,12 @@
+import { program, quoteForShell } from "@leaderlab/text";
+
 /**
  * Programs that call a node with the variables in `.env`, by language. They use only standard
  * libraries, and a call that every macaroon scope permits. Each lists the newest 100 invoices, as
  * lncli does, because lnd's default is the oldest 100.
  */
-export const snippets = {
-  curl: `source .env
+const snippets = {
+  curl: `. ./.env
 HEX=$(od -An -v -tx1 "$LND_MACAROON_PATH" | tr -d ' \\n')
 curl --cacert "$LND_CERT_PATH" \\
   -H "Grpc-Metadata-macaroon: $HEX" \\
@@ -48,7 +50,7 @@ func main() {
 	request.Header.Set("Grpc-Metadata-macaroon", hex.EncodeToString(macaroon))
 	must(io.Copy(os.Stdout, must(client.Do(request)).Body))
 }`,
-  lncli: `source .env
+  lncli: `. ./.env
 lncli --network="$LND_NETWORK" \\
   --rpcserver="$LND_GRPC_HOST" \\
   --tlscertpath="$LND_CERT_PATH" \\
@@ -57,3 +59,13 @@ lncli --network="$LND_NETWORK" \\
 } as const;
 
 export type SnippetLanguage = keyof typeof snippets;
+
+export const snippetLanguages = Object.keys(snippets) as SnippetLanguage[];
+
+/** Returns a snippet for a node's `restUrl`. It runs the lncli in `binPath`, so that it needs no other. */
+export function formatSnippet(language: SnippetLanguage, restUrl: string, binPath: string | null) {
+  const lncli = binPath === null ? `${program} lncli` : quoteForShell(`${binPath}/lncli`);
+  return snippets[language]
+    .replace("node:https", `node:${restUrl.split(":")[0]}`)
+    .replace(/^lncli /m, () => `${lncli} \\\n  `);
+}

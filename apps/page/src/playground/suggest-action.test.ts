@@ -96,6 +96,17 @@ test("a short etcd outage is repaired, and after a long one the nodes are killed
   assert.equal(lab.suggest().caption, "Kill lnd-3");
 });
 
+test("a little latency is undone, and a frozen leader is not yet a split brain", async () => {
+  await using lab = await openLab(1, 6);
+  await using _ = await lab.cluster.fault({ kind: "latency", link: "lnd-1:etcd", latencyMs: 10 });
+  await lab.advance(30_000);
+  assert.equal(lab.suggest().caption, "Undo the fault");
+  await lab.cluster.process("lnd-1").pause();
+  await lab.advance(30_000);
+  const { caption, effect } = lab.suggest();
+  assert.equal(`${caption} ${effect}`, "Kill lnd-1 to recover without split brain");
+});
+
 for (let seed = 1; seed <= Number(process.env["LEADERLAB_SEEDS"] ?? 24); seed++) {
   test(`the main button leads to a healthy cluster without a new split brain, with seed ${seed}`, async () => {
     const ttlSeconds = seed % 3 === 0 ? 30 : 6;

@@ -3,12 +3,14 @@ import {
   isShuttingDown,
   type StateHistory,
 } from "@leaderlab/cluster-core/state";
-import { isPartition, selectsEtcdLink } from "@leaderlab/cluster-faults";
+import { type FaultSpec, isPartition, selectsEtcdLink } from "@leaderlab/cluster-faults";
 import {
   type FaultButton,
+  isRepair,
   listAvailableActions,
   listEtcdActions,
   listFaultButtons,
+  listPostgresButtons,
 } from "../available-actions.ts";
 import { getFaultId } from "../faults.ts";
 import {
@@ -54,8 +56,12 @@ export function suggestAction(
     (isSplit ? unsafe.find((node) => hasNoKey(node) && isElected(node)) : undefined) ??
     unsafe.findLast((node) => !isElected(node)) ??
     unsafe[0];
-  if (victim)
-    return kill(victim, isSplit ? "to end the split brain" : "to recover without split brain");
+  if (victim) {
+    // A frozen leader serves nobody, so its split brain is yet to come.
+    const isServingTwice = running.filter(actsAsLeader).length > 1;
+    const effect = isServingTwice ? "to end the split brain" : "to recover without split brain";
+    return kill(victim, effect);
+  }
   const repair = suggestRepair(state);
   if (repair) return { ...repair, effect: "" };
   const locked = running.find(({ name }) => isLocked(name, state) && isLocked(name, earlier));
@@ -73,17 +79,24 @@ function isLocked(name: string, state: ClusterState | undefined): boolean {
 
 function suggestRepair(state: DisplayedState): FaultButton | undefined {
   if (!state.isEtcdRunning && !state.isStandalone) return listEtcdActions(state)[0];
+  const postgres = listPostgresButtons(state.postgresStatus).find(({ action }) => isRepair(action));
+  if (postgres !== undefined) return postgres;
   const [fault] = state.faults;
   if (fault !== undefined) {
     const caption = isPartition(fault.spec) ? "Heal the partition" : "Undo the fault";
     const on = getFaultId(fault.spec) ?? fault.id;
     return { action: { verb: "heal", on }, caption, effect: "", key: "C" };
   }
+  if (state.isPostgresRunning === false) {
+    // No node can start without its database, so killing or starting one would only do harm.
+    const action = { verb: "start", on: "postgres" } as const;
+    return { action, caption: "Waiting for Postgres", effect: "", key: "", isDisabled: true };
+  }
   // Members come first, because a dead leader's lease never runs out without a quorum.
   const repair = [...state.members, ...state.nodes]
     .flatMap(({ name }) => listAvailableActions(state, name))
-    .find(({ action }) => action.verb === "resume" || action.verb === "start");
-  // While a dead leader's lease runs out, the second half of a double click must not start it.
+    .find(({ action }) => isRepair(action));
+  // A dead leader is not offered until its lease has run out, which is the thing to watch.
   const isDisabled =
     repair?.action.verb === "start" &&
     state.nodes.length > 1 &&
@@ -108,17 +121,33 @@ export function findLeasesAtRisk(
   const totals = new Map<string, number>();
   for (const [index, atMs] of [fromMs, ...times].entries()) {
     const durationMs = (times[index] ?? nowMs + reactionMs) - atMs;
-    for (const lease of listDisturbedLeases(history.at(atMs)))
+    for (const lease of listDisturbedLeases(history.at(atMs), ttlMs))
       totals.set(lease, (totals.get(lease) ?? 0) + durationMs);
   }
   return new Set([...totals.keys()].filter((lease) => (totals.get(lease) ?? 0) >= ttlMs / 3));
 }
 
-function listDisturbedLeases(state: ClusterState): readonly string[] {
+/** A link that is this fast carries keep-alives without a noticeable delay. */
+const ampleBytesPerSecond = 100_000;
+
+/** Returns how long a fault can hold up a keep-alive and its response. */
+function estimateDelayMs(spec: FaultSpec): number {
+  if (spec.kind === "latency") return 2 * (spec.latencyMs + (spec.jitterMs ?? 0));
+  if (spec.kind === "rpcDelay") return spec.delayMs;
+  const isAmple = spec.kind === "bandwidth" && spec.bytesPerSecond >= ampleBytesPerSecond;
+  return isAmple ? 0 : Number.POSITIVE_INFINITY;
+}
+
+/** A lease is renewed with two thirds of its TTL to spare, so a delay of one sixth is harmless. */
+function listDisturbedLeases(state: ClusterState, ttlMs: number): readonly string[] {
   const hasFault = ({ name }: NodeView) =>
-    state.faults.some(({ spec }) =>
-      "link" in spec ? selectsEtcdLink(spec.link, name) : spec.kind === "rpcDelay",
-    );
+    state.faults
+      .map(({ spec }) => spec)
+      .filter((spec) =>
+        "link" in spec ? selectsEtcdLink(spec.link, name) : spec.kind === "rpcDelay",
+      )
+      .reduce((totalMs, spec) => totalMs + estimateDelayMs(spec), 0) >
+    ttlMs / 6;
   return viewNodes(state)
     .filter((node) => isSilent(node, state) || hasFault(node))
     .flatMap(({ queuePosition }) => state.queue[queuePosition - 1]?.lease ?? []);

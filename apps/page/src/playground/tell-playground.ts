@@ -45,7 +45,9 @@ export function introduceCluster(nodeCount: number): Headline {
 export function tellPlayground(facts: PlaygroundFacts): Headline & { clauses?: readonly Clause[] } {
   const { status, state, story } = facts;
   const leaders = viewNodes(state).filter(actsAsLeader);
-  if (facts.isOffline || status.lesson !== undefined) return status;
+  // The story of a failover would hide that none can follow.
+  const isStuck = state.isPostgresRunning === false || state.nodes.every((node) => !node.state);
+  if (facts.isOffline || isStuck || status.lesson !== undefined) return status;
   if (story === undefined) {
     const isCalm = leaders.length === 1 && !status.isProblem && state.payments.length === 0;
     return facts.isUntouched && isCalm && state.queue.length > 1

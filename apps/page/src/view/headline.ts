@@ -3,6 +3,7 @@ import {
   formatSatoshis,
   isShuttingDown,
   type MemberAppearance,
+  type Outage,
   roleNames,
   type StateHistory,
   viewMembers,
@@ -40,10 +41,28 @@ export function buildHeadline(
   history: StateHistory,
 ): Headline {
   const headline = describeService(state, atMs, history);
+  if (state.isPostgresRunning === false) return blamePostgres(headline, state, atMs);
   if (!state.isBitcoindDown) return headline;
   const title = "bitcoind is stopped.";
   if (headline.isProblem) return { ...headline, detail: `${title} ${headline.detail}`.trimEnd() };
   return { title, detail: "Your node cannot pay or use its coins.", isProblem: true };
+}
+
+/** Puts a lost Postgres first while one node leads, and otherwise adds it to what is wrong. */
+function blamePostgres(headline: Headline, state: DisplayedState, atMs: number): Headline {
+  const title = "Postgres is not answering.";
+  const [leader, ...others] = viewNodes(state).filter(actsAsLeader);
+  if (leader === undefined || others.length > 0)
+    return { ...headline, detail: `${title} ${headline.detail}`.trimEnd(), isProblem: true };
+  const effect = `${leader.name} cannot read or write its data.`;
+  const downtime = state.outage ? `${describeDowntime(state.outage, atMs)} ` : "";
+  return { title, detail: downtime + effect, isProblem: true };
+}
+
+/** If the first dry run already failed, the outage began at some time before anyone measured it. */
+function describeDowntime({ fromMs, failedMs, first }: Outage, atMs: number): string {
+  const isLowerBound = first.isDryRun === true && fromMs === failedMs;
+  return `Downtime: ${isLowerBound ? "at least " : ""}${formatDuration(atMs - fromMs)} so far.`;
 }
 
 function describeService(state: DisplayedState, atMs: number, history: StateHistory): Headline {
@@ -51,8 +70,7 @@ function describeService(state: DisplayedState, atMs: number, history: StateHist
   // Until the first event arrives, nothing is known about the cluster.
   if (nodes.length === 0 && state.isEtcdRunning) return noNodesHeadline;
   const actingLeaders = nodes.filter(actsAsLeader);
-  const downtime =
-    state.outage && `Downtime: ${formatDuration(atMs - state.outage.fromMs)} so far.`;
+  const downtime = state.outage && describeDowntime(state.outage, atMs);
   if (actingLeaders.length > 1)
     return { ...describeLeaders(actingLeaders, state), ...explainSplitBrain(state, history) };
   const [leader] = actingLeaders;
@@ -96,16 +114,17 @@ function describeLocked({ name, queuePosition }: NodeView, downtime: string | un
 }
 
 function describeLeaders(leaders: readonly NodeView[], { safeguards, outage }: DisplayedState) {
+  const isFenced = safeguards?.fence === true;
+  return { title: nameLeaders(leaders, isFenced), isProblem: !isFenced || outage !== undefined };
+}
+
+/** Says that several nodes act as leader. */
+export function nameLeaders(leaders: readonly { name: string }[], isFenced: boolean): string {
   const count = leaders.length;
-  if (safeguards?.fence) {
-    const title = `${count} nodes act as leader, but the fence lets only one write.`;
-    return { title, isProblem: outage !== undefined };
-  }
-  const title =
-    count === 2
-      ? `Split brain: ${leaders.map(({ name }) => name).join(" and ")} are both acting as leader.`
-      : `Split brain: ${count} leaders, one wallet.`;
-  return { title, isProblem: true };
+  if (isFenced) return `${count} nodes act as leader, but the fence lets only one write.`;
+  return count === 2
+    ? `Split brain: ${leaders.map(({ name }) => name).join(" and ")} are both acting as leader.`
+    : `Split brain: ${count} leaders, one wallet.`;
 }
 
 /** Describes an outage during which one node leads, which need not be the one that fails. */
@@ -166,7 +185,7 @@ function describeNoLeader(state: DisplayedState, atMs: number, history: StateHis
   const durationText =
     outage === undefined
       ? `No leader for ${formatDuration(atMs - noLeaderWindow.sinceMs)}.`
-      : `Downtime: ${formatDuration(atMs - outage.fromMs)} so far.`;
+      : describeDowntime(outage, atMs);
   const exits = explainExits(state, history);
   return {
     ...exits,

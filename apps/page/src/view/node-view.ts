@@ -11,6 +11,9 @@ import {
 import { selectsEtcdLink } from "@leaderlab/cluster-faults";
 import type { Safeguards } from "./safeguards.ts";
 
+/** Whether a lab's own Postgres answers, or that the lab does not control the one that it uses. */
+export type PostgresStatus = "running" | "paused" | "stopped" | "external";
+
 /** The cluster's state at one point in time, with the ongoing outage, if any. */
 export type DisplayedState = ClusterState & {
   readonly outage?: Outage | undefined;
@@ -20,6 +23,8 @@ export type DisplayedState = ClusterState & {
   readonly programs?: readonly string[];
   /** Whether the lab runs a single node without an election, and so without etcd. */
   readonly isStandalone?: boolean;
+  /** Undefined unless a live lab uses Postgres. */
+  readonly postgresStatus?: PostgresStatus | undefined;
   /** Undefined where they are unknown, as in a recording. */
   readonly safeguards?: Safeguards | undefined;
 };

@@ -35,7 +35,7 @@ export class Selection {
   }
 
   #isDue({ appearance, queuePosition, isPartitioned }: NodeView): boolean {
-    // Waiting until its key is gone keeps the second half of a double click away from the leader.
+    // A dead node stays selected while its key still holds up the failover.
     if (appearance === "dead") return this.#chosenWhile !== "dead" && queuePosition === 0;
     // A frozen or partitioned node stays selected, because its buttons undo the fault.
     return this.#chosenWhile === undefined && appearance === "waits" && !isPartitioned;

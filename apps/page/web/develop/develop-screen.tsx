@@ -1,10 +1,12 @@
 import { describeRestart } from "../../src/develop/connection.ts";
-import { describeAppNode, lacksBitcoind } from "../../src/develop/network-view.ts";
+import { describeService } from "../../src/develop/describe-service.ts";
+import { type ApiError, stalledLab } from "../runs/lab-api.ts";
 import { Screen } from "../screens/screen.tsx";
 import { useFields } from "../ui/use-fields.ts";
-import { BitcoindNotice } from "./bitcoind-notice.tsx";
+import { WithCode } from "../ui/with-code.tsx";
 import { NetworkCard } from "./graph/network-card.tsx";
 import { ActivityLists } from "./lists/activity-lists.tsx";
+import { Notices } from "./notices.tsx";
 import { type ConnectProps, defaultConnectSettings } from "./panel/connection.tsx";
 import { SidePanel } from "./panel/side-panel.tsx";
 import { usePanel } from "./panel/use-panel.ts";
@@ -14,16 +16,16 @@ import { type Lab, LabContext, useLab, usePolledLab } from "./use-lab.ts";
 /** The live lab's Develop view: connect an app, change its network, and watch what it does. */
 export function DevelopScreen() {
   const [settings, bind] = useFields(defaultConnectSettings);
-  const { lab, isOffline } = usePolledLab(settings.name);
+  const { lab, failure } = usePolledLab(settings.name);
   return (
-    <Screen name="Develop" layout="develop" title="Develop" isLoading={!lab && !isOffline}>
+    <Screen name="Develop" layout="develop" title="Develop" isLoading={!lab && !failure}>
       <main class="solo">
         <div class="develop">
           <LabContext value={lab}>
-            {lab && <Workspace settings={settings} bind={bind} />}
-            {!lab && isOffline && (
+            {lab && <Workspace settings={settings} bind={bind} failure={failure} />}
+            {!lab && failure && (
               <div class="work">
-                <Title lab={undefined} />
+                <Title lab={undefined} failure={failure} />
               </div>
             )}
           </LabContext>
@@ -33,7 +35,8 @@ export function DevelopScreen() {
   );
 }
 
-function Workspace(connect: Omit<ConnectProps, "node">) {
+function Workspace(props: Omit<ConnectProps, "node"> & { failure: ApiError | undefined }) {
+  const { failure, ...connect } = props;
   const lab = useLab();
   const panel = usePanel();
   const node = lab.appConnection;
@@ -42,8 +45,8 @@ function Workspace(connect: Omit<ConnectProps, "node">) {
   return (
     <>
       <div class="work">
-        <Title lab={lab} />
-        {!lab.isOffline && lab.view.nodes.some(lacksBitcoind) && <BitcoindNotice />}
+        <Title lab={lab} failure={failure} />
+        {!lab.isOffline && <Notices />}
         {lab.view.nodes.length > 0 ? (
           <NetworkCard panel={panel} />
         ) : (
@@ -56,22 +59,24 @@ function Workspace(connect: Omit<ConnectProps, "node">) {
   );
 }
 
-function Title({ lab }: { lab: Lab | undefined }) {
-  const { advice, command } = describeRestart(lab?.connections.dir);
+function Title({ lab, failure }: { lab: Lab | undefined; failure: ApiError | undefined }) {
+  const restart = describeRestart(lab?.connections.dir);
+  const { title, advice } =
+    failure?.noReply === "timeout"
+      ? stalledLab
+      : { title: "The lab is offline.", advice: `${restart.advice} \`${restart.command}\`` };
   const isOnline = lab !== undefined && !lab.isOffline;
   return (
     <div class="title">
-      <h1>{isOnline ? describeAppNode(lab.view, lab.calls) : "The lab is offline."}</h1>
+      <h1>{isOnline ? describeService(lab) : title}</h1>
       <p class="quiet" role="status">
         {isOnline ? (
           `Simulated lnd on ${lab.appConnection?.network ?? "regtest"}. No real funds.`
         ) : (
-          <>
-            {advice} <code>{command}</code>
-          </>
+          <WithCode text={advice} />
         )}
       </p>
-      {isOnline && lab.appConnection && <TestPayments />}
+      {lab?.appConnection && <TestPayments />}
     </div>
   );
 }

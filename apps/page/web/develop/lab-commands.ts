@@ -2,11 +2,14 @@
 
 import { formatSatoshis } from "@leaderlab/cluster-core/state";
 import type { Payment } from "@leaderlab/lnd-sim";
-import type { Connections } from "../../src/develop/connection.ts";
 import { withDisplayNames } from "../../src/develop/display-names.ts";
+import { followHeldPayment, followInterruptedPayment } from "../../src/develop/follow-payment.ts";
+import { describePayment } from "../../src/develop/format.ts";
 import type { ChannelView, NodeView } from "../../src/develop/network-view.ts";
 import { parseSatoshis } from "../../src/develop/parse-satoshis.ts";
-import { request } from "../runs/lab-api.ts";
+import { type ApiError, request } from "../runs/lab-api.ts";
+import type { Report } from "./lab-action.tsx";
+import type { Lab } from "./use-lab.ts";
 
 /** A new channel, with the amounts as they were typed. */
 export interface ChannelDraft {
@@ -23,23 +26,39 @@ export async function mine(blocks: number): Promise<string> {
   return `Mined block ${height}.`;
 }
 
-export async function fund(to: string, amount: string, confirmed: boolean): Promise<string> {
+export async function fund(to: string, amount: string, confirmed: boolean): Promise<Report> {
   const satoshis = readAmount("an amount", amount);
   if (satoshis === 0) throw new Error("Enter an amount above 0.");
   await request("chain/fund", { to, satoshis, confirmed });
-  const next = confirmed ? ", and mined a block" : ". Mine a block to confirm it";
-  return `Sent ${formatSatoshis(satoshis)} sat to ${to}${next}.`;
+  const sent = `Sent ${formatSatoshis(satoshis)} sat to ${to}`;
+  if (confirmed) return `${sent}, and mined a block.`;
+  const { height } = await request<Lab["connections"]>("connections");
+  return reportWhile(
+    (lab) => lab.connections.height === height,
+    `${sent}. Mine a block to confirm it.`,
+  );
 }
 
-/** Pays an invoice. Without `from`, the lab chooses the payer. */
+/**
+ * Pays an invoice. Without `from`, the lab chooses the payer. `payment` is missing if the payment was
+ * interrupted, which is no failure: it may have gone through, or may yet.
+ */
 export async function payInvoice(
-  order: { invoice: string; from: string | undefined; satoshis: number | undefined },
-  connections: Connections,
-): Promise<Payment> {
-  return withDisplayNames(await request<Payment>("invoices/pay", order), connections);
+  order: { invoice: string; from?: string | undefined; satoshis?: number | undefined },
+  { connections }: Lab,
+): Promise<{ readonly payment?: Payment; readonly report: Report }> {
+  try {
+    const payment = withDisplayNames(await request<Payment>("invoices/pay", order), connections);
+    if (payment.status === "settled") return { payment, report: describePayment(payment) };
+    return { payment, report: (lab) => followHeldPayment(lab, payment) };
+  } catch (error) {
+    const { noReply, message } = error as ApiError;
+    if (!noReply && !/stopped before it replied|^no result within/.test(message)) throw error;
+    return { report: (lab) => followInterruptedPayment(lab, order.invoice) };
+  }
 }
 
-export async function openChannel(draft: ChannelDraft): Promise<string> {
+export async function openChannel(draft: ChannelDraft): Promise<Report> {
   const { from, to, isPrivate, isConfirmed } = draft;
   if (from === to) throw new Error("Choose two different nodes.");
   const capacity = readAmount("a capacity", draft.capacity);
@@ -48,7 +67,10 @@ export async function openChannel(draft: ChannelDraft): Promise<string> {
   await request("channels", { from, to, capacity, pushed, ...options });
   return isConfirmed
     ? `Opened a channel from ${from} to ${to}.`
-    : `${from} has funded a channel to ${to}. Mine blocks to confirm it.`;
+    : reportWhile(
+        ({ view }) => view.channels.some((each) => each.status === "pending" && each.to === to),
+        `${from} has funded a channel to ${to}. Mine blocks to confirm it.`,
+      );
 }
 
 /** Starts to close a channel, and mines nothing. `by` is the side that closes it, if that matters. */
@@ -56,9 +78,12 @@ export async function closeChannel(channel: ChannelView, isForced: boolean, by?:
   const query = new URLSearchParams({ force: String(isForced), confirmed: "false" });
   if (by !== undefined) query.set("by", by);
   const path = `channels/${encodeURIComponent(channel.channelPoint)}?${query}`;
-  await request(path, undefined, "DELETE").catch(dropFlagAdvice);
+  await request(path, undefined, "DELETE");
   const state = isForced ? "force-closing" : "closing";
-  return `The channel between ${channel.from} and ${channel.to} is ${state}. Mine blocks to finish.`;
+  return reportWhile(
+    ({ view }) => view.channels.some(({ channelPoint }) => channelPoint === channel.channelPoint),
+    `The channel between ${channel.from} and ${channel.to} is ${state}. Mine blocks to finish.`,
+  );
 }
 
 export async function addNode(name: string, version: string): Promise<string> {
@@ -68,37 +93,33 @@ export async function addNode(name: string, version: string): Promise<string> {
 }
 
 export async function removeNode(name: string): Promise<string> {
-  await request(`peers/${encodeURIComponent(name)}`, undefined, "DELETE").catch(dropFlagAdvice);
+  await request(`peers/${encodeURIComponent(name)}`, undefined, "DELETE");
   return `Removed ${name}.`;
 }
 
 /** Stops every instance of a node. Standbys go first, so that none of them takes over. */
-export async function stopNode({ name, instances }: NodeView): Promise<string> {
+export async function stopNode({ name, instances }: NodeView): Promise<Report> {
   const standbys = instances.filter(({ state }) => state === "WAITING_TO_START");
   const others = instances.filter((each) => each.state !== null && !standbys.includes(each));
   for (const instance of [...standbys, ...others]) await request(`nodes/${instance.name}/stop`, {});
-  return `Stopped ${name}.`;
+  return reportWhile((lab) => isStopped(name, lab), `Stopped ${name}.`);
 }
 
-export async function startNode({ name, instances }: NodeView): Promise<string> {
+export async function startNode({ name, instances }: NodeView): Promise<Report> {
   const stopped = instances.filter(({ state }) => state === null);
   for (const instance of stopped) await request(`nodes/${instance.name}/start`, {});
-  return `Started ${name}.`;
+  return reportWhile((lab) => !isStopped(name, lab), `Started ${name}.`);
 }
 
-export async function startBitcoind(): Promise<string> {
-  await request("nodes/bitcoind/start", {});
-  return "Started bitcoind.";
+const isStopped = (name: string, { view }: Lab) =>
+  view.nodes.some((node) => node.name === name && node.status === "stopped");
+
+function reportWhile(isTrue: (lab: Lab) => boolean, message: string): Report {
+  return (lab) => (isTrue(lab) ? message : "");
 }
 
 function readAmount(what: string, text: string): number {
   const satoshis = parseSatoshis(text, what);
   if (satoshis === undefined) throw new Error(`Enter ${what} in whole satoshis, such as 250,000.`);
   return satoshis;
-}
-
-/** Rethrows the lab's refusal without its mention of a command-line flag. */
-function dropFlagAdvice(error: Error): never {
-  error.message = error.message.replace("pass --force to ", "");
-  throw error;
 }

@@ -1,6 +1,6 @@
 import type { Invoice } from "@leaderlab/lnd-sim";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { describePayment, describeTerms } from "../../src/develop/format.ts";
+import { describeTerms } from "../../src/develop/format.ts";
 import {
   type PaymentPlan,
   planIncomingPayment,
@@ -18,6 +18,7 @@ type Direction = "incoming" | "outgoing";
 /** The buttons that make a payment to or from the app's node in one click, and their result. */
 export function TestPayments() {
   const { plans, result, fix, start, retry } = useTestPayments();
+  const { isOffline } = useLab();
   const { incoming, outgoing } = plans;
   /** Gets the focus back from the retry button, which removes itself. */
   const pressed = useRef<HTMLElement>(null);
@@ -25,10 +26,11 @@ export function TestPayments() {
     <Button
       class="main"
       aria-disabled={result.isBusy}
+      disabled={isOffline}
+      data-deed={detail}
       onClick={(event) => {
         pressed.current = event.currentTarget;
-        // A payment can end between the two clicks of a double click.
-        if (event.detail <= 1) start(direction);
+        start(direction);
       }}
     >
       {caption} <small>{detail}</small>
@@ -44,18 +46,20 @@ export function TestPayments() {
         {renderButton("outgoing", "Send a payment", `${amount(outgoing)} to ${payee}`)}
       </div>
       <div class="payment-result" data-part="payment-result">
-        <ActionResult action={result}>
-          {fix && (
-            <Button
-              onClick={() => {
-                pressed.current?.focus();
-                retry(fix);
-              }}
-            >
-              {fix.caption} and retry
-            </Button>
-          )}
-        </ActionResult>
+        {!isOffline && (
+          <ActionResult action={result}>
+            {fix && (
+              <Button
+                onClick={() => {
+                  pressed.current?.focus();
+                  retry(fix);
+                }}
+              >
+                {fix.caption} and retry
+              </Button>
+            )}
+          </ActionResult>
+        )}
       </div>
     </>
   );
@@ -73,7 +77,7 @@ function useTestPayments() {
   useLayoutEffect(() => {
     if (problem === undefined) setRefused(undefined);
   }, [problem]);
-  const result = problem ? { ...action, error: new ApiError(problem) } : action;
+  const result = problem ? { ...action, error: new ApiError(problem), message: problem } : action;
 
   const pay = async (plan: PaymentPlan) => {
     const { from, to, satoshis, memo, needsAmount } = plan;
@@ -84,7 +88,7 @@ function useTestPayments() {
     setAttempt({ ...plan, invoice, to: to ?? payee ?? undefined });
     const order = { invoice, from, satoshis: needsAmount ? satoshis : undefined };
     try {
-      return describePayment(await payInvoice(order, lab.connections));
+      return (await payInvoice(order, lab)).report;
     } catch (error) {
       setFailed((earlier) => [...earlier, invoice]);
       throw error;

@@ -1,3 +1,4 @@
+import { findShortcut } from "../../src/available-actions.ts";
 import { findLeasesAtRisk, suggestAction } from "../../src/playground/suggest-action.ts";
 import { minLockedMs } from "../../src/view/lanes.ts";
 import { FaultButtons } from "../runs/fault-buttons.tsx";
@@ -15,14 +16,13 @@ export function FirstStep({ view }: { view: RunView }) {
   );
   if (onAction === undefined || suggestion === undefined) return null;
   const { action, caption, effect, isDisabled } = suggestion;
-  const key = shortcuts.find(
-    (each) => each.action.verb === action.verb && each.action.on === action.on,
-  )?.key;
+  const key = findShortcut(shortcuts, action);
   return (
     <div class="steps">
       <Menu caption="Other faults">{(close) => <FaultButtons view={view} onDone={close} />}</Menu>
       <Button
         class="main first-step"
+        data-deed={`suggested ${action.verb} ${action.on}`}
         aria-disabled={isDisabled}
         onClick={() => isDisabled || onAction(action)}
       >

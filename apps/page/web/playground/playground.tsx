@@ -2,6 +2,8 @@ import { useState } from "preact/hooks";
 import { type FailoverStory, findFailover } from "../../src/playground/failover-story.ts";
 import { type Clause, tellPlayground } from "../../src/playground/tell-playground.ts";
 import { Diagram } from "../drawing/diagram.tsx";
+import { stalledLab } from "../runs/lab-api.ts";
+import { LabNotices } from "../runs/lab-notices.tsx";
 import type { LiveRun } from "../runs/live-run.ts";
 import { RunPanel, RunProblem, ViewsNote } from "../runs/run-panel.tsx";
 import { PastNotice } from "../runs/run-screen.tsx";
@@ -30,7 +32,7 @@ export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
     isPanelWanted || view.choice !== undefined || view.channel.selected !== undefined;
   const story = player.isStandalone ? undefined : findFailover(player, player.cursorMs);
   const headline = tellPlayground({
-    status: view.headline,
+    status: view.isOffline && run.isStalled ? { ...view.headline, ...stalledLab } : view.headline,
     state,
     story,
     ttlMs,
@@ -57,6 +59,7 @@ export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
           isOffline={view.isOffline}
           aside={aside}
         >
+          {run.canAct && run.snapshot && <LabNotices snapshot={run.snapshot} send={run.send} />}
           <SafeguardStatus run={run} />
           {!hasPanel && <RunProblem message={run.problem} />}
           <Diagram

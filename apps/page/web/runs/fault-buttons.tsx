@@ -1,8 +1,11 @@
 import { useRef } from "preact/hooks";
 import {
   type FaultButton,
+  findShortcut,
   listEtcdActions,
   listFaultButtons,
+  listPostgresButtons,
+  listResumeActions,
   listStartActions,
 } from "../../src/available-actions.ts";
 import { getFaultId } from "../../src/faults.ts";
@@ -14,12 +17,12 @@ import { Offer } from "./offer.tsx";
 import type { RunSource } from "./run-source.ts";
 import type { RunView } from "./use-run.ts";
 
-/** The maximum number of Start buttons. Selecting a node that is down always shows its own. */
-const maxStartButtons = 3;
+/** The maximum number of buttons that start or unfreeze. A selected node always has its own. */
+const maxRepairButtons = 3;
 
 /** The actions that are available at the cursor. `onDone` is called when one has been chosen. */
 export function FaultButtons({ view, onDone }: { view: RunView; onDone?: () => void }) {
-  const { player, run, state, selected, onAction } = view;
+  const { player, run, state, selected, shortcuts, onAction } = view;
   const heading = useRef<HTMLHeadingElement>(null);
   if (player.isPlaceholder) return null;
   const act = (action: Action) => {
@@ -31,10 +34,22 @@ export function FaultButtons({ view, onDone }: { view: RunView; onDone?: () => v
     heading.current?.focus({ preventScroll: true });
     act(action);
   };
-  const starts = listStartActions(state)
-    .map((start) => (start.action.on === selected ? start : { ...start, key: "" }))
-    .sort((a, b) => b.key.length - a.key.length)
-    .slice(0, maxStartButtons);
+  const withKey = (button: FaultButton) => ({
+    ...button,
+    key: findShortcut(shortcuts, button.action),
+  });
+  const buttons = [
+    ...listFaultButtons(state, selected),
+    ...listEtcdActions(state),
+    ...listPostgresButtons(state.postgresStatus),
+  ].map(withKey);
+  const rank = ({ action, key }: FaultButton) => 2 * Number(action.on === selected) + key.length;
+  const repairs = listResumeActions(state)
+    .filter(({ action }) => action.on !== selected)
+    .concat(listStartActions(state))
+    .map(withKey)
+    .sort((a, b) => rank(b) - rank(a))
+    .slice(0, maxRepairButtons);
   return (
     <div class="offers">
       <h2 ref={heading} tabIndex={-1}>
@@ -42,15 +57,15 @@ export function FaultButtons({ view, onDone }: { view: RunView; onDone?: () => v
       </h2>
       {onAction && (
         <>
-          {[...listFaultButtons(state, selected), ...listEtcdActions(state)].map((button) => (
-            <ActionButton key={button.key} button={button} onAction={act} />
+          {buttons.map((button, position) => (
+            <ActionButton key={position} button={button} onAction={act} />
           ))}
           <details>
             <summary>More faults</summary>
             <FaultForm state={state} selected={selected} onAction={act} />
           </details>
-          {starts.map((start) => (
-            <ActionButton key={start.action.on} button={start} onAction={repair} />
+          {repairs.map((button) => (
+            <ActionButton key={button.action.on} button={button} onAction={repair} />
           ))}
         </>
       )}

@@ -1,15 +1,25 @@
-import { program } from "@leaderlab/text";
 import { apiAddress } from "../screens/host.ts";
-import { toSentence } from "./live-lab.ts";
 
-/** The lab gives up on an operation after 30 s, so this only ends requests to a lab that hangs. */
-const timeoutMs = 45_000;
+/** The lab gives up on most operations after 30 s, but a graceful stop waits for lnd's database. */
+const commandTimeoutMs = 60_000;
 
-/** The lab rejected a request or did not respond. `reason` and `code` are set for a payment. */
+/** A running lab reports its state at once, so one that is silent for this long has stalled. */
+export const maxSilenceMs = 5000;
+
+/** What both views say about a lab that accepts connections, but does not reply. */
+export const stalledLab = {
+  title: "The lab is not answering.",
+  advice:
+    "Its process is suspended or busy. If you pressed Ctrl-Z in its terminal, run `fg` there.",
+};
+
+/** The lab rejected a request or did not reply. `reason` and `code` are set for a payment. */
 export class ApiError extends Error {
   override readonly name = "ApiError";
   reason: string | undefined;
   code: string | undefined;
+  /** Why no reply arrived, if none did. The lab may have carried out the request all the same. */
+  noReply: "timeout" | "disconnected" | undefined;
 }
 
 /** Sends a request to the lab's API. The method defaults to POST if there is a body, or else GET. */
@@ -18,20 +28,23 @@ export async function request<Reply>(
   body?: object,
   method = body ? "POST" : "GET",
 ): Promise<Reply> {
-  const headers = { "Content-Type": "application/json" };
-  const init = { method, ...(body && { headers, body: JSON.stringify(body) }) };
+  const signal = AbortSignal.timeout(method === "GET" ? maxSilenceMs : commandTimeoutMs);
+  // The lab words its errors for the page, and not for a terminal.
+  const headers = {
+    "Leaderlab-Client": "page",
+    ...(body && { "Content-Type": "application/json" }),
+  };
+  const init = { method, headers, signal, ...(body && { body: JSON.stringify(body) }) };
   let response: Response;
   let reply: { readonly error?: string; readonly reason?: string; readonly code?: string | null };
   try {
-    response = await fetch(`${apiAddress}${path}`, {
-      ...init,
-      signal: AbortSignal.timeout(timeoutMs),
-    });
+    response = await fetch(`${apiAddress}${path}`, init);
     reply = await response.json();
   } catch {
-    throw new ApiError(`The lab is not responding. Start it with “${program} up”.`);
+    const error = new ApiError("The lab did not reply. Check what it did before you try again.");
+    throw Object.assign(error, { noReply: signal.aborted ? "timeout" : "disconnected" });
   }
   if (response.ok) return reply as Reply;
-  const error = new ApiError(toSentence(reply.error ?? `the lab returned ${response.status}`));
+  const error = new ApiError(reply.error ?? `the lab returned ${response.status}`);
   throw Object.assign(error, { reason: reply.reason, code: reply.code ?? undefined });
 }

@@ -7,14 +7,15 @@ import type { Action } from "../../src/run-link.ts";
 import { findShortfall } from "../../src/top-up.ts";
 import { clusterName } from "../../src/view/money-view.ts";
 import { getSafeguards } from "../../src/view/safeguards.ts";
+import { toSentence } from "../../src/view/to-sentence.ts";
 import { Player } from "../player/player.ts";
 import { apiAddress, liveHash } from "../screens/host.ts";
 import { prefersReducedMotion } from "../ui/frames.ts";
 import { Store } from "../ui/store.ts";
-import { request } from "./lab-api.ts";
-import { callApi, type LiveSnapshot, shellCommands } from "./live-lab.ts";
+import { maxSilenceMs, request, stalledLab } from "./lab-api.ts";
+import { type LiveSnapshot, shellCommands, summarizeConditions } from "./live-lab.ts";
 import { LivePrograms } from "./live-programs.ts";
-import type { RunSource } from "./run-source.ts";
+import type { RunSource, StateReading } from "./run-source.ts";
 
 const offlineMessage = `Can't reach the lab. If it has stopped, start it as before, for example with ${
   liveHash === "#develop" ? `\`${program} up --dir .lab\`` : `\`npm start\` or \`${program} up\``
@@ -33,10 +34,29 @@ export class LiveRun extends Store implements RunSource {
   #snapshot: LiveSnapshot | undefined;
   /** The browser's time when the snapshot arrived. */
   #receivedMs = 0;
+  /** The browser's time when the event stream was opened, or last brought a snapshot. */
+  #heardMs = Number.POSITIVE_INFINITY;
   #lastSeq = 0;
   #eventSource: EventSource | undefined;
   #isLoading = false;
-  problem = "";
+  /** Why no snapshots arrive, if none do. */
+  #silence: "disconnected" | "stalled" | undefined;
+  /** The last command's error, and the lab's snapshot just after it. */
+  #refusal: { readonly message: string; readonly snapshot: LiveSnapshot } | undefined;
+
+  get problem(): string {
+    if (this.#silence === undefined) return this.#refusal?.message ?? "";
+    return this.isStalled ? stalledLab.advice : offlineMessage;
+  }
+
+  /** Whether the lab has gone silent without closing its connection. */
+  get isStalled(): boolean {
+    return this.#silence === "stalled";
+  }
+
+  get postgresStatus() {
+    return this.#snapshot?.postgresStatus ?? undefined;
+  }
 
   /** Undefined until the lab has sent its first. */
   get snapshot(): LiveSnapshot | undefined {
@@ -57,7 +77,7 @@ export class LiveRun extends Store implements RunSource {
   }
 
   get canAct(): boolean {
-    return !this.player.isPast && this.problem !== offlineMessage;
+    return !this.player.isPast && this.#silence === undefined;
   }
 
   /** Loads the timeline so far, and follows new events until the signal aborts. */
@@ -69,12 +89,13 @@ export class LiveRun extends Store implements RunSource {
     this.#follow(signal);
   }
 
-  /** Keeps the event stream open only while the tab is visible, because it makes the lab do dry runs. */
+  /** Streams events only while the tab is visible, because a browser has few connections per host. */
   #follow(signal: AbortSignal): void {
     this.#eventSource?.close();
     if (document.hidden || signal.aborted || this.#isLoading) return;
     const eventSource = new EventSource(`${apiAddress}events?measure=service`);
     this.#eventSource = eventSource;
+    this.#heardMs = performance.now();
     eventSource.addEventListener("open", () => this.#leases.interrupt());
     eventSource.addEventListener("timeline", ({ data }) => {
       if (this.#addEvent(JSON.parse(data) as TimelineEvent)) return;
@@ -84,14 +105,16 @@ export class LiveRun extends Store implements RunSource {
     eventSource.addEventListener("snapshot", ({ data }) =>
       this.#onSnapshot(JSON.parse(data) as LiveSnapshot),
     );
-    eventSource.addEventListener("error", () => this.#goOffline());
+    eventSource.addEventListener("error", () => this.#goOffline("disconnected"));
   }
 
   #onSnapshot(snapshot: LiveSnapshot): void {
     const { atMs, queue, safeguards } = snapshot;
     this.#snapshot = snapshot;
     this.#receivedMs = performance.now();
-    if (this.problem === offlineMessage) this.problem = "";
+    this.#heardMs = this.#receivedMs;
+    this.#silence = undefined;
+    this.#expireRefusal(snapshot);
     this.player.isOffline = false;
     this.player.safeguards = getSafeguards(safeguards);
     this.#programs.update(snapshot, atMs);
@@ -101,14 +124,23 @@ export class LiveRun extends Store implements RunSource {
     );
   }
 
-  #goOffline(): void {
-    this.problem = offlineMessage;
+  #expireRefusal(snapshot: LiveSnapshot): void {
+    const earlier = this.#refusal?.snapshot;
+    if (earlier === undefined || snapshot.atMs < earlier.atMs) return;
+    if (summarizeConditions(snapshot) !== summarizeConditions(earlier)) this.#refusal = undefined;
+  }
+
+  #goOffline(silence: "disconnected" | "stalled"): void {
+    this.#silence = silence;
+    this.#refusal = undefined;
     this.player.isOffline = true;
     this.notify();
   }
 
   prefetch(): void {
-    if (this.#snapshot === undefined || this.problem === offlineMessage) return;
+    if (this.#silence === undefined && performance.now() - this.#heardMs > maxSilenceMs)
+      this.#goOffline("stalled");
+    if (this.#snapshot === undefined || this.#silence !== undefined) return;
     const ageMs = Math.min(performance.now() - this.#receivedMs, maxSnapshotAgeMs);
     // With reduced motion, the leases and the timeline step with the lab's reports and don't glide.
     const atMs = prefersReducedMotion()
@@ -131,12 +163,16 @@ export class LiveRun extends Store implements RunSource {
     return request(`nodes/${encodeURIComponent(node)}/log`);
   }
 
+  readState(node: string): Promise<StateReading> {
+    return request(`nodes/${encodeURIComponent(node)}/state`);
+  }
+
   async act({ verb, on }: Action): Promise<void> {
     if (on === "etcd" && (verb === "cut" || verb === "heal")) {
       return this.send("POST", `etcd/${verb === "cut" ? "stop" : "start"}`);
     }
     if (verb === "heal") {
-      const fault = this.#snapshot?.faults.find(
+      const fault = this.player.presentState.faults.find(
         ({ id, spec }) => id === on || getFaultId(spec) === on,
       );
       return this.send("DELETE", `faults/${encodeURIComponent(fault?.id ?? on)}`);
@@ -155,11 +191,22 @@ export class LiveRun extends Store implements RunSource {
     await this.send("POST", "payments", order);
   }
 
-  /** Sends a request to the lab's API. A refusal becomes the run's `problem`. */
-  async send(method: string, path: string, body?: object): Promise<void> {
-    this.problem = await callApi(method, path, body);
+  /** Sends a request to the lab's API. A refusal is the run's `problem` until the lab changes. */
+  readonly send = async (method: string, path: string, body?: object): Promise<void> => {
+    this.#refusal = undefined;
+    try {
+      await request(path, body, method);
+    } catch (error) {
+      // The event stream may be yet to report what the command did before it failed.
+      const snapshot = await request<LiveSnapshot>("snapshot").catch(() => undefined);
+      const names = snapshot?.peers?.map(({ name }) => name);
+      this.#refusal = snapshot && {
+        message: toSentence((error as Error).message, names),
+        snapshot,
+      };
+    }
     this.notify();
-  }
+  };
 
   /** Loads the timeline, with the state before the oldest event that the lab retains. */
   async #loadTimeline(signal: AbortSignal): Promise<void> {
@@ -170,20 +217,22 @@ export class LiveRun extends Store implements RunSource {
         readonly before: ClusterState;
         readonly events: readonly TimelineEvent[];
       };
-      this.#begin(events, before);
+      // The last event can be a second old, by which a running downtime would jump back.
+      const { atMs } = await request<LiveSnapshot>("snapshot");
+      this.#begin(events, before, atMs);
     } catch {
       // The run then begins with whatever the event stream replays.
       this.#lastSeq = 0;
-      this.#goOffline();
+      this.#goOffline("disconnected");
     } finally {
       this.#isLoading = false;
     }
   }
 
-  #begin(events: readonly TimelineEvent[], before?: ClusterState): void {
+  #begin(events: readonly TimelineEvent[], before?: ClusterState, nowMs = 0): void {
     this.#snapshot = undefined;
     this.#lastSeq = events.at(-1)?.seq ?? 0;
-    const lastMs = events.at(-1)?.atMs ?? 0;
+    const lastMs = Math.max(events.at(-1)?.atMs ?? 0, nowMs);
     this.#programs.reset();
     this.#leases = new LeaseMonitor();
     this.player.load(events, lastMs, lastMs, before);

@@ -8,11 +8,13 @@ import { Button } from "../ui/button.tsx";
 import { classes } from "../ui/classes.ts";
 import { Command } from "../ui/copy-button.tsx";
 import { Fact } from "../ui/fact.tsx";
+import { WithCode } from "../ui/with-code.tsx";
 import { EventList } from "./event-list.tsx";
 import { FaultButtons } from "./fault-buttons.tsx";
 import { MoneyPanel } from "./money-panel.tsx";
 import { NodeLog } from "./node-log.tsx";
 import type { RunSource } from "./run-source.ts";
+import { StateReply } from "./state-reply.tsx";
 import type { RunView } from "./use-run.ts";
 
 /** How many story lines are shown at once. */
@@ -59,13 +61,12 @@ export function ViewsNote() {
   );
 }
 
-/** An error message, if there is one, with whatever it has in backticks as code. */
+/** An error message, if there is one. */
 export function RunProblem({ message }: { message: string }) {
   if (message === "") return null;
-  const pieces = message.split(/`([^`]+)`/);
   return (
     <p class="problem" role="alert">
-      {pieces.map((piece, index) => (index % 2 === 0 ? piece : <code key={index}>{piece}</code>))}
+      <WithCode text={message} />
     </p>
   );
 }
@@ -118,12 +119,12 @@ function WhatHappened({ run }: { run: RunSource }) {
 }
 
 /** What the selected node or member reports, and the commands that query it. */
-function SelectedDetails({ view: { run, state, selected } }: { view: RunView }) {
+function SelectedDetails({ view }: { view: RunView }) {
+  const { run, state, selected } = view;
   const node = state.nodes.find(({ name }) => name === selected);
   const member = state.members.find(({ name }) => name === selected);
   if (!node && !member) return null;
   const place = node && placeOf(node, state);
-  const answer = node?.state ? `{"state":"${node.state}"}` : "no response";
   const clients = viewMembers(state).find(({ name }) => name === selected)?.clientNodes;
   return (
     <>
@@ -131,7 +132,11 @@ function SelectedDetails({ view: { run, state, selected } }: { view: RunView }) 
         {selected} <span class="quiet">selected</span>
       </h3>
       <dl class="facts">
-        {node && <Fact name="/v1/state">{node.isPaused ? "no response (times out)" : answer}</Fact>}
+        {node && (
+          <Fact name="/v1/state">
+            <StateReply key={selected} view={view} node={node} />
+          </Fact>
+        )}
         {node && !state.isStandalone && (
           <Fact name="its key">{place ? `${place} of ${state.queue.length}` : "none"}</Fact>
         )}

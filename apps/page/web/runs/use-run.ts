@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { listAvailableActions, listEtcdActions } from "../../src/available-actions.ts";
+import { listShortcuts } from "../../src/available-actions.ts";
 import type { Action } from "../../src/run-link.ts";
 import { headlineAtCursor } from "../player/headline-at-cursor.ts";
 import { useSelection } from "../screens/use-selection.ts";
@@ -22,10 +22,9 @@ export function useRun(run: RunSource, time?: VisibleTime) {
     await run.act?.(action);
     playback.setUserTime(undefined);
   };
-  const { state } = player;
-  const shortcuts = run.canAct
-    ? [...listAvailableActions(state, selection.selected), ...listEtcdActions(state)]
-    : [];
+  const state = { ...player.state, postgresStatus: run.postgresStatus };
+  const { selected, choice } = selection;
+  const shortcuts = run.canAct ? listShortcuts(state, selected, choice?.name === selected) : [];
   useShortcuts(Object.fromEntries(shortcuts.map(({ key, action }) => [key, () => act(action)])));
   const latestLine = player.story.findLast(({ event }) => event.atMs <= player.cursorMs);
   return {

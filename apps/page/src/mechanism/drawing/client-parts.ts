@@ -1,4 +1,4 @@
-import { findLastRequest } from "@leaderlab/cluster-core/state";
+import { findLastRequest, findLinkCut } from "@leaderlab/cluster-core/state";
 import { type DrawingInput, isNodeDown, type Part, type ServiceBox } from "./drawing-input.ts";
 import { findRequest, type Packet } from "./live-parts.ts";
 import { viewApp, viewPayment } from "./payment-parts.ts";
@@ -25,14 +25,12 @@ function listTargets(input: DrawingInput): readonly string[] {
 /** Describes the traffic to a node. Undefined if it gets none. */
 export function viewRequest(name: string, input: DrawingInput): RequestPart | undefined {
   if (input.shown.has("app")) return viewPayment(name, input);
-  if (!input.shown.has("proxy") || !listTargets(input).includes(name)) return undefined;
-  if (isNodeDown(name, input))
-    return {
-      shows: `${name}.request`,
-      states: ["failed", "broken"],
-      text: "failing",
-      isProblem: true,
-    };
+  if (!input.shown.has("proxy") || hidesTraffic(input)) return undefined;
+  const broken = { shows: `${name}.request`, states: ["failed", "broken"], isProblem: true };
+  const sender = input.state.proxyTarget === undefined ? "client" : "proxy";
+  if (findLinkCut(input.state, sender, name)) return { ...broken, text: "partitioned" };
+  if (!listTargets(input).includes(name)) return undefined;
+  if (isNodeDown(name, input)) return { ...broken, text: "failing" };
   const result = (input.isGuessing ? undefined : findLastRequest(name, input)) ?? "routed";
   return {
     shows: `${name}.request`,

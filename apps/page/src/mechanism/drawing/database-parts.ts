@@ -1,4 +1,4 @@
-import type { NodeState } from "@leaderlab/cluster-core/state";
+import { type NodeState, reachesPostgres } from "@leaderlab/cluster-core/state";
 import type { DisplayedState } from "../../view/node-view.ts";
 import { type DrawingInput, hasEtcd, type Part, type ServiceBox } from "./drawing-input.ts";
 
@@ -21,6 +21,7 @@ export interface DatabaseBox extends ServiceBox {
 const accessCaptions = {
   writing: "can write",
   blocked: "cut off",
+  failing: "writes fail",
   frozen: "writes on hold",
   fenced: "fenced out",
   landed: "late write landed",
@@ -34,14 +35,23 @@ function usesPostgres({ isPostgresRunning, safeguards }: DisplayedState): boolea
 
 /** Returns whether a node can write now. Undefined unless it runs with the database open. */
 function findAccess(node: NodeState, input: DrawingInput) {
-  const { safeguards, databaseOpenedBy, isPostgresRunning, isStandalone } = input.state;
+  const { safeguards, databaseOpenedBy, isStandalone } = input.state;
   if (node.state === null || node.state === "WAITING_TO_START") return undefined;
   if (node.lateWrite === "refused" || (safeguards?.fence && databaseOpenedBy !== node.name))
     return "fenced";
-  const isReachable =
-    isPostgresRunning ?? (isStandalone || usesPostgres(input.state) || hasEtcd(node.name, input));
   if (node.isPaused) return "frozen";
-  return isReachable ? "writing" : "blocked";
+  const isReachable = usesPostgres(input.state)
+    ? reachesPostgres(input.state, node.name)
+    : isStandalone || hasEtcd(node.name, input);
+  if (!isReachable) return "blocked";
+  return hasFailedWrite(node.name, input.state) ? "failing" : "writing";
+}
+
+/** Whether a node's latest invoice failed, and no fault on the way to the node explains that. */
+function hasFailedWrite(name: string, { failingNodes, faults }: DisplayedState): boolean {
+  const isOnTheWay = (link: string) => link.endsWith(`:${name}`) || link.endsWith(":proxy");
+  const isExplained = faults.some(({ spec }) => "link" in spec && isOnTheWay(spec.link));
+  return failingNodes?.includes(name) === true && !isExplained;
 }
 
 /**
@@ -59,6 +69,7 @@ export function viewWrite(node: NodeState, input: DrawingInput): Part | undefine
     isProblem:
       latest === "landed" ||
       latest === "blocked" ||
+      latest === "failing" ||
       latest === "frozen" ||
       (latest === "writing" && !!node.hasLostKey),
   };
@@ -85,6 +96,8 @@ export function viewDatabase(input: DrawingInput): DatabaseBox {
     }),
     isProblem: isContested,
   };
+  if (state.isPostgresRunning === false)
+    return { ...box, states: ["down"], text: "not answering", isProblem: true };
   if (users[0] === undefined) return { ...box, states: ["unused"], text: "not in use" };
   if (!isContested) {
     const { name } = users[0];

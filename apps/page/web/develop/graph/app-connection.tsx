@@ -1,23 +1,23 @@
+import type { LabCall } from "@leaderlab/lnd-sim";
+import { findAppCall } from "../../../src/develop/describe-service.ts";
 import type { StandbyBox } from "../../../src/develop/graph/cluster-instances.ts";
 import type { Point } from "../../../src/develop/graph/geometry.ts";
 import type { GraphFrame } from "../../../src/develop/graph/graph-frame.ts";
-import { findLastCall, type NodeView } from "../../../src/develop/network-view.ts";
 import { classes } from "../../ui/classes.ts";
 import { useLab } from "../use-lab.ts";
 import { NamedBox } from "./graph-node.tsx";
 
 interface AppConnectionProps {
   readonly frame: GraphFrame;
-  readonly own: NodeView;
   readonly standbys: readonly StandbyBox[];
 }
 
 /** The app and its way to its node. In a cluster, that includes the proxy and the standbys. */
-export function AppConnection({ frame, own, standbys }: AppConnectionProps) {
-  const { calls, isOffline, appConnection } = useLab();
+export function AppConnection({ frame, standbys }: AppConnectionProps) {
+  const lab = useLab();
+  const { isOffline, appConnection } = lab;
   const { app, proxy, anchor, isUpright } = frame;
-  const isServing = own.status === "ready" || own.status === "no bitcoind";
-  const call = isServing ? findLastCall(own, calls) : undefined;
+  const call = findAppCall<LabCall>(lab);
   const front = proxy ?? app;
   const wireTo = ({ x, y }: Point) => {
     const isBeside = isUpright && x !== front.x;
@@ -36,7 +36,7 @@ export function AppConnection({ frame, own, standbys }: AppConnectionProps) {
       {proxy && <NamedBox box={proxy} name="proxy" />}
       {!isOffline &&
         standbys.map((box) => (
-          <g key={box.name} class={classes("standby", box.isStopped && "stopped")}>
+          <g key={box.name} class={classes("standby", box.isProblem && "bad")}>
             <NamedBox box={box} name={box.text} />
           </g>
         ))}

@@ -1,6 +1,6 @@
 import { fromCorner, inflate, type Rect } from "../../../src/develop/graph/geometry.ts";
 import { maxNameLength } from "../../../src/develop/graph/graph-frame.ts";
-import { abbreviate, type NodeView } from "../../../src/develop/network-view.ts";
+import { abbreviate, type NodeStatus, type NodeView } from "../../../src/develop/network-view.ts";
 import { asButton } from "../../ui/button.tsx";
 import { classes } from "../../ui/classes.ts";
 
@@ -13,12 +13,27 @@ interface GraphNodeProps {
   readonly onSelect: () => void;
 }
 
+const problems: readonly NodeStatus[] = [
+  "stopped",
+  "offline",
+  "frozen",
+  "split brain",
+  "no database",
+  "no etcd",
+  "no key",
+  "failing",
+  "no bitcoind",
+];
+
 /** A node. Its button's name says in full what its picture abbreviates. */
 export function GraphNode({ node, leader, box, isPressed, onSelect }: GraphNodeProps) {
   const { name, status, isOwn } = node;
   const caption = leader && status === "ready" ? `${leader} leads` : node.caption;
   return (
-    <g class={classes("vertex", isOwn && "own")} data-state={status}>
+    <g
+      class={classes("vertex", isOwn && "own", problems.includes(status) && "bad")}
+      data-state={status}
+    >
       <rect
         {...fromCorner(inflate(box, 4))}
         {...asButton(onSelect, isPressed)}

@@ -48,7 +48,7 @@ export function NetworkGraph({ view, frame, positions, panel, isCropped }: Netwo
       role="group"
       aria-label="Nodes and channels"
     >
-      <AppConnection frame={frame} own={own} standbys={standbys} />
+      <AppConnection frame={frame} standbys={standbys} />
       {view.nodes.map((node) => (
         <GraphNode
           key={node.name}

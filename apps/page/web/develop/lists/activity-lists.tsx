@@ -1,4 +1,3 @@
-import type { LabCall } from "@leaderlab/lnd-sim";
 import { useState } from "preact/hooks";
 import {
   type ActivityRow,
@@ -8,7 +7,7 @@ import {
 import { hasFailed } from "../../../src/develop/describe-call.ts";
 import { describeTerms } from "../../../src/develop/format.ts";
 import { Button } from "../../ui/button.tsx";
-import { useLab } from "../use-lab.ts";
+import { type Lab, useLab } from "../use-lab.ts";
 import { ActivityTable } from "./activity-table.tsx";
 import { CallsTable } from "./calls-table.tsx";
 import { CreateInvoice } from "./create-invoice.tsx";
@@ -30,9 +29,12 @@ const emptyTexts: Readonly<Record<keyof ActivityTabs, string>> = {
   payments: "No payments yet. Send a payment, or create an invoice for your app to pay.",
 };
 
+const lockedText = "Your node’s invoices and payments are unknown until it is unlocked.";
+
 /** The lists of the app's invoices, payments and calls, with the forms that act on them. */
 export function ActivityLists({ onOpenChannel }: { onOpenChannel: (to: string) => void }) {
-  const { network, connections, appNode, calls, isOffline } = useLab();
+  const lab = useLab();
+  const { network, connections, appNode, isOffline } = lab;
   const [tab, setTab] = useState<TabName>("latest");
   const [shown, setShown] = useState<ActivityRow>();
   const [unpaid, setUnpaid] = useState<PayRequest>();
@@ -54,7 +56,7 @@ export function ActivityLists({ onOpenChannel }: { onOpenChannel: (to: string) =
   return (
     <section class="card lists" aria-label="Invoices, payments and calls">
       <header>
-        <TabList label="Lists" tabs={listTabs(rows, calls)} value={tab} onChange={setTab} />
+        <TabList label="Lists" tabs={listTabs(lab)} value={tab} onChange={setTab} />
         <div class="row tools">
           <Button
             aria-haspopup="dialog"
@@ -68,10 +70,15 @@ export function ActivityLists({ onOpenChannel }: { onOpenChannel: (to: string) =
         </div>
       </header>
       <div key={tab} role="tabpanel" aria-labelledby={getTabId(tab)}>
+        {tab !== "calls" && isHistoryUnknown(lab) && <p class="quiet empty">{lockedText}</p>}
         {tab === "calls" ? (
           <CallsTable />
         ) : (
-          <ActivityTable rows={rows[tab]} emptyText={emptyTexts[tab]} handlers={handlers} />
+          <ActivityTable
+            rows={rows[tab]}
+            emptyText={isHistoryUnknown(lab) ? "" : emptyTexts[tab]}
+            handlers={handlers}
+          />
         )}
       </div>
       <p class="unseen" role="status">
@@ -99,13 +106,24 @@ export function ActivityLists({ onOpenChannel }: { onOpenChannel: (to: string) =
   );
 }
 
-function listTabs(rows: ActivityTabs, calls: readonly LabCall[]): readonly Tab<TabName>[] {
+const listOwnInvoices = ({ network, appNode }: Lab) =>
+  network.invoices.filter(({ payee }) => payee === appNode);
+
+/** The lab reads a node's records when the node first serves, and keeps them from then on. */
+function isHistoryUnknown(lab: Lab): boolean {
+  const count = listOwnInvoices(lab).length + lab.network.payments.length;
+  return lab.view.nodes[0]?.status === "locked" && count === 0;
+}
+
+function listTabs(lab: Lab): readonly Tab<TabName>[] {
+  const { network, calls } = lab;
   const count = ({ length }: readonly unknown[]) =>
     length >= fullLength ? `${fullLength}+` : String(length);
+  const countIfKnown = (own: readonly unknown[]) => !isHistoryUnknown(lab) && { count: count(own) };
   return [
     { name: "latest", caption: "Latest" },
-    { name: "invoices", caption: "Invoices", count: count(rows.invoices) },
-    { name: "payments", caption: "Payments", count: count(rows.payments) },
+    { name: "invoices", caption: "Invoices", ...countIfKnown(listOwnInvoices(lab)) },
+    { name: "payments", caption: "Payments", ...countIfKnown(network.payments) },
     {
       name: "calls",
       caption: "Calls",

@@ -21,11 +21,12 @@ export function FailNextPayment() {
   const [isOpen, setOpen] = useState(false);
   const [reason, setReason] = useState("no_route");
   const action = useLabAction();
-  const arm = async () => {
-    await request("payments/fail-next", { reason });
-    setOpen(false);
-    return "";
-  };
+  const submit = (...args: Parameters<typeof request>) =>
+    action.run(async () => {
+      await request(...args);
+      setOpen(false);
+      return "";
+    });
   const next = network.nextFailure;
   const armed = next === "IN_FLIGHT" ? "Next payment gets stuck" : "Next payment will fail";
   return (
@@ -44,7 +45,7 @@ export function FailNextPayment() {
           hint="Test your app’s error handling. It applies once, to whichever node pays next."
           onClose={() => setOpen(false)}
         >
-          <Form class="row" onSubmit={() => action.run(arm)}>
+          <Form class="row" onSubmit={() => submit("payments/fail-next", { reason })}>
             <SelectField
               label="The next payment"
               choices={reasons}
@@ -54,6 +55,11 @@ export function FailNextPayment() {
             <button type="submit" class="main">
               Make it fail
             </button>
+            {next && (
+              <Button onClick={() => submit("faults/next-payment", undefined, "DELETE")}>
+                Let it succeed
+              </Button>
+            )}
           </Form>
           <ActionResult action={action} />
         </LabDialog>

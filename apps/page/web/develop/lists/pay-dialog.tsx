@@ -1,10 +1,11 @@
+import { useState } from "preact/hooks";
 import { describeTerms } from "../../../src/develop/format.ts";
 import { type ApiError, request } from "../../runs/lab-api.ts";
 import { Button } from "../../ui/button.tsx";
 import { CopyButton } from "../../ui/copy-button.tsx";
 import { Form, SelectField, TextField } from "../../ui/fields.tsx";
 import { focusOnMount } from "../../ui/focus-on-mount.ts";
-import { ActionResult, useLabAction } from "../lab-action.tsx";
+import { ActionResult, type Report, useLabAction } from "../lab-action.tsx";
 import { useLab } from "../use-lab.ts";
 import { LabDialog } from "./lab-dialog.tsx";
 import { type PaymentFix, suggestFix } from "./suggest-fix.ts";
@@ -28,18 +29,25 @@ export function PayDialog({ invoice, error, payer, onPayer, onClose }: PayDialog
   const lab = useLab();
   const action = useLabAction(error);
   const { bind, decoded, satoshis, preimage, pay, expire } = usePayment(invoice);
+  const typed = bind("invoice").value;
+  const [subject, setSubject] = useState(invoice);
+  /** A result is shown only under the invoice that it is about. */
+  const run = (command: () => Promise<Report>) => {
+    if (!action.isBusy) setSubject(typed);
+    void action.run(command);
+  };
   const from = lab.parties.includes(payer) ? payer : "";
   const payers = [["", lab.peers.length > 0 ? "any node" : "a customer"] as const, ...lab.parties];
   const fix = action.error && suggestFix(action.error, { from, to: decoded?.payee, satoshis }, lab);
   const retry = ({ path, body, from }: PaymentFix) =>
-    action.run(() => request(path, body).then(() => pay(from)));
+    run(() => request(path, body).then(() => pay(from)));
   return (
     <LabDialog
       title={invoice === "" ? "Paste an invoice" : "Pay an invoice"}
       hint="Have a node pay it, as a customer would."
       onClose={onClose}
     >
-      <Form class="row" onSubmit={() => action.run(() => pay(from))}>
+      <Form class="row" onSubmit={() => run(() => pay(from))}>
         <TextField
           label="Invoice"
           class="mono"
@@ -64,13 +72,13 @@ export function PayDialog({ invoice, error, payer, onPayer, onClose }: PayDialog
           <p>
             {describeTerms(decoded)} to {decoded.payee ?? "an unknown node"}: {decoded.state}
           </p>
-          {decoded.state === "open" && (
-            <Button onClick={() => action.run(expire)}>Expire it</Button>
-          )}
+          {decoded.state === "open" && <Button onClick={() => run(expire)}>Expire it</Button>}
         </div>
       )}
-      <ActionResult action={action}>
-        {action.message && preimage && <CopyButton text={preimage}>Copy preimage</CopyButton>}
+      <ActionResult action={subject === typed ? action : { ...action, message: "" }}>
+        {!action.error && !action.isBusy && preimage && (
+          <CopyButton text={preimage}>Copy preimage</CopyButton>
+        )}
         {fix && <Button onClick={() => retry(fix)}>{fix.caption} and retry</Button>}
       </ActionResult>
     </LabDialog>

@@ -3,8 +3,9 @@ import type { ActivityRow, RowAction } from "../../../src/develop/activity-rows.
 import { type ApiError, request } from "../../runs/lab-api.ts";
 import { Button } from "../../ui/button.tsx";
 import { classes } from "../../ui/classes.ts";
-import type { LabAction } from "../lab-action.tsx";
-import { useLab } from "../use-lab.ts";
+import type { LabAction, Report } from "../lab-action.tsx";
+import { payInvoice } from "../lab-commands.ts";
+import { type Lab, useLab } from "../use-lab.ts";
 import type { PayRequest } from "./pay-dialog.tsx";
 
 /** What a row asks of the rest of the view. */
@@ -29,18 +30,22 @@ const captions = { pay: "Pay", expire: "Expire", settle: "Settle", cancel: "Canc
 
 /** The actions of an invoice or a payment. */
 export function RowButtons({ row, handlers, progress, focusTarget }: RowButtonsProps) {
-  const { isOffline } = useLab();
+  const lab = useLab();
   const run = (action: RowAction) => {
     focusTarget.current?.focus();
     handlers.onAct(row.key);
-    void progress.run(() => perform(action, row, handlers).then(() => ""));
+    void progress.run(() =>
+      action.kind === "pay"
+        ? pay(row, handlers, lab)
+        : perform(action, row, handlers).then(() => ""),
+    );
   };
   return row.actions?.map((action) => (
     <Button
       key={action.kind}
       class={classes(["pay", "settle"].includes(action.kind) && "main")}
       aria-disabled={progress.isBusy}
-      disabled={isOffline}
+      disabled={lab.isOffline}
       onClick={() => run(action)}
     >
       {getCaption(action)}
@@ -48,14 +53,29 @@ export function RowButtons({ row, handlers, progress, focusTarget }: RowButtonsP
   ));
 }
 
+/** The row shows how a payment ends, so only an interrupted one needs a report. */
+async function pay(
+  { invoice, satoshis }: ActivityRow,
+  handlers: RowHandlers,
+  lab: Lab,
+): Promise<Report> {
+  if (satoshis === null) {
+    handlers.onUnpaid({ invoice });
+    return "";
+  }
+  try {
+    const { payment, report } = await payInvoice({ invoice }, lab);
+    return payment ? "" : report;
+  } catch (error) {
+    // The dialog shows the error for as long as the lab stays as it is now.
+    await lab.refresh();
+    handlers.onUnpaid({ invoice, error: error as ApiError });
+    return "";
+  }
+}
+
 async function perform(action: RowAction, row: ActivityRow, handlers: RowHandlers) {
-  const { invoice } = row;
   switch (action.kind) {
-    case "pay":
-      if (row.satoshis === null) return handlers.onUnpaid({ invoice });
-      return request("invoices/pay", { invoice }).catch((error: ApiError) =>
-        handlers.onUnpaid({ invoice, error }),
-      );
     case "show":
       return handlers.onShow(row);
     case "openChannel":

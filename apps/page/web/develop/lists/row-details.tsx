@@ -20,7 +20,7 @@ export function RowDetails(props: { row: ActivityRow | undefined; handlers: RowH
       {hasQrCode && <QrCode {...code} />}
       <div>
         <p class="state" role="status">
-          <RowState row={row} refusal={progress.error} />
+          <RowState row={row} progress={progress} />
         </p>
         {row.memo !== "" && <p class="memo">{row.memo}</p>}
         {row.invoice !== "" && <CopyableValue label="Invoice" text={row.invoice} />}

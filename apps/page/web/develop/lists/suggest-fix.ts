@@ -19,10 +19,18 @@ export interface PaymentFix {
 export function suggestFix(
   { reason, message }: ApiError,
   payment: { from: string; to: string | null | undefined; satoshis: number },
-  { peers, hasChain }: Lab,
+  { peers, hasChain, view }: Lab,
 ): PaymentFix | undefined {
   if (reason === undefined) return undefined;
-  const stopped = peers.find(({ name, state }) => state === null && message.includes(name))?.name;
+  const { to, satoshis } = payment;
+  // No other node can carry a payment from or to one that has no channel.
+  const isIsolated = view.nodes.some(
+    ({ name, channels }) => (name === to || name === payment.from) && channels.length === 0,
+  );
+  const wouldHelp = (name: string) => name === to || reason === "payer_offline" || !isIsolated;
+  const stopped = peers.find(
+    ({ name, state }) => state === null && message.includes(name) && wouldHelp(name),
+  )?.name;
   if (stopped !== undefined && reason !== "insufficient_balance")
     return {
       caption: `Start ${stopped}`,
@@ -30,7 +38,6 @@ export function suggestFix(
       body: {},
       from: payment.from,
     };
-  const { to, satoshis } = payment;
   const from = payment.from || peers.find(({ name, state }) => name !== to && state !== null)?.name;
   const needed = Math.ceil(satoshis) + channelOverhead;
   const lacksLiquidity = reason === "insufficient_balance" || reason === "no_route";

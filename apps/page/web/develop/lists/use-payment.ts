@@ -1,9 +1,8 @@
 import type { Invoice } from "@leaderlab/lnd-sim";
 import { useCallback, useLayoutEffect, useState } from "preact/hooks";
 import { withDisplayNames } from "../../../src/develop/display-names.ts";
-import { describePayment } from "../../../src/develop/format.ts";
+import { findInvoice } from "../../../src/develop/follow-payment.ts";
 import { parseSatoshis } from "../../../src/develop/parse-satoshis.ts";
-import { explainStalledPayer } from "../../../src/develop/plan-payment.ts";
 import { request } from "../../runs/lab-api.ts";
 import { useFields } from "../../ui/use-fields.ts";
 import { useLatest } from "../../ui/use-latest.ts";
@@ -15,7 +14,7 @@ const minInvoiceLength = 100;
 
 /** Holds an invoice as it is typed, decodes it, and has the commands that pay or expire it. */
 export function usePayment(initialInvoice: string) {
-  const { connections, view } = useLab();
+  const lab = useLab();
   const [{ invoice, amount }, bind] = useFields({ invoice: initialInvoice, amount: "" });
   const [decoded, setDecoded] = useState<Invoice>();
   const [attempt, setAttempt] = useState<{
@@ -40,14 +39,11 @@ export function usePayment(initialInvoice: string) {
     const satoshis = needsAmount ? parseSatoshis(amount) : undefined;
     if (needsAmount && !satoshis)
       throw new RangeError("This invoice has no amount. Enter how much to pay.");
-    const to = decoded && withDisplayNames(decoded, connections).payee;
-    const problem = explainStalledPayer(view, { from, to });
-    if (problem !== undefined) throw new RangeError(problem);
     setAttempt({ satoshis });
     const body = { invoice, from: from || undefined, satoshis };
-    const payment = await payInvoice(body, connections).finally(decode);
-    setAttempt({ preimage: payment.preimage });
-    return describePayment(payment);
+    const { payment, report } = await payInvoice(body, lab).finally(decode);
+    setAttempt({ preimage: payment?.preimage ?? null });
+    return report;
   };
   const expire = async () => {
     setAttempt({});
@@ -57,7 +53,10 @@ export function usePayment(initialInvoice: string) {
   const satoshis = attempt.satoshis ?? decoded?.satoshis ?? 0;
   return {
     bind,
-    decoded: decoded && withDisplayNames(decoded, connections),
+    decoded: decoded && {
+      ...withDisplayNames(decoded, lab.connections),
+      state: findInvoice(lab, invoice)?.state ?? decoded.state,
+    },
     satoshis,
     preimage: attempt.preimage,
     pay,

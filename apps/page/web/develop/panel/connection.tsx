@@ -12,7 +12,11 @@ import {
   textToHex,
   withHost,
 } from "../../../src/develop/connection.ts";
-import { type SnippetLanguage, snippets } from "../../../src/develop/snippets.ts";
+import {
+  formatSnippet,
+  type SnippetLanguage,
+  snippetLanguages,
+} from "../../../src/develop/snippets.ts";
 import { classes } from "../../ui/classes.ts";
 import { CopyButton } from "../../ui/copy-button.tsx";
 import { type Choice, Segmented, SelectField } from "../../ui/fields.tsx";
@@ -57,7 +61,13 @@ const scopes = [
   ["invoice", "invoice"],
   ["readonly", "read-only"],
 ] as const;
-const languages = Object.keys(snippets) as SnippetLanguage[];
+
+function useEnv({ node, settings: { scope, location } }: Omit<ConnectProps, "bind">): string {
+  const { connections, view } = useLab();
+  const { host } = chooseHost(connections, location);
+  const pubkey = view.nodes[0]?.details?.pubkey ?? "";
+  return formatEnv(connections.env, { node, pubkey, scope, host });
+}
 
 /** The lines about the connection that are always visible. */
 export function ConnectionSummary(
@@ -68,7 +78,7 @@ export function ConnectionSummary(
   const { host } = chooseHost(connections, settings.location);
   const warning = describePinning(node, connections.nodes);
   const scopeName = scopes.find(([value]) => value === settings.scope)?.[1];
-  const env = formatEnv(node, settings.scope, host);
+  const env = useEnv(props);
   return (
     <div class="connection">
       <div class="row">
@@ -96,8 +106,8 @@ export function ConnectionDetails({ node, settings, bind }: ConnectProps) {
   );
   const lifetime =
     connections.dir === null ? "valid until the lab stops" : "stays valid across restarts";
-  const [scheme] = node.restUrl.split(":");
-  const snippet = snippets[language].replace("node:https", `node:${scheme}`);
+  const snippet = formatSnippet(language, node.restUrl, connections.binPath);
+  const env = useEnv({ node, settings });
   return (
     <div class="connect">
       <h2 tabIndex={-1}>Connect your app</h2>
@@ -124,7 +134,7 @@ export function ConnectionDetails({ node, settings, bind }: ConnectProps) {
         <h3>.env</h3>
         <span class="quiet">{lifetime}</span>
       </div>
-      <CodeBlock name="Environment variables" text={formatEnv(node, scope, host)} />
+      <CodeBlock name="Environment variables" text={env} />
       <div class="heading">
         <h3>Credentials</h3>
         <Segmented label="Macaroon scope" choices={scopes} {...bind("scope")} />
@@ -138,7 +148,7 @@ export function ConnectionDetails({ node, settings, bind }: ConnectProps) {
           Copy snippet
         </CopyButton>
       </div>
-      <Segmented label="Language" choices={languages} {...bind("language")} />
+      <Segmented label="Language" choices={snippetLanguages} {...bind("language")} />
       <CodeBlock name="Snippet" text={snippet} />
     </div>
   );

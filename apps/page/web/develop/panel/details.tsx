@@ -1,14 +1,19 @@
 import { formatSatoshis } from "@leaderlab/cluster-core/state";
 import { pluralize } from "@leaderlab/text";
 import { useRef } from "preact/hooks";
-import { describeInstance, describeVersion } from "../../../src/develop/connection.ts";
+import {
+  describeVersion,
+  isServing,
+  type NodeConnection,
+} from "../../../src/develop/connection.ts";
 import { findSelection } from "../../../src/develop/network-selection.ts";
 import { abbreviate, type ChannelView, type NodeView } from "../../../src/develop/network-view.ts";
 import { clusterName } from "../../../src/view/money-view.ts";
-import { toSentence } from "../../runs/live-lab.ts";
+import { toSentence } from "../../../src/view/to-sentence.ts";
 import { Button } from "../../ui/button.tsx";
 import { CopyButton } from "../../ui/copy-button.tsx";
 import { Fact } from "../../ui/fact.tsx";
+import type { Report } from "../lab-action.tsx";
 import { closeChannel, mine, startNode, stopNode } from "../lab-commands.ts";
 import { useLab } from "../use-lab.ts";
 import { ChannelList } from "./channel-list.tsx";
@@ -18,11 +23,11 @@ const sat = (amount: number) => `${formatSatoshis(amount)} sat`;
 
 /** The selected node or channel. It stays mounted behind a form, whose opener may be in it. */
 export function SelectionDetails({ panel }: { panel: Panel }) {
-  const { view, isOffline } = useLab();
+  const { view, isOffline, appConnection } = useLab();
   const heading = useRef<HTMLHeadingElement>(null);
   const { node, channel } = findSelection(view, panel.selection);
   // Each command of a channel removes its own button, so the focus moves to the heading.
-  const run = (command: () => Promise<string>) => {
+  const run = (command: () => Promise<Report>) => {
     heading.current?.focus();
     void panel.action.run(command);
   };
@@ -32,7 +37,7 @@ export function SelectionDetails({ panel }: { panel: Panel }) {
         <h2 ref={heading} tabIndex={-1}>
           {channel ? `${channel.from} – ${channel.to}` : node?.name}
         </h2>
-        <p class="quiet">{node ? summarizeNode(node) : channel?.summary}</p>
+        <p class="quiet">{node ? summarizeNode(node, appConnection) : channel?.summary}</p>
       </header>
       {node && <NodeDetails key={node.name} node={node} panel={panel} />}
       {node && <ChannelList node={node} onSelect={panel.select} />}
@@ -41,7 +46,9 @@ export function SelectionDetails({ panel }: { panel: Panel }) {
   );
 }
 
-function summarizeNode({ isOwn, details, status }: NodeView): string {
+function summarizeNode({ isOwn, details, status }: NodeView, app: NodeConnection | undefined) {
+  if (isOwn && status === "ready" && app?.kind === "node" && !isServing(app))
+    return `Ready, but not at your app’s address, which is ${app.name}’s.`;
   const role = isOwn ? "Your app’s node" : details?.isPeer === false ? "Your node" : "A peer";
   return `${role}. ${toSentence(status === "unknown" ? "state unknown" : status)}`;
 }
@@ -68,7 +75,9 @@ function NodeDetails({ node, panel }: { node: NodeView; panel: Panel }) {
         {pubkey !== null && <IdFact name="Pubkey" label="Copy pubkey" id={pubkey} />}
         <Fact name="Version">{[...versions].join(" and ")}, simulated</Fact>
         {isCurrent && instances.length > 1 && (
-          <Fact name="Instances">{instances.map(describeInstance).join("\n")}</Fact>
+          <Fact name="Instances">
+            {instances.map((each) => `${each.name}: ${each.role?.toLowerCase()}`).join("\n")}
+          </Fact>
         )}
         {isCurrent && hasChain && (
           <>
@@ -90,7 +99,9 @@ function NodeDetails({ node, panel }: { node: NodeView; panel: Panel }) {
             Open channel
           </Button>
         )}
-        <Button onClick={() => panel.action.run(() => command(node))}>{verb}</Button>
+        <Button data-deed={verb} onClick={() => panel.action.run(() => command(node))}>
+          {verb}
+        </Button>
         {details.isPeer && (
           <Button onClick={() => panel.showForm({ form: "removeNode", name })}>Remove</Button>
         )}
@@ -102,7 +113,7 @@ function NodeDetails({ node, panel }: { node: NodeView; panel: Panel }) {
 interface ChannelDetailsProps {
   readonly channel: ChannelView;
   readonly panel: Panel;
-  readonly run: (command: () => Promise<string>) => void;
+  readonly run: (command: () => Promise<Report>) => void;
 }
 
 function ChannelDetails({ channel, panel, run }: ChannelDetailsProps) {
@@ -113,7 +124,7 @@ function ChannelDetails({ channel, panel, run }: ChannelDetailsProps) {
   const side = useLab().view.nodes.find(({ name }) => name === panel.selection.node);
   // The lab knows your end of a channel only by the cluster's name.
   const end = side?.details?.isPeer ? side.name : clusterName;
-  const closer = side?.status === "ready" ? end : undefined;
+  const closer = side?.details?.isOnline ? end : undefined;
   const close = (isForced: boolean) => run(() => closeChannel(channel, isForced, closer));
   return (
     <>
@@ -141,7 +152,7 @@ function ChannelDetails({ channel, panel, run }: ChannelDetailsProps) {
         {status !== "closing" && <Button onClick={() => close(true)}>Force close</Button>}
       </div>
       {status !== "closing" && closer && (
-        <p class="quiet">{closer} would be the side that closes it.</p>
+        <p class="quiet">{side?.name} would be the side that closes it.</p>
       )}
     </>
   );

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { type NetworkSelection, resolveSelection } from "../../../src/develop/network-selection.ts";
 import { useWindowSize } from "../../ui/use-size.ts";
-import { useLabAction } from "../lab-action.tsx";
+import { type Report, useLabAction } from "../lab-action.tsx";
 import { useLab } from "../use-lab.ts";
 
 /** A form of the side panel, and the node that it is about. */
@@ -45,7 +45,7 @@ export function usePanel() {
     showForm: (form: FormRequest) => show({ form, opener: document.activeElement as HTMLElement }),
     cancelForm: () => show({ opener: requested.opener }),
     /** Runs a form's command, then closes the form unless the user has moved on meanwhile. */
-    async submit(command: () => Promise<string>, selection = requested.selection) {
+    async submit(command: () => Promise<Report>, selection = requested.selection) {
       if (!(await action.run(command))) return;
       setRequested((now) => (now === requested ? { content: "selection", selection } : now));
     },
