@@ -2,10 +2,26 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeededRandom } from "@leaderlab/clock";
-import { type Cluster, type ClusterSnapshot, startDryRuns } from "@leaderlab/cluster-core";
+import {
+  type Cluster,
+  type ClusterSnapshot,
+  findLeader,
+  startDryRuns,
+} from "@leaderlab/cluster-core";
 import { startMemoryCluster } from "@leaderlab/cluster-core/memory";
-import { listFailingNodes, measureService, StateHistory } from "@leaderlab/cluster-core/state";
+import {
+  listFailingNodes,
+  measureService,
+  readNodeHealth,
+  StateHistory,
+} from "@leaderlab/cluster-core/state";
+import type { NetworkNode } from "@leaderlab/lnd-sim";
 import { listAvailableActions } from "../available-actions.ts";
+import type { NodeConnection } from "../develop/connection.ts";
+import { describeService } from "../develop/describe-service.ts";
+import { viewInstances } from "../develop/graph/cluster-instances.ts";
+import type { GraphFrame } from "../develop/graph/graph-frame.ts";
+import { viewNetwork } from "../develop/network-view.ts";
 import { selectParts } from "../mechanism/drawing/select-parts.ts";
 import { viewDrawing } from "../mechanism/drawing/view-drawing.ts";
 import { act, chooseAction } from "../testing/random-actions.ts";
@@ -17,7 +33,8 @@ import { findFailover, type RunHistory } from "./failover-story.ts";
 import { tellPlayground } from "./tell-playground.ts";
 
 const ttlMs = 6000;
-const seedCount = 16;
+/** The seeds above 16 keep their data in Postgres. */
+const seedCount = 28;
 
 /** What the cluster itself reports, about all nodes and about the first one that a sentence names. */
 function readFacts(lab: ClusterSnapshot, { timeline: { events } }: Cluster, sentence: string) {
@@ -36,8 +53,15 @@ function readFacts(lab: ClusterSnapshot, { timeline: { events } }: Cluster, sent
   const hasMemberFault =
     cuts.some((link) => link.includes("etcd-")) ||
     lab.members.some(({ isRunning, isPaused }) => !isRunning || isPaused);
+  const isPostgresDown = lab.postgresStatus === "stopped" || lab.postgresStatus === "paused";
+  const hasPostgres = (each: typeof node) =>
+    !isPostgresDown && !cuts.includes(`${each?.name}:postgres`);
   return {
     lab,
+    cuts,
+    serving,
+    isPostgresDown,
+    hasPostgres,
     node,
     serves,
     isAwake,
@@ -57,10 +81,12 @@ function readFacts(lab: ClusterSnapshot, { timeline: { events } }: Cluster, sent
   };
 }
 
-type Check = (facts: ReturnType<typeof readFacts>, match: string) => unknown;
+type Facts = ReturnType<typeof readFacts>;
 
 /** A sentence must match at least one pattern, and pass the check of each that it matches. */
-const claims: readonly (readonly [RegExp, Check])[] = [
+type Claims = readonly (readonly [RegExp, (facts: Facts, match: string) => unknown])[];
+
+const liveClaims: Claims = [
   [/: Leader/, (f) => f.serves && f.place === 1],
   [
     /: Acts as leader, no key|(leads?|over|leader) without a key/,
@@ -103,16 +129,72 @@ const claims: readonly (readonly [RegExp, Check])[] = [
   ],
   [/Stop lnd-\d: resigns first/, (f) => f.serves && f.place === 1],
   [/Stop lnd-\d: its key stays/, (f) => f.waits && f.place > 0],
+  [/are being dropped/, (f) => f.lab.faults.some(({ spec }) => spec.kind === "dropKeepAlives")],
+  [/is elected, but.*locked/, (f) => f.node?.state === "LOCKED" && f.place === 1],
+  [/^Postgres is not answering\.?$/, (f) => f.isPostgresDown],
+  [/cannot read or write|no answer from Postgres/, (f) => f.serves && !f.hasPostgres(f.node)],
 ];
+
+const hasDatabase = (f: Facts) =>
+  f.lab.postgres === null
+    ? f.lab.isEtcdRunning &&
+      !f.cuts.some((link) => [`${f.node?.name}:etcd`, "*:etcd"].includes(link))
+    : f.hasPostgres(f.node);
+
+/** What the database's box and its dialog say. */
+const databaseClaims: Claims = [
+  [/^not answering$/, (f) => f.isPostgresDown],
+  [/^not in use$/, (f) => !f.isPostgresDown && f.leaders === 0],
+  [/^used by|: can write/, (f) => f.node?.state && !f.isPostgresDown],
+  [/: can write/, (f) => f.isAwake && hasDatabase(f)],
+  [/: writes fail/, (f) => f.serves && f.lastInvoice === "invoiceFailed"],
+  [/: cut off|can't reach it/, (f) => (f.lab.postgres ? !hasDatabase(f) : f.isCutOff)],
+  [/: writes on hold/, (f) => f.node?.isPaused],
+  [/: not running/, (f) => f.node?.state === null],
+  [/: has not opened it/, (f) => f.node?.state === "WAITING_TO_START"],
+  [/^(\d) nodes have it open/, (f, count) => countOpen(f) === Number(count)],
+  [/one can overwrite another/, (f) => countOpen(f) > 1 && !f.isPostgresDown],
+];
+
+const countOpen = ({ lab }: Facts) =>
+  lab.nodes.filter(({ state }) => state !== null && state !== "WAITING_TO_START").length;
+
+/** What Develop says to an app that is connected to lnd-1. */
+const developClaims: Claims = [
+  [/both acting as leader|(\d) leaders/, (f, count) => f.leaders === (Number(count) || 2)],
+  [/^split brain|also leads/, (f) => f.leaders > 1],
+  [/also leads/, (f) => f.serves],
+  [/[Nn]o node is serving|^(starting|stopped|locked)$|unlocked/, (f) => f.leaders === 0],
+  [/^stopped$/, (f) => f.lab.nodes.every(({ state }) => state === null)],
+  [/^frozen$|node is frozen/, (f) => f.leaders === 0 && f.lab.nodes.some((n) => n.isPaused)],
+  [/Postgres is not answering/, (f) => !f.lab.nodes.some(f.hasPostgres)],
+  [/no answer from Postgres/, (f) => f.leadsAlone && !hasDatabase(f)],
+  [/^no database$/, (f) => !f.serving.some(f.hasPostgres)],
+  [/points at.*but (lnd-\d) leads/, (f, name) => !f.serves && f.serving[0]?.name === name],
+  [/partition keeps your app/, (f) => f.serves && f.cuts.includes("client:lnd-1")],
+  [/cut off from etcd|: no etcd/, (f) => f.serves && f.isCutOff],
+  [/without a key|: no key/, (f) => f.isAwake && f.place === 0],
+  [/shutting down|: stopping/, (f) => f.node?.state && f.has("stopping", "leadershipLost")],
+  [/are failing|: failing/, (f) => f.serves && f.lastInvoice === "invoiceFailed"],
+  [/: ready$/, (f) => f.leadsAlone && f.place === 1 && hasDatabase(f)],
+  [/received calls/, (f) => f.serving[0]?.name === "lnd-1" && !f.cuts.includes("client:lnd-1")],
+  [/: down|\(down\)/, (f) => f.node?.state === null],
+  [/: frozen|\(frozen\)/, (f) => f.node?.isPaused],
+  [/: standby|\(standby\)/, (f) => f.waits && f.place > 0],
+  [/: starting|\(starting\)/, (f) => f.isAwake && !f.serves],
+  [/: locked/, (f) => f.node?.state === "LOCKED"],
+];
+
 /** These say nothing about the cluster's state. playground.test.ts checks the figures. */
 const otherSentences = /^(Downtime|With lnd’s default|lnd gives up)|like SIGTERM|^$/;
 
 /** Starts a cluster, and follows its timeline as the live screen does. */
-async function openLab(seed: number, etcdMembers = 1) {
+async function openLab(seed: number, etcdMembers = 1, db: "etcd" | "postgres" = "etcd") {
   const cluster = await startMemoryCluster({
     seed,
     nodes: 3,
     etcdMembers,
+    db,
     ttl: ttlMs / 1000,
   });
   const { timeline, nodes, clock } = cluster;
@@ -164,7 +246,12 @@ function readPage(
   });
   const leases = { ttlMs, expiries: new Map() };
   const drawing = { state, events, leases, shown: selectParts(undefined), mechanism: undefined };
-  const { rows } = viewDrawing({ ...drawing, atMs: cursorMs, zeroMs: 0, isGuessing: false });
+  const { rows, database } = viewDrawing({
+    ...drawing,
+    atMs: cursorMs,
+    zeroMs: 0,
+    isGuessing: false,
+  });
   for (const { box, write, request, link } of rows) {
     const hasArrow =
       write?.states.includes("refused") === false ||
@@ -180,10 +267,43 @@ function readPage(
       .filter(({ action }) => action.verb === "stop")
       .map(({ caption, effect }) => `${caption}: ${effect}`),
   ];
-  return { ...headline, sentences };
+  return { ...headline, sentences, database: database ? [database.text, ...database.access] : [] };
 }
 
-function assertTrue(sentences: readonly string[], cluster: Cluster, context: string): void {
+/** Returns Develop's headline, the status of the app's node, and the caption of each instance. */
+function readDevelop(cluster: Cluster, { last, events }: StateHistory): readonly string[] {
+  const health = readNodeHealth(last, events);
+  const connections = cluster.nodes.map((node) => {
+    const { name, state = null, isPaused } = node;
+    const isLeader = node === findLeader(cluster);
+    return { kind: "node", name, state, isPaused, isLeader, ...health.get(name) } as NodeConnection;
+  });
+  const [appConnection] = connections;
+  const nodes = [{ name: "lnd", isPeer: false, isOnline: true } as NetworkNode];
+  const view = viewNetwork(
+    { nodes, channels: [] },
+    { connections, appConnection, isOffline: false },
+  );
+  const own = view.nodes[0] ?? assert.fail();
+  const frame = { standby: { x: 0, y: 0, width: 0, height: 0 } } as GraphFrame;
+  const { leader, standbys } = viewInstances(own, frame);
+  const serving = connections.filter(
+    ({ state, isPaused }) => state === "SERVER_ACTIVE" && !isPaused,
+  );
+  const isAboutOne = serving.length === 1 && own.status !== "no database";
+  return [
+    describeService({ view, appConnection, snapshot: {}, calls: [{ node: "lnd-1" }] }),
+    isAboutOne ? `${leader ?? serving[0]?.name}: ${own.status}` : own.status,
+    ...standbys.map(({ text }) => text),
+  ];
+}
+
+function assertTrue(
+  sentences: readonly string[],
+  claims: Claims,
+  cluster: Cluster,
+  context: string,
+): void {
   const lab = cluster.snapshot();
   for (const sentence of sentences.filter((each) => !otherSentences.test(each))) {
     const facts = readFacts(lab, cluster, sentence);
@@ -199,13 +319,14 @@ function assertTrue(sentences: readonly string[], cluster: Cluster, context: str
 
 for (let seed = 1; seed <= seedCount; seed++) {
   test(`every sentence agrees with the cluster, with seed ${seed}`, async () => {
-    await using lab = await openLab(seed, seed % 4 === 0 ? 3 : 1);
+    await using lab = await openLab(seed, seed % 4 === 0 ? 3 : 1, seed > 16 ? "postgres" : "etcd");
     const { cluster, history, advance } = lab;
     const random = createSeededRandom(seed);
     const countElections = () => history.events.filter(({ kind }) => kind === "elected").length;
     let context = "after";
     for (let step = 0; step < 10; step++) {
-      const action = chooseAction(history.last, random);
+      const postgresStatus = cluster.snapshot().postgresStatus ?? undefined;
+      const action = chooseAction({ ...history.last, postgresStatus }, random);
       context += ` ${action.verb} ${action.on},`;
       // Some actions only finish once time has passed.
       void act(cluster, action);
@@ -214,8 +335,10 @@ for (let seed = 1; seed <= seedCount; seed++) {
         0,
         2 + (random.nextUint32() % 5),
       )) {
-        const { sentences, lesson } = await advance(ms);
-        assertTrue(sentences, cluster, context);
+        const { sentences, database, lesson } = await advance(ms);
+        assertTrue(sentences, liveClaims, cluster, context);
+        assertTrue(database, databaseClaims, cluster, context);
+        assertTrue(readDevelop(cluster, history), developClaims, cluster, context);
         assert.equal(
           lesson !== undefined,
           readFacts(cluster.snapshot(), cluster, "").leaders > 1 ||

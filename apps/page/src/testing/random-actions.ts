@@ -1,7 +1,11 @@
 import assert from "node:assert/strict";
 import type { Random } from "@leaderlab/clock";
 import type { Cluster } from "@leaderlab/cluster-core";
-import { listAvailableActions, listEtcdActions } from "../available-actions.ts";
+import {
+  listAvailableActions,
+  listEtcdActions,
+  listPostgresButtons,
+} from "../available-actions.ts";
 import { buildFault, faultTypes, getFaultId, isFaultType, listFaultTargets } from "../faults.ts";
 import type { Action } from "../run-link.ts";
 import type { DisplayedState } from "../view/node-view.ts";
@@ -12,6 +16,7 @@ export function chooseAction(state: DisplayedState, random: Random): Action {
   const buttons = [...state.nodes, ...state.members]
     .flatMap(({ name }) => listAvailableActions(state, name))
     .concat(listEtcdActions(state))
+    .concat(listPostgresButtons(state.postgresStatus).filter(({ isDisabled }) => !isDisabled))
     .map(({ action }) => action);
   const verb = pick(faultTypes);
   const faults = listFaultTargets(verb, state).map((on) => ({ verb, on }));
