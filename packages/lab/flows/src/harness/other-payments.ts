@@ -93,7 +93,9 @@ export class OtherPayments {
     this.#balances = undefined;
     if (this.#accounts.length === 0) await Promise.all(names.map((name) => this.#addUser(name)));
     seen.otherPayments ??= await this.#findCapacity();
-    const chosen = withdrawals.filter((_, index) => seen.otherPayments?.includes(index));
+    const possible = withdrawals.filter((_, index) => seen.otherPayments?.includes(index));
+    // Without a fault, it makes no difference when a withdrawal ends.
+    const chosen = fault === "none" ? possible.slice(0, names.length) : possible;
     this.#pending = await Promise.all(chosen.map((each) => this.#start(each)));
   }
 
@@ -215,7 +217,7 @@ export class OtherPayments {
     indexes.pop();
     if (indexes.length < withdrawals.length) {
       settings.log(
-        `Your app does not send all withdrawals at once, so ${indexes.length} of the ${withdrawals.length} ${otherPayments} are under way in each flow.`,
+        `Your app does not send all withdrawals at once, so a fault meets only ${indexes.length} of the ${withdrawals.length} ${otherPayments}.`,
       );
     }
     return indexes;
