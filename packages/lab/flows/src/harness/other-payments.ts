@@ -1,7 +1,7 @@
 import { checkBooks } from "../books/check-books.ts";
 import { round, sum } from "../books/outcomes.ts";
 import type { AppUser } from "../model/adapter.ts";
-import type { Problem } from "../model/problem.ts";
+import { nameProblem, type Problem } from "../model/problem.ts";
 import { otherPayments } from "../model/settings.ts";
 import { Accounts } from "./accounts.ts";
 import type { Context } from "./context.ts";
@@ -56,7 +56,6 @@ export class OtherPayments {
   #ending: Promise<unknown> = Promise.resolve();
   /** The kind of fault that the payments were started for. */
   #fault = "none";
-  /** The user whose books were wrong at the last check. */
   #failed: Accounts | undefined;
 
   constructor(context: Context, traffic: Traffic) {
@@ -69,14 +68,12 @@ export class OtherPayments {
     return this.#retiredSats + sum(this.#accounts.map(getGainSats));
   }
 
+  /** The users, while they have withdrawals under way. */
   get users(): readonly AppUser[] {
     return this.#balances ? [] : this.#accounts.flatMap(({ users }) => users);
   }
 
-  get pendingCount(): number {
-    return this.#pending.length;
-  }
-
+  /** The user whose books were wrong at the last check. */
   get failed(): Accounts | undefined {
     return this.#failed;
   }
@@ -127,12 +124,15 @@ export class OtherPayments {
   async check(flow: string): Promise<void> {
     if (this.#accounts.length === 0) return;
     const { known } = this.#context;
+    // The amount differs with the number of withdrawals, so the code alone is enough.
+    const isKnown = (problem: Problem) =>
+      known.accepts(otherPayments, nameProblem(problem)) ||
+      known.hasCodeOf([otherPayments, flow, ...similarFlows], problem);
     const balances: number[] = [];
     this.#balances = undefined;
     this.#failed = undefined;
     for (const accounts of this.#accounts) {
       const books = await accounts.readBooks(getGainSats(accounts), true);
-      const isKnown = (problem: Problem) => known.hasCodeOf([flow, ...similarFlows], problem);
       const problems = checkBooks(books);
       this.#failed = accounts;
       for (const problem of problems) if (!isKnown(problem)) known.report(otherPayments, problem);
