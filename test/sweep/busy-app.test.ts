@@ -99,10 +99,13 @@ const mistakes: Record<string, Mistake> = {
     flow: "deposit that is paid and expires while the app is down",
     wallet: [
       ["expiry: expirySeconds,", "expiry: 5,"],
-      ["payment_request, isPending", "payment_request, endMs: Date.now() + 5000, isPending"],
+      [
+        "payment_request, isPending",
+        "payment_request, endMs: performance.timeOrigin + performance.now() + 5000, isPending",
+      ],
       [
         "if (db.deposits[hash].isPending)",
-        "if (db.deposits[hash].isPending && db.deposits[hash].endMs > Date.now())",
+        "if (db.deposits[hash].isPending && db.deposits[hash].endMs > performance.timeOrigin)",
       ],
     ],
     verdict: /the users lose 10000 sat/,

@@ -1,7 +1,7 @@
 import { nextTurn } from "@leaderlab/clock";
 import { LabError } from "@leaderlab/lab-core";
 import type { Harness, NamedFlow } from "./harness/harness.ts";
-import { clock, mayFail, waitAtMost } from "./harness/real-time.ts";
+import { awaitEnd, clock, mayFail } from "./harness/real-time.ts";
 import { Failure } from "./model/failure.ts";
 import { nameProblem } from "./model/problem.ts";
 
@@ -68,7 +68,7 @@ async function runSweep(
     duringFault(over) {
       harness.startTraffic();
       // An app may wait for its pending payments before it serves, and a crash ends only then.
-      harness.others.endDuring(waitAtMost(longestFaultMs, over, app.signal));
+      harness.others.endDuring(awaitEnd(longestFaultMs, over, app.signal));
     },
     async check({ fault, point }) {
       const name = fault && `${fault} ${point}`;

@@ -6,7 +6,7 @@ import { otherPayments } from "../model/settings.ts";
 import { Accounts } from "./accounts.ts";
 import type { Context } from "./context.ts";
 import { type HeldPayment, type Release, startHeldPayment } from "./held-payment.ts";
-import { mayFail, waitAtMost } from "./real-time.ts";
+import { awaitEnd, mayFail } from "./real-time.ts";
 import type { Traffic } from "./traffic.ts";
 
 interface Withdrawal {
@@ -116,7 +116,7 @@ export class OtherPayments {
     if (pending.length > 0) await this.#traffic.ask(this.users);
     await this.#release(pending);
     const requests = Promise.all(pending.map(({ payment }) => payment.request));
-    await waitAtMost(requestTimeoutMs, requests, this.#context.app.signal);
+    await awaitEnd(requestTimeoutMs, requests, this.#context.app.signal);
     for (const accounts of this.#accounts) await accounts.lookUpInvoices();
   }
 
@@ -233,7 +233,7 @@ export class OtherPayments {
     const sats = Math.floor(getGainSats(accounts)) - reserved.sats + 1;
     const invoice = await accounts.createInvoice(sats, { routingFeeSats: 0 });
     const { lab, app } = this.#context;
-    await waitAtMost(requestTimeoutMs, accounts.getUser(0).withdraw(invoice), app.signal);
+    await awaitEnd(requestTimeoutMs, accounts.getUser(0).withdraw(invoice), app.signal);
     await mayFail(lab.counterparty.cancelInvoice(invoice));
   }
 }

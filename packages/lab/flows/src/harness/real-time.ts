@@ -32,11 +32,7 @@ export async function eventually<T>(
 }
 
 /** Waits until a promise has settled, but for at most `ms`. */
-export async function waitAtMost(
-  ms: number,
-  promise: unknown,
-  signal?: AbortSignal,
-): Promise<void> {
+export async function awaitEnd(ms: number, promise: unknown, signal?: AbortSignal): Promise<void> {
   const settled = Promise.allSettled([promise]);
   await withTimeout(clock, ms, settled, { signal }).catch(ignoreTimeout);
 }

@@ -8,7 +8,7 @@ import { App } from "./app.ts";
 import { createObservations } from "./context.ts";
 import { type FlowLab, startFlowLab } from "./flow-lab.ts";
 import { Harness } from "./harness.ts";
-import { waitAtMost } from "./real-time.ts";
+import { awaitEnd } from "./real-time.ts";
 import { onStopSignal } from "./stop-signals.ts";
 
 /** How long Ctrl-C waits for the adapter, whose `start` or `kill` may hang. */
@@ -111,7 +111,7 @@ export class Session {
     };
     process.on("uncaughtExceptionMonitor", onError);
     const stopListening = onStopSignal((pass) => {
-      this.#interruption = waitAtMost(stopTimeoutMs, this.close()).then(pass);
+      this.#interruption = awaitEnd(stopTimeoutMs, this.close()).then(pass);
     });
     return () => {
       stopListening();

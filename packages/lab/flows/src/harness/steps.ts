@@ -6,7 +6,7 @@ import type { Accounts, ForeignTerms } from "./accounts.ts";
 import type { Context } from "./context.ts";
 import { type Arrival, type Release, startHeldPayment } from "./held-payment.ts";
 import type { OtherPayments } from "./other-payments.ts";
-import { waitAtMost } from "./real-time.ts";
+import { awaitEnd } from "./real-time.ts";
 import type { Traffic } from "./traffic.ts";
 
 /** The longest that a payment is held for `whileHeld`. */
@@ -98,7 +98,7 @@ export function createSteps(deps: StepsDeps): Steps {
         arrival,
       );
       const ask = () => hasArrived && !isProbe && traffic.ask(accounts.users.slice(0, 1));
-      if (hasArrived) await waitAtMost(maxHoldMs, whileHeld?.(), app.signal);
+      if (hasArrived) await awaitEnd(maxHoldMs, whileHeld?.(), app.signal);
       await ask();
       await release(how);
       // The user asks again just as the app learns of the outcome.

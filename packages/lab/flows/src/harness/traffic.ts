@@ -1,6 +1,6 @@
 import type { AppUser } from "../model/adapter.ts";
 import type { App } from "./app.ts";
-import { clock, mayFail, waitAtMost } from "./real-time.ts";
+import { awaitEnd, clock, mayFail } from "./real-time.ts";
 
 /** The pause between two rounds of requests. It doubles after each. */
 const firstIntervalMs = 40;
@@ -34,13 +34,13 @@ export class Traffic {
     this.#stopped.abort();
     this.#stopped = new AbortController();
     this.#loops = Promise.resolve();
-    await waitAtMost(roundTimeoutMs, loops, this.#app.signal);
+    await awaitEnd(roundTimeoutMs, loops, this.#app.signal);
   }
 
   /** Lets these users ask once, right now. */
   ask(users: readonly AppUser[]): Promise<void> {
     const rounds = Promise.all(users.map((user) => this.#askTwice(user)));
-    return waitAtMost(roundTimeoutMs, rounds, this.#app.signal);
+    return awaitEnd(roundTimeoutMs, rounds, this.#app.signal);
   }
 
   async #keepAsking(user: AppUser, stopped: AbortSignal): Promise<void> {
