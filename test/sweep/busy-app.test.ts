@@ -84,6 +84,14 @@ const mistakes: Record<string, Mistake> = {
     ],
     verdict: /overdrawn: the first user has -2000 sat/,
   },
+  "reads the payee's balance before a call of lnd, and writes it afterwards": {
+    flow: "two transfers at once",
+    wallet: [
+      ["?.user;\n", "?.user;\n  const before = getBalance(payee);\n"],
+      ["getBalance(payee) + msat", "before + msat"],
+    ],
+    verdict: /the users lose 2000 sat: the second user has 6000 sat, expected 8000/,
+  },
   "cancels its own invoice before it checks the payer's funds": {
     flow: "transfer from an empty account",
     wallet: [inWithdraw("if (db.deposits[hash]) await cancelOwn(invoice, hash);")],

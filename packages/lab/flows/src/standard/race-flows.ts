@@ -1,36 +1,40 @@
 /** Derives a flow for each pair of operations that can meet in one account, and for repeated requests. */
 import type { StandardFlow, Steps } from "../harness/steps.ts";
 
-/** The balance covers one of these payments, but not two. */
-const paymentSats = 6000;
+/**
+ * The amount of each payment in the two rounds of a race. In the first, both succeed, which exposes a
+ * lost update. What is left then covers one payment, but not two.
+ */
+const roundSats = [2000, 4000];
 
 /** Prepares an operation of the first user, and returns the function that starts it. */
-type Operation = (steps: Steps) => Promise<() => Promise<void>>;
+type Operation = (steps: Steps, sats: number) => Promise<() => Promise<void>>;
 
-const withdrawal: Operation = async ({ user, createInvoice }) => {
-  const invoice = await createInvoice(paymentSats);
+const withdrawal: Operation = async ({ user, createInvoice }, sats) => {
+  const invoice = await createInvoice(sats);
   return () => user.withdraw(invoice);
 };
 
-const transfer: Operation = async ({ user, other }) => {
-  const invoice = await other.deposit(paymentSats);
+const transfer: Operation = async ({ user, other }, sats) => {
+  const invoice = await other.deposit(sats);
   return () => user.withdraw(invoice);
 };
 
-/** It is too small to make room for a second payment. */
-const deposit: Operation = async ({ user, send }) => {
-  const invoice = await user.deposit(1000);
+const deposit: Operation = async ({ user, send }, sats) => {
+  const invoice = await user.deposit(sats);
   return () => send(invoice);
 };
 
 /** The payee of a transfer is paid from outside at the same moment. */
-const depositToOther: Operation = (steps) => deposit({ ...steps, user: steps.other });
+const depositToOther: Operation = (steps, sats) => deposit({ ...steps, user: steps.other }, sats);
 
 function race(control: string, ...operations: Operation[]): StandardFlow {
   const run = async (steps: Steps) => {
-    const starts = [];
-    for (const prepare of operations) starts.push(await prepare(steps));
-    await Promise.allSettled(starts.map((start) => start()));
+    for (const sats of roundSats) {
+      const starts = [];
+      for (const prepare of operations) starts.push(await prepare(steps, sats));
+      await Promise.allSettled(starts.map((start) => start()));
+    }
   };
   return { run, control, sweep: false };
 }
