@@ -1,5 +1,5 @@
 import { slowLookups } from "./harness/flow-lab.ts";
-import type { Harness, NamedFlow } from "./harness/harness.ts";
+import type { Harness, NamedFlow, SetUpOptions } from "./harness/harness.ts";
 import { clock } from "./harness/real-time.ts";
 import type { RunNotes } from "./harness/steps.ts";
 import { AdapterError } from "./model/adapter.ts";
@@ -21,8 +21,12 @@ export interface CleanRun extends RunNotes {
   readonly wrongBooks?: Failure | undefined;
 }
 
-/** Runs a flow once without faults, among the other payments, and checks the books. */
-export async function runWithoutFaults(harness: Harness, flow: NamedFlow): Promise<CleanRun> {
+/** Runs a flow once without faults, and checks the books. */
+export async function runWithoutFaults(
+  harness: Harness,
+  flow: NamedFlow,
+  options = { hasOtherPayments: true },
+): Promise<CleanRun> {
   const { lab, app, settings, seen } = harness.context;
   const lastCallId = await findLastCallId(harness);
   const explain = async (error: unknown) => {
@@ -33,7 +37,7 @@ export async function runWithoutFaults(harness: Harness, flow: NamedFlow): Promi
   // A delay on a virtual clock would last until something moves that clock.
   const endDelay = settings.lab.clock === "virtual" ? undefined : await slowLookups(lab);
   try {
-    const isCutShort = await takeSteps(harness, flow).catch(async (error) => {
+    const isCutShort = await takeSteps(harness, flow, options).catch(async (error) => {
       throw await explain(error);
     });
     const { notes } = harness;
@@ -52,14 +56,18 @@ export async function runWithoutFaults(harness: Harness, flow: NamedFlow): Promi
 }
 
 /** Returns whether a known failure has ended the steps. */
-async function takeSteps(harness: Harness, flow: NamedFlow): Promise<boolean> {
+async function takeSteps(
+  harness: Harness,
+  flow: NamedFlow,
+  options: SetUpOptions,
+): Promise<boolean> {
   const { known, seen } = harness.context;
   const toProblem = (error: unknown) => {
     const log = harness.accounts?.log;
     if (error instanceof Failure || error instanceof AdapterError || !log) throw error;
     return log.toProblem(error);
   };
-  await harness.setUp(flow, { hasOtherPayments: true }).catch((error) => {
+  await harness.setUp(flow, options).catch((error) => {
     if (!seen.hasFunded) failSetup(error);
     // Without its funds, a flow tests nothing, so no entry of `knownFailures` accepts this.
     const problem = toProblem(error);

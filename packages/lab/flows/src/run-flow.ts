@@ -10,7 +10,7 @@ import { sweepFlow } from "./sweep-flow.ts";
 export interface FlowResult {
   /** Why the flow has not tested what it is about. */
   readonly skipReason?: string | undefined;
-  /** Whether it has still tested some other payment. */
+  /** Whether its first steps have tested something all the same. */
   readonly isPartlyTested?: boolean | undefined;
   readonly reasonNotToSweep?: string | undefined;
   /** The summary of a sweep that has passed. */
@@ -70,11 +70,15 @@ async function isAccepted(session: Session, name: string): Promise<boolean> {
   const { seen, known } = harness.context;
   if (!seen.accepted.has(name)) {
     const used = [...known.used];
-    const run = await runWithoutFaults(harness, getStandardFlow(name)).catch((error) => {
+    const run = await runWithoutFaults(harness, getStandardFlow(name), {
+      hasOtherPayments: false,
+    }).catch((error) => {
       if (!(error instanceof Failure)) throw error;
       seen.accepted.set(name, false);
     });
-    // Its failures are for its own test to report.
+    // Its own test fails for this. A line is all that remains if that test is not run.
+    if (run?.wrongBooks)
+      session.settings.log(`${name}, as a control: ${readFirstLine(run.wrongBooks)}`);
     known.reset(used);
     if (!run || run.wrongBooks || run.isCutShort) await session.removeApp();
   }

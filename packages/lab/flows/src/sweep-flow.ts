@@ -52,7 +52,7 @@ async function runSweep(
   return lab.sweep({
     keepGoing: true,
     stall: settings.stallMs,
-    setup: () => harness.setUp(flow),
+    setup: () => harness.setUp(flow, { hasOtherPayments: false }),
     async run() {
       try {
         await harness.run();
@@ -68,7 +68,7 @@ async function runSweep(
     duringFault(over) {
       harness.startTraffic();
       // An app may wait for its pending payments before it serves, and a crash ends only then.
-      harness.others.endDuring(awaitEnd(longestFaultMs, over, app.signal));
+      harness.others.endDuring(mayFail(awaitEnd(longestFaultMs, over, app.signal)));
     },
     async check({ fault, point }) {
       const name = fault && `${fault} ${point}`;

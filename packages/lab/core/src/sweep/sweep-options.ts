@@ -65,8 +65,8 @@ export interface SweepOptions extends Pick<FailAtOptions, "outage"> {
    */
   readonly hasExited?: ((mayAsk: boolean) => Promise<boolean>) | undefined;
   /**
-   * Starts what the next fault is to meet besides `run`. Its payments pass no point, and don't count
-   * as spending.
+   * Starts what the next fault is to meet besides `run`. The payments that it starts don't count as
+   * spending.
    * @internal
    */
   readonly beforeFault?: ((kind: string) => Promise<void>) | undefined;

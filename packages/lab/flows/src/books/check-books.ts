@@ -48,7 +48,7 @@ function getGainSats({ invoices, nodeGainSats }: Books): number {
   return nodeGainSats - sum(otherApps.map(({ sats }) => sats));
 }
 
-const listOutcomesOf = ({ invoices, balances, fees }: Books) =>
+const listRightOutcomes = ({ invoices, balances, fees }: Books) =>
   listOutcomes(invoices, balances.length, fees.charge);
 
 /**
@@ -57,7 +57,7 @@ const listOutcomesOf = ({ invoices, balances, fees }: Books) =>
  */
 export function resolveReviews(books: Books, reviewSats: readonly number[]): number[] {
   const owedSats =
-    getGainSats(books) - Math.min(...listOutcomesOf(books).map(({ feeSats }) => feeSats));
+    getGainSats(books) - Math.min(...listRightOutcomes(books).map(({ feeSats }) => feeSats));
   let spentSats = Math.max(0, sum(books.balances) + sum(reviewSats) - owedSats);
   return books.balances.map((sats, user) => {
     const reserveSats = reviewSats[user] ?? 0;
@@ -73,7 +73,7 @@ export function resolveReviews(books: Books, reviewSats: readonly number[]): num
 /** Lists what is wrong with the balances, the most serious first. */
 export function checkBooks(books: Books): Problem[] {
   const { names, invoices, balances } = books;
-  const [closest] = listOutcomesOf(books)
+  const [closest] = listRightOutcomes(books)
     .map((outcome) => compare(books, outcome))
     .sort((a, b) => a.problems.length - b.problems.length || a.distanceSats - b.distanceSats);
   const { facts = "", problems = [] } = closest ?? {};

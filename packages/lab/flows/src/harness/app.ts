@@ -27,6 +27,8 @@ export class App {
   readonly #timeoutMs: number;
   readonly #dir: string;
   readonly #queue = pLimit(1);
+  /** An adapter may name its users after a counter or the time. */
+  readonly #creations = pLimit(1);
   readonly #removed = new AbortController();
   /** The current process. It is undefined while the app is meant to be down. */
   #process: { hasLostConnection: boolean } | undefined;
@@ -81,7 +83,11 @@ export class App {
     }
   }
 
-  async createUser(): Promise<AppUser> {
+  createUser(): Promise<AppUser> {
+    return this.#creations(() => this.#createUser());
+  }
+
+  async #createUser(): Promise<AppUser> {
     const user = await this.#call("createUser", () => createCheckedUser(this.#adapter));
     const requests = Object.entries(user.requests).map(([name, call]) => [
       name,
@@ -107,7 +113,7 @@ export class App {
 
   /** Whether the app still serves a new user. */
   async answers(): Promise<boolean> {
-    const request = this.createUser().then(({ requests }) => requests.deposit(1000));
+    const request = this.#createUser().then(({ requests }) => requests.deposit(1000));
     const [{ status }] = await Promise.allSettled([this.#probe(request)]);
     return status === "fulfilled";
   }

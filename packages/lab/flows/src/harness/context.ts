@@ -18,8 +18,8 @@ export interface Observations {
   hasKilled: boolean;
   /** Whether the app has ever credited a deposit. Until then, a failure to set up would hit every flow. */
   hasFunded: boolean;
-  /** Whether the user has been told which requests the flows keep making. */
-  hasListedReads: boolean;
+  /** The lines that `logOnce` has printed. */
+  readonly logged: Set<string>;
   /** Whether the app has accepted a flow's request, by the name of the flow. */
   readonly accepted: Map<string, boolean>;
   /** Which of the other payments the app can have pending at once, by index. */
@@ -28,10 +28,16 @@ export interface Observations {
   readonly otherPaymentsFailedAt: Set<string>;
 }
 
+/** Prints a line that applies to the whole session, unless that has been done. */
+export function logOnce({ seen, settings }: Context, line: string): void {
+  if (!seen.logged.has(line)) settings.log(line);
+  seen.logged.add(line);
+}
+
 export const createObservations = (): Observations => ({
   hasKilled: false,
   hasFunded: false,
-  hasListedReads: false,
+  logged: new Set(),
   accepted: new Map(),
   otherPaymentsFailedAt: new Set(),
 });

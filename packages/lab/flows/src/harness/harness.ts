@@ -2,9 +2,9 @@ import { checkBooks, describeBalance } from "../books/check-books.ts";
 import { nameProblem } from "../model/problem.ts";
 import { defaultPatienceMs } from "../model/settings.ts";
 import { Accounts } from "./accounts.ts";
-import type { Context } from "./context.ts";
+import { type Context, logOnce } from "./context.ts";
 import { OtherPayments } from "./other-payments.ts";
-import { eventually } from "./real-time.ts";
+import { awaitAll, eventually } from "./real-time.ts";
 import { createSteps, type RunNotes, type StandardFlow, type Steps } from "./steps.ts";
 import { Traffic } from "./traffic.ts";
 
@@ -14,6 +14,12 @@ const initialSats = [10_000, 8000] as const;
 /** A flow, with the name under which its failures are reported. */
 export interface NamedFlow extends StandardFlow {
   readonly name: string;
+}
+
+/** The options of `Harness.setUp`. */
+export interface SetUpOptions {
+  /** Whether to start the other payments too. A sweep does so by itself, before each fault. */
+  readonly hasOtherPayments: boolean;
 }
 
 /** One run of a flow, with two users of its own. */
@@ -60,8 +66,8 @@ export class Harness {
     return this.#current.steps.notes;
   }
 
-  /** Begins a run: creates its users, and funds them. A sweep starts the other payments by itself. */
-  async setUp(flow: NamedFlow, { hasOtherPayments = false } = {}): Promise<void> {
+  /** Begins a run: creates its users, and funds them. */
+  async setUp(flow: NamedFlow, { hasOtherPayments }: SetUpOptions): Promise<void> {
     const { context, others } = this;
     await this.stopTraffic();
     await others.dropUnchecked();
@@ -79,7 +85,10 @@ export class Harness {
         deposits.push(await user.deposit(initialSats[index] ?? 0));
       for (const invoice of deposits) await steps.pay(invoice);
     };
-    await Promise.all([fund(), hasOtherPayments && others.begin("none")]);
+    const funding = fund();
+    // The first other payments probe the app's limits, which may block it for a while.
+    if (context.seen.otherPayments === undefined) await funding;
+    await awaitAll([funding, hasOtherPayments ? others.begin("none") : Promise.resolve()]);
     context.seen.hasFunded ||= funded.length > 0;
     // The other user comes last, which exposes an app that books to the latest user it has seen.
     await steps.other.balance();
@@ -87,12 +96,10 @@ export class Harness {
 
   /** Lets every user keep asking, until the next run. */
   startTraffic(): void {
-    const { seen, settings } = this.context;
     const users = [...(this.accounts?.users ?? []), ...this.others.users];
     const reads = users[0]?.reads ?? [];
-    if (!seen.hasListedReads && reads.length > 1)
-      settings.log(`In every flow, the users keep calling: ${reads.join(", ")}.`);
-    seen.hasListedReads = true;
+    if (reads.length > 1)
+      logOnce(this.context, `In every flow, the users keep calling: ${reads.join(", ")}.`);
     this.#traffic.start(users);
   }
 

@@ -1,12 +1,12 @@
 import { checkBooks } from "../books/check-books.ts";
 import { round, sum } from "../books/outcomes.ts";
-import type { AppUser } from "../model/adapter.ts";
-import { nameProblem, type Problem } from "../model/problem.ts";
+import { AdapterError, type AppUser } from "../model/adapter.ts";
+import { nameProblem, type Problem, ProblemError } from "../model/problem.ts";
 import { otherPayments } from "../model/settings.ts";
 import { Accounts } from "./accounts.ts";
-import type { Context } from "./context.ts";
+import { type Context, logOnce } from "./context.ts";
 import { type HeldPayment, type Release, startHeldPayment } from "./held-payment.ts";
-import { awaitEnd, mayFail } from "./real-time.ts";
+import { awaitAll, awaitEnd, mayFail } from "./real-time.ts";
 import type { Traffic } from "./traffic.ts";
 
 interface Withdrawal {
@@ -30,13 +30,9 @@ const initialSats = 10_000;
 const minSats = 3500;
 /** How long the app may take to send one of the payments, or to answer one of the requests. */
 const requestTimeoutMs = 3000;
+const heldFlows = ["held withdrawal that succeeds", "held withdrawal that fails"];
 /** A failure that is known in one of these flows would show in the other payments too. */
-const similarFlows = [
-  "deposit",
-  "withdrawal",
-  "held withdrawal that succeeds",
-  "held withdrawal that fails",
-];
+const similarFlows = ["deposit", "withdrawal", ...heldFlows];
 
 interface Pending extends Withdrawal {
   readonly payment: HeldPayment;
@@ -88,12 +84,12 @@ export class OtherPayments {
     const isSpent = this.#balances?.some((sats) => sats < minSats);
     if (isSpent) await this.#retire();
     this.#balances = undefined;
-    if (this.#accounts.length === 0) await Promise.all(names.map((name) => this.#addUser(name)));
+    if (this.#accounts.length === 0) await awaitAll(names.map((name) => this.#addUser(name)));
     seen.otherPayments ??= await this.#findCapacity();
     const possible = withdrawals.filter((_, index) => seen.otherPayments?.includes(index));
     // Without a fault, it makes no difference when a withdrawal ends.
     const chosen = fault === "none" ? possible.slice(0, names.length) : possible;
-    this.#pending = await Promise.all(chosen.map((each) => this.#start(each)));
+    await awaitAll(chosen.map((each) => this.#start(each)));
   }
 
   /** Ends some withdrawals now, and the others once the fault is `over`. */
@@ -111,6 +107,7 @@ export class OtherPayments {
 
   /** Ends every withdrawal. */
   async end(): Promise<void> {
+    this.#failed = undefined;
     await this.#ending;
     const pending = this.#pending.splice(0);
     if (pending.length > 0) await this.#traffic.ask(this.users);
@@ -130,7 +127,6 @@ export class OtherPayments {
       known.hasCodeOf([otherPayments, flow, ...similarFlows], problem);
     const balances: number[] = [];
     this.#balances = undefined;
-    this.#failed = undefined;
     for (const accounts of this.#accounts) {
       const books = await accounts.readBooks(getGainSats(accounts), true);
       const problems = checkBooks(books);
@@ -152,26 +148,39 @@ export class OtherPayments {
 
   /** Turns the payments off for the current kind of fault, if their last check has failed. */
   noteFailure(): void {
-    const { seen, settings } = this.#context;
-    if (!this.#failed || seen.otherPaymentsFailedAt.has(this.#fault)) return;
-    seen.otherPaymentsFailedAt.add(this.#fault);
-    const scope = this.#fault === "none" ? "remaining flows" : `later faults "${this.#fault}"`;
-    settings.log(`The ${scope} go without ${otherPayments}, which would only fail again.`);
+    if (this.#failed) this.#context.seen.otherPaymentsFailedAt.add(this.#fault);
   }
 
+  /** Says once why the payments are off, unless the user has asked for that. */
   #isOff(): boolean {
-    const { settings, known, seen } = this.#context;
+    const { settings, seen } = this.#context;
     if (settings.skip.includes(otherPayments) || seen.otherPayments?.length === 0) return true;
+    const reason = this.#findReasonToOmit();
+    if (reason !== undefined) logOnce(this.#context, reason);
+    return reason !== undefined;
+  }
+
+  #findReasonToOmit(): string | undefined {
+    const { settings, known, seen } = this.#context;
+    const everywhere = `From now on, no flow has ${otherPayments}, because`;
+    const skipped = heldFlows.find((flow) => settings.skip.includes(flow));
+    if (skipped) return `${everywhere} they are like "${skipped}", which is in settings.skip.`;
+    if (seen.otherPaymentsFailedAt.has("none")) return `${everywhere} they have failed.`;
     const hasFailed = (kind: string) =>
       seen.otherPaymentsFailedAt.has(kind) || known.hasFault(kind);
-    // Each of these payments stalls.
-    return ["none", "stall", this.#fault].some(hasFailed);
+    if (hasFailed("stall")) return `${everywhere} they stay pending, and "stall" is a failure.`;
+    if (!hasFailed(this.#fault)) return undefined;
+    return `From now on, "${this.#fault}" meets no ${otherPayments}, because it is a failure already.`;
   }
 
   async #addUser(name: string): Promise<void> {
     const accounts = await Accounts.open(this.#context, [name]);
     this.#accounts.push(accounts);
-    await accounts.pay(await accounts.getUser(0).deposit(initialSats));
+    try {
+      await accounts.pay(await accounts.getUser(0).deposit(initialSats));
+    } catch (error) {
+      throw error instanceof AdapterError ? error : new ProblemError(accounts.log.toProblem(error));
+    }
   }
 
   async #retire(): Promise<void> {
@@ -182,16 +191,19 @@ export class OtherPayments {
     }
     this.#retiredSats = this.gainSats;
     this.#accounts = [];
-    this.#failed = undefined;
   }
 
-  async #start(withdrawal: Withdrawal): Promise<Pending> {
+  /** Returns whether the payment has arrived. */
+  async #start(withdrawal: Withdrawal): Promise<boolean> {
     const accounts = this.#accounts[withdrawal.user] as Accounts;
     const terms = { outcome: "hold", routingFeeSats: 0 } as const;
     const invoice = await accounts.createInvoice(withdrawal.sats, terms);
     const arrival = { timeoutMs: requestTimeoutMs };
     const payment = await startHeldPayment(this.#context, accounts.getUser(0), invoice, arrival);
-    return { ...withdrawal, payment };
+    this.#pending.push({ ...withdrawal, payment });
+    // If it were sent later, it could pass for the flow's own payment.
+    if (!payment.hasArrived) await mayFail(payment.release("cancelInvoice"));
+    return payment.hasArrived;
   }
 
   async #release(pending: readonly Pending[]): Promise<void> {
@@ -208,12 +220,11 @@ export class OtherPayments {
       isEarly: false,
     } as const;
     await this.#addUser("the fifth user");
-    const probes: Pending[] = [];
-    for (const each of [...withdrawals, standIn]) probes.push(await this.#start(each));
-    this.#pending = probes.map((probe) => ({ ...probe, release: "cancelInvoice" }));
+    const indexes: number[] = [];
+    for (const [index, each] of [...withdrawals, standIn].entries())
+      if (await this.#start({ ...each, release: "cancelInvoice" })) indexes.push(index);
     await this.end();
     // The last one that has arrived is either the stand-in, or takes the place that the flow needs.
-    const indexes = probes.flatMap(({ payment }, index) => (payment.hasArrived ? index : []));
     indexes.pop();
     if (indexes.length < withdrawals.length) {
       settings.log(

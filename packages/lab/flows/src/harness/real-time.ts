@@ -37,5 +37,11 @@ export async function awaitEnd(ms: number, promise: unknown, signal?: AbortSigna
   await withTimeout(clock, ms, settled, { signal }).catch(ignoreTimeout);
 }
 
+/** Like `Promise.all`, but leaves nothing running when it rejects. */
+export async function awaitAll<T>(promises: readonly Promise<T>[]): Promise<T[]> {
+  await Promise.allSettled(promises);
+  return Promise.all(promises);
+}
+
 /** Ignores a request's error. The check of the balances decides whether the app has acted correctly. */
 export const mayFail = <T>(request: Promise<T>) => request.catch(() => undefined);

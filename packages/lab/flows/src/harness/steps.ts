@@ -19,6 +19,8 @@ export interface Steps extends FlowSteps, Pick<Accounts, "record" | "send"> {
   withdrawHeld(invoice: string, release: Release, timing?: HoldTiming): Promise<boolean>;
   /** Awaits a request that the app may refuse, and returns undefined if it does. */
   mayRefuse<T>(request: Promise<T>): Promise<T | undefined>;
+  /** Awaits requests that are made at once. The flow is skipped if none of its requests ever succeeds. */
+  race(requests: readonly Promise<unknown>[]): Promise<void>;
   /** Throws if the app has canceled the invoice of a deposit that it has not credited. */
   requireOpen(invoice: string): Promise<void>;
   /** What the run has found out about itself. */
@@ -38,8 +40,8 @@ export interface RunNotes {
   /** The error with which the app has refused the flow's request. */
   refusal?: { readonly error: unknown };
   /** Why the run has not tested what its flow is about. */
-  skipReason?: string;
-  /** Whether it has still tested some other payment. */
+  skipReason?: string | undefined;
+  /** Whether its first steps have tested something all the same. */
   isPartlyTested?: boolean;
   hasRestarted?: boolean;
 }
@@ -71,6 +73,7 @@ export function createSteps(deps: StepsDeps): Steps {
   const { lab, app } = context;
   const notes: RunNotes = {};
   const user = accounts.getUser(0);
+  let hasWonRace = false;
   return {
     lab,
     notes,
@@ -86,6 +89,11 @@ export function createSteps(deps: StepsDeps): Steps {
         notes.refusal ??= { error };
         return undefined;
       }),
+    async race(requests) {
+      const results = await Promise.allSettled(requests);
+      hasWonRace ||= results.some(({ status }) => status === "fulfilled");
+      notes.skipReason = hasWonRace ? undefined : "each of the simultaneous requests has failed";
+    },
     restartApp(whileDown) {
       notes.hasRestarted = true;
       return restartApp(deps, whileDown);

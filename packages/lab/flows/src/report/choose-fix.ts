@@ -22,7 +22,7 @@ const fixes = {
   CHANGED_LATER:
     "Store that a payment has been booked, so that no later request or start books it again.",
   DEPOSIT_CANCELED:
-    "Treat an invoice as your own only if its destination is your node and you have stored it, because another node can use the same hash. Call CancelInvoice only after you have reserved the payer's funds.",
+    "Treat an invoice as your own only if it equals the payment request that you have stored, because another node can use the same hash. Call CancelInvoice only after you have reserved the payer's funds.",
   STEP_FAILED:
     "Read the error, and the calls that failed. Turn off your app's rate limits, and let it accept deposits of up to 15,000 sat and withdrawals of up to 10,000.",
 } as const;

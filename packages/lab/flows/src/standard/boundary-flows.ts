@@ -7,6 +7,8 @@ import type { StandardFlow, Steps } from "../harness/steps.ts";
 const refundTimeoutMs = 5000;
 /** The second is for an app whose least deposit or withdrawal is too large for the first. */
 const smallDeposits = [100, 1000];
+/** An app may have a least and a largest amount, so the search starts at the first of these shares that it accepts. */
+const startShares = [0.5, 0.95, 0.1];
 
 export const boundaryFlows: Readonly<Record<string, StandardFlow>> = {
   "largest withdrawal": {
@@ -31,31 +33,42 @@ export const boundaryFlows: Readonly<Record<string, StandardFlow>> = {
 
 /** Makes the most expensive withdrawal that the app sends. Returns false if it sends none. */
 async function withdrawMost(steps: Steps): Promise<boolean> {
-  const { user, createInvoice, withdrawHeld, signal } = steps;
+  const { user, createInvoice, withdrawHeld, record, signal } = steps;
   const balance = await user.balance();
+  const create = (sats: number, routingFeeSats: number) =>
+    createInvoice(sats, { outcome: "hold", routingFeeSats });
   let isRefunded = true;
-  const send = async (sats: number, routingFeeSats: number, isFinal = false) => {
-    const invoice = await createInvoice(sats, { outcome: "hold", routingFeeSats });
-    const hasArrived = await withdrawHeld(invoice, isFinal ? "settleInvoice" : "cancelInvoice", {
-      isProbe: !isFinal,
-    });
-    if (isFinal || !isRefunded) return hasArrived;
+  const isSent = async (sats: number, routingFeeSats = 0) => {
+    // With less money, the user would get other answers.
+    if (!isRefunded) return false;
+    const invoice = await create(sats, routingFeeSats);
+    const hasArrived = await withdrawHeld(invoice, "cancelInvoice", { isProbe: true });
     const options = { timeoutMs: refundTimeoutMs, intervalMs: 10, signal };
-    isRefunded =
-      (await poll(clock, async () => (await user.balance()) >= balance, options)) === true;
+    isRefunded = !!(await poll(clock, async () => (await user.balance()) >= balance, options));
+    // It has cost nothing, so it must not raise the limit on the app's fees.
+    if (isRefunded) record(invoice, { sats });
     return hasArrived;
   };
+  let sats = 0;
+  for (const share of startShares) {
+    const amount = Math.floor(share * balance);
+    if (sats === 0 && amount > 0 && (await isSent(amount))) sats = amount;
+  }
+  if (sats === 0) return false;
   // The search goes beyond the balance, which an app may have left out of a check.
-  const wholeSats = await findLargest(2 * balance, (sats) => send(sats, 0));
-  if (wholeSats === 0) return false;
-  const sats = (await send(wholeSats + 0.999, 0)) ? wholeSats + 0.999 : wholeSats;
-  await send(sats, await findLargest(2 * balance, (feeSats) => send(sats, feeSats)), true);
-  return true;
+  sats = await findLargest(sats, 2 * balance, isSent);
+  if (await isSent(sats + 0.999)) sats += 0.999;
+  const feeSats = await findLargest(0, 2 * balance, (fee) => isSent(sats, fee));
+  return withdrawHeld(await create(sats, feeSats), "settleInvoice");
 }
 
-/** Bisects for the largest whole number up to `limit` that passes a test, or 0. */
-async function findLargest(limit: number, passes: (value: number) => Promise<boolean>) {
-  let [low, high] = [0, Math.floor(limit)];
+/** Bisects for the largest whole number up to `limit` that passes a test, which `start` does. */
+async function findLargest(
+  start: number,
+  limit: number,
+  passes: (value: number) => Promise<boolean>,
+) {
+  let [low, high] = [start, Math.floor(limit)];
   while (low < high) {
     const middle = Math.ceil((low + high) / 2);
     if (await passes(middle)) low = middle;

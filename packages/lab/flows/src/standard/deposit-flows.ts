@@ -1,7 +1,7 @@
 /** Deposits that are overpaid, expire, or arrive while the app is down. */
 import { type Lab, usualFixes } from "@leaderlab/lab-core";
 import { callBob, listAppCalls } from "../harness/flow-lab.ts";
-import { clock, mayFail } from "../harness/real-time.ts";
+import { clock } from "../harness/real-time.ts";
 import type { StandardFlow, Steps } from "../harness/steps.ts";
 
 const expirySeconds = 3;
@@ -40,17 +40,22 @@ async function askForBriefInvoice({ user, lab, mayRefuse, notes }: Steps, limitS
 
 async function depositBriefly(steps: Steps): Promise<void> {
   const brief = await askForBriefInvoice(steps, expirySeconds);
-  if (brief) await mayFail(steps.send(brief.invoice));
+  if (brief) await payInTime(steps, brief.invoice);
+}
+
+/** After a fault that has outlasted the invoice, it is fine that the payment fails. */
+async function payInTime({ send, notes }: Steps, invoice: string): Promise<void> {
+  await send(invoice).catch(() => {
+    notes.skipReason = "the invoice could not be paid before it expired";
+  });
 }
 
 async function expireWhileDown(steps: Steps): Promise<void> {
-  const { restartApp, send, notes, signal } = steps;
+  const { restartApp, signal } = steps;
   const brief = await askForBriefInvoice(steps, maxWaitSeconds);
   if (brief === undefined) return;
   await restartApp(async () => {
-    await send(brief.invoice).catch(() => {
-      notes.skipReason = "the invoice could not be paid before it expired";
-    });
+    await payInTime(steps, brief.invoice);
     await clock.sleep(Math.max(0, brief.endMs - clock.now()), signal);
   });
 }

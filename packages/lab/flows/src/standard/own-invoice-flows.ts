@@ -29,9 +29,9 @@ export const ownInvoiceFlows: Readonly<Record<string, StandardFlow>> = {
   },
   "own invoice, paid from both sides at once": {
     control: "transfer",
-    async run({ user, other, send }) {
+    async run({ user, other, send, race }) {
       const invoice = await other.deposit(3000);
-      await Promise.allSettled([user.withdraw(invoice), send(invoice)]);
+      await race([user.withdraw(invoice), send(invoice)]);
     },
   },
   "own invoice, paid by its owner": {

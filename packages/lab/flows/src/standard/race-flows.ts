@@ -28,38 +28,38 @@ const deposit: Operation = async ({ user, send }, sats) => {
 /** The payee of a transfer is paid from outside at the same moment. */
 const depositToOther: Operation = (steps, sats) => deposit({ ...steps, user: steps.other }, sats);
 
-function race(control: string, ...operations: Operation[]): StandardFlow {
+function toFlow(control: string, ...operations: Operation[]): StandardFlow {
   const run = async (steps: Steps) => {
     for (const sats of roundSats) {
       const starts = [];
       for (const prepare of operations) starts.push(await prepare(steps, sats));
-      await Promise.allSettled(starts.map((start) => start()));
+      await steps.race(starts.map((start) => start()));
     }
   };
   return { run, control, sweep: false };
 }
 
 export const raceFlows: Readonly<Record<string, StandardFlow>> = {
-  "two deposits at once": race("deposit", deposit, deposit),
-  "two transfers at once": race("transfer", transfer, transfer),
-  "withdrawal and transfer at once": race("transfer", withdrawal, transfer),
-  "withdrawal and deposit at once": race("withdrawal", withdrawal, deposit),
-  "transfer and deposit at once": race("transfer", transfer, deposit, depositToOther),
+  "two deposits at once": toFlow("deposit", deposit, deposit),
+  "two transfers at once": toFlow("transfer", transfer, transfer),
+  "withdrawal and transfer at once": toFlow("transfer", withdrawal, transfer),
+  "withdrawal and deposit at once": toFlow("withdrawal", withdrawal, deposit),
+  "transfer and deposit at once": toFlow("transfer", transfer, deposit, depositToOther),
   "same invoice twice at once": {
     control: "withdrawal",
     funded: 2,
     sweep: false,
-    async run({ user, other, createInvoice }) {
+    async run({ user, other, createInvoice, race }) {
       const invoice = await createInvoice(3000);
-      await Promise.allSettled([user, user, other].map((payer) => payer.withdraw(invoice)));
+      await race([user, user, other].map((payer) => payer.withdraw(invoice)));
     },
   },
   "own invoice twice at once": {
     control: "transfer",
     sweep: false,
-    async run({ user, other }) {
+    async run({ user, other, race }) {
       const invoice = await other.deposit(3000);
-      await Promise.allSettled([user.withdraw(invoice), user.withdraw(invoice)]);
+      await race([user.withdraw(invoice), user.withdraw(invoice)]);
     },
   },
 };
