@@ -22,7 +22,6 @@ func (lab *LightningLab) Redeem(lnurl string, options ...InvoiceOptions) (Invoic
 		terms = options[0]
 	}
 	flags := map[string]string{
-		"redeem":           lnurl,
 		"routing-fee":      lab.formatAmount(terms.RoutingFeeSat, terms.RoutingFeeMsat),
 		"memo":             terms.Memo,
 		"description-hash": terms.DescriptionHash,
@@ -32,7 +31,9 @@ func (lab *LightningLab) Redeem(lnurl string, options ...InvoiceOptions) (Invoic
 	if terms.ExpirySeconds != 0 {
 		flags["expiry"] = fmt.Sprintf("%ds", terms.ExpirySeconds)
 	}
-	return runCommand[Invoice](lab, []string{"create-invoice"}, flags, lab.formatAmount(terms.Satoshis, terms.AmountMsat))
+	// Without this flag, the command would only create an invoice, so it is passed even if it is empty.
+	words := []string{"create-invoice", "--redeem=" + lnurl}
+	return runCommand[Invoice](lab, words, flags, lab.formatAmount(terms.Satoshis, terms.AmountMsat))
 }
 
 func (lab *LightningLab) payLnurl(lnurl string, options PayOptions) (Payment, error) {

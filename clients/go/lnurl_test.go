@@ -65,5 +65,6 @@ func TestCustomer(t *testing.T) {
 	_, err = lab.Redeem("lnurlw://"+host+"/withdraw", InvoiceOptions{Satoshis: 2, RoutingFeeSat: 11, ExpirySeconds: 600})
 	var failure *PaymentError
 	expect("a refusal", errors.As(err, &failure) && failure.Reason == "lnurl_refused", true)
+	expectFatal(t, lab, "expected an LNURL", func() { _, _ = lab.Redeem("") })
 	expectFatal(t, lab, "use pay", func() { _, _ = lab.Redeem("shop@" + host) })
 }

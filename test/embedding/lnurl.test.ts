@@ -1,5 +1,10 @@
 // The counterparty uses an LNURL as a wallet does, and names what the app got wrong.
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { createServer } from "node:https";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { type Lab, startLab } from "@leaderlab/lab-core";
 import { type LnurlQuirks, startLnurlApp } from "../harness/lnurl-app.ts";
@@ -58,6 +63,7 @@ const payMistakes: readonly (readonly [LnurlQuirks, RegExp])[] = [
   [{ respond: (response) => response.writeHead(404).end("Not found") }, /HTTP 404 with "Not/],
   [{ respond: (response) => response.writeHead(500).end("{}") }, /to refuse, your app must send/],
   [{ respond: (response) => response.writeHead(302, { location: "/" }).end() }, /more than 5/],
+  [{ respond: (reply) => reply.writeHead(302, { location: "http://" }).end() }, /not a URL/],
   [{ respond: (response) => response.end(" ".repeat(2 ** 20 + 1)) }, /exceeds 1 MiB/],
 ];
 
@@ -92,6 +98,22 @@ test("a local app's callback or redirect to a host that is not known to be local
   assert.deepEqual(other.requests, []);
 });
 
+test("a local address that serves only HTTPS is reached, and its certificate is checked", async () => {
+  const { certPath } = lab.node("alice");
+  const keyPair = { cert: readFileSync(certPath), key: readFileSync(join(certPath, "../tls.key")) };
+  const server = createServer(keyPair);
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  try {
+    const host = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+    for (const target of [`shop@${host}`, `lnurlp://${host}/pay`]) {
+      const expected = { reason: "lnurl_unreachable", message: /NODE_EXTRA_CA_CERTS/ };
+      await assert.rejects(lab.counterparty.pay(target), expected);
+    }
+  } finally {
+    server.close();
+  }
+});
+
 test("the HTTP API contacts no LNURL", async () => {
   using app = await startLnurlApp(lab);
   for (const path of ["invoices/pay", "payments"]) {
@@ -121,6 +143,13 @@ test("a withdrawal is for the maximum by default, and takes an invoice's options
   const failed = await lab.counterparty.redeem(app.withdraw, { outcome: "fail" });
   assert.equal(failed.state, "canceled");
   assert.equal(gain(), -58_000);
+});
+
+test("a withdrawal that the payee rejects ends, even if lnd deletes canceled invoices", async () => {
+  await using own = await startLab({ lndFlags: ["--gc-canceled-invoices-on-the-fly"] });
+  using app = await startLnurlApp(own);
+  const { state } = await own.counterparty.redeem(app.withdraw, { outcome: "fail" });
+  assert.equal(state, "unknown");
 });
 
 const refusal = { status: "ERROR", reason: "Used up" };

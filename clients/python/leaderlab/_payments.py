@@ -47,9 +47,12 @@ def run_command(api: str, name: str, args: list[str | None], flags: Mapping[str,
     words += ["--", *(arg for arg in args if arg is not None)]
     try:
         result = subprocess.run(words, stdin=subprocess.DEVNULL, capture_output=True, timeout=_COMMAND_TIMEOUT_SECONDS)
-        reply = json.loads(result.stdout)
     except subprocess.TimeoutExpired:
         raise LabError(f"leaderlab {name} did not finish in {_COMMAND_TIMEOUT_SECONDS} s") from None
+    except (OSError, ValueError) as error:
+        raise LabError(f"leaderlab {name} could not be started: {error}") from None
+    try:
+        reply = json.loads(result.stdout)
     except ValueError:
         raise LabError(f"leaderlab {name} failed: {result.stderr.decode(errors='replace')}") from None
     if result.returncode != 0:

@@ -250,7 +250,8 @@ class LightningLab:
 
         The options are those of `create_invoice`. Raise PaymentError if your app refuses, breaks the protocol or does not pay.
         """
-        flags = {"redeem": lnurl, "memo": memo, "description-hash": description_hash, "outcome": outcome, "payee": payee}
+        # Without its flag, the command would only create an invoice, so None must not leave it out.
+        flags = {"redeem": lnurl or "", "memo": memo, "description-hash": description_hash, "outcome": outcome, "payee": payee}
         flags["routing-fee"] = format_amount(routing_fee_sat, routing_fee_msat)
         flags["expiry"] = None if expiry_seconds is None else f"{expiry_seconds}s"
         return run_command(self.control, "create-invoice", [format_amount(satoshis, amount_msat)], flags)

@@ -88,3 +88,11 @@ def test_a_withdrawal_is_redeemed(lab, host):
         lab.redeem(lnurl, 2, routing_fee_sat=11)
     with pytest.raises(LabError, match="use pay"):
         lab.redeem(f"shop@{host}")
+
+
+def test_bad_arguments_of_a_withdrawal_are_refused(lab, host):
+    for lnurl in (None, ""):
+        with pytest.raises(LabError, match="expected an LNURL"):
+            lab.redeem(lnurl)
+    with pytest.raises(LabError, match="null byte"):
+        lab.redeem(f"lnurlw://{host}/withdraw", memo="a\0b")

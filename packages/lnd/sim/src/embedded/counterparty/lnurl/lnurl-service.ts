@@ -3,7 +3,7 @@ import { BodyTooLargeError, readBody } from "@leaderlab/files/streams";
 import { quoteValue } from "@leaderlab/text";
 import type { Counterparty } from "../counterparty.ts";
 import { CounterpartyError, PaymentError } from "../errors.ts";
-import { allowsHttp, isLocal } from "./parse-lnurl.ts";
+import { allowsHttp, isLocal, type Lnurl } from "./parse-lnurl.ts";
 
 /** What a customer needs to use an LNURL. */
 export interface LnurlDeps {
@@ -22,6 +22,7 @@ export const lnurlTimeoutMs = 30_000;
 /** Leaves room for the image that metadata may contain. */
 const maxReplyBytes = 1024 * 1024;
 const maxRedirects = 5;
+const certificateError = /CERT|SIGNATURE/;
 
 /** Returns the error for an app that breaks the protocol. */
 export const violation = (message: string) =>
@@ -34,10 +35,12 @@ export const badField = (reply: Reply, name: string, expected: string) =>
 /** The app behind an LNURL. Messages name only its host, because the rest of a URL is often a secret. */
 export class LnurlService {
   readonly #url: URL;
+  readonly #httpsUrl: URL | undefined;
   readonly #deps: LnurlDeps;
 
-  constructor(url: URL, deps: LnurlDeps) {
+  constructor({ url, httpsUrl }: Lnurl, deps: LnurlDeps) {
     this.#url = url;
+    this.#httpsUrl = httpsUrl;
     this.#deps = deps;
   }
 
@@ -81,11 +84,11 @@ export class LnurlService {
 
   async #get(what: string, url: URL, signal: AbortSignal | undefined): Promise<Reply> {
     const unreachable = (text: string) =>
-      new PaymentError("lnurl_unreachable", `no reply from ${what} at ${url.origin} ${text}`);
+      new PaymentError("lnurl_unreachable", `no reply from ${what} at ${url.host} ${text}`);
     const { status, body } = await withTimeout(
       this.#deps.clock,
       lnurlTimeoutMs,
-      (limit) => this.#download(url, limit),
+      (limit) => (url === this.#url ? this.#downloadTerms(limit) : this.#download(url, limit)),
       { signal, createError: () => unreachable(`within ${lnurlTimeoutMs / 1000} s`) },
     ).catch((error: Error) => {
       if (error instanceof PaymentError || signal?.aborted) throw error;
@@ -106,6 +109,20 @@ export class LnurlService {
     throw new PaymentError("lnurl_invalid", message);
   }
 
+  /** Tries HTTPS too if plain HTTP was a guess. A TLS server drops such a request, or answers 400. */
+  async #downloadTerms(signal: AbortSignal) {
+    const plain = this.#download(this.#url, signal);
+    const mayNeedTls = await plain.then(
+      ({ status, body }) => status === 400 && parseJson(body) === undefined,
+      (error) => error instanceof TypeError,
+    );
+    if (this.#httpsUrl === undefined || !mayNeedTls) return plain;
+    return this.#download(this.#httpsUrl, signal).catch((error: Error) => {
+      if (error instanceof TypeError && !certificateError.test(readCause(error))) return plain;
+      throw error;
+    });
+  }
+
   async #download(first: URL, signal: AbortSignal) {
     // A kept connection would fail the first request after the app has restarted.
     const headers = { accept: "application/json", connection: "close" };
@@ -121,6 +138,8 @@ export class LnurlService {
       }));
       if (status < 300 || status >= 400 || response.location === null)
         return { status, body: response.body };
+      if (!URL.canParse(response.location, url.href))
+        throw violation("your app redirected to a Location that is not a URL");
       url = this.#check("redirect", new URL(response.location, url));
     }
     throw violation(`your app redirected more than ${maxRedirects} times`);
@@ -136,11 +155,16 @@ export function parseJson(text: string): unknown {
   }
 }
 
-function explainNetworkError(error: Error): string {
+/** `fetch` rejects with a TypeError, whose cause is the socket's error. */
+function readCause(error: Error): string {
   const { code, message } = (error.cause ?? error) as NodeJS.ErrnoException;
-  const cause = code ?? message;
+  return String(code ?? message);
+}
+
+function explainNetworkError(error: Error): string {
+  const cause = readCause(error);
   if (cause === "bad port") return "(browsers and Node block this port); use another one";
-  if (/CERT|SIGNATURE/.test(cause))
+  if (certificateError.test(cause))
     return `(${cause}); name your app's certificate in NODE_EXTRA_CA_CERTS`;
   if (cause.startsWith("ERR_SSL"))
     return `(${cause}); if your app serves plain HTTP, its URLs must begin with http://`;

@@ -4,8 +4,10 @@ import { invalidArgument } from "../arguments.ts";
 import { PaymentError } from "../errors.ts";
 
 /** A decoded LNURL or Lightning address. */
-interface Lnurl {
+export interface Lnurl {
   readonly url: URL;
+  /** The same URL with HTTPS, if the text names no scheme and plain HTTP is only a guess. */
+  readonly httpsUrl?: URL;
   readonly isAddress: boolean;
 }
 
@@ -30,12 +32,12 @@ export function parseLnurl(text: unknown): Lnurl | undefined {
   if (encoded !== undefined) return { url: toUrl(decode(encoded)), isAddress: false };
   if (/^https?:\/\//i.test(compact)) return { url: toUrl(compact), isAddress: false };
   const location = /^lnurl[pw]:\/\/(.*)/i.exec(compact)?.[1];
-  if (location !== undefined) return { url: addScheme(location), isAddress: false };
+  if (location !== undefined) return { ...addScheme(location), isAddress: false };
   const [, name, host] = /^([^@:/]*)@([^@/?#\\]*)$/.exec(compact.toLowerCase()) ?? [];
   if (name === undefined) return undefined;
   if (!/^[a-z\d_.+-]+$/.test(name) || /^\.\.?$/.test(name) || !host)
     throw malformed("a Lightning address is NAME@HOST, and NAME has only a-z, 0-9 and -_.+");
-  return { url: addScheme(`${host}/.well-known/lnurlp/${name}`), isAddress: true };
+  return { ...addScheme(`${host}/.well-known/lnurlp/${name}`), isAddress: true };
 }
 
 /** Like `parseLnurl`, but also throws if `text` is something else. */
@@ -59,7 +61,7 @@ function toUrl(text: string): URL {
   throw malformed("this LNURL or Lightning address has no valid HTTP URL; check its host and port");
 }
 
-function addScheme(location: string): URL {
-  const url = toUrl(`http://${location}`);
-  return allowsHttp(url) ? url : toUrl(`https://${location}`);
+function addScheme(location: string): Pick<Lnurl, "url" | "httpsUrl"> {
+  const [url, httpsUrl] = [toUrl(`http://${location}`), toUrl(`https://${location}`)];
+  return allowsHttp(url) ? { url, httpsUrl } : { url: httpsUrl };
 }

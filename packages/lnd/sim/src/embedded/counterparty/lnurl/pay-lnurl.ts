@@ -19,13 +19,13 @@ export async function payLnurl(
   options: PayOptions,
   deps: LnurlDeps,
 ): Promise<Payment> {
-  const { url, isAddress } = requireLnurl(text);
+  const lnurl = requireLnurl(text);
   const offeredMsat = readMsat(options, ["satoshis", "amountMsat"], { minMsat: 1 });
-  const service = new LnurlService(url, deps);
+  const service = new LnurlService(lnurl, deps);
   const terms = await service.readTerms("payRequest");
   const callBack = service.readCallback(terms);
   const range = readRange(terms, "Sendable", 1);
-  const { description, hash } = readMetadata(terms, isAddress);
+  const { description, hash } = readMetadata(terms, lnurl.isAddress);
   const fixedMsat = range.min === range.max ? range.min : undefined;
   const amountMsat = requireInRange(offeredMsat ?? fixedMsat, range);
   const invoice = await readInvoice(await callBack({ amount: String(amountMsat) }), deps);

@@ -14,9 +14,9 @@ export async function redeemLnurl(
   options: RedeemOptions,
   deps: LnurlDeps,
 ): Promise<Invoice> {
-  const { url } = requireLnurl(text);
+  const lnurl = requireLnurl(text);
   const wantedMsat = readMsat(options, ["satoshis", "amountMsat"], { minMsat: 1 });
-  const service = new LnurlService(url, deps);
+  const service = new LnurlService(lnurl, deps);
   const terms = await service.readTerms("withdrawRequest");
   const callBack = service.readCallback(terms);
   const range = readRange(terms, "Withdrawable", 0);
@@ -52,6 +52,8 @@ export async function redeemLnurl(
     await Promise.race([submit(), ...held]).catch(async (error: unknown) => {
       throw await addPayout(error, created, deps);
     });
+    // No payment can change this invoice, which lnd may have deleted when it was canceled.
+    if (options.outcome === "fail") return created;
     const invoice = await waitFor((state) => !["open", "unknown"].includes(state), lnurlTimeoutMs);
     if (invoice !== undefined && invoice.state !== "expired") return invoice;
     const when = invoice ? "before the invoice expired" : `within ${lnurlTimeoutMs / 1000} s`;
