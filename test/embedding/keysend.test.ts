@@ -48,7 +48,9 @@ test("a keysend that cannot be sent says why", async () => {
     { 65536: "x".repeat(1300) },
     [],
   ];
-  for (const customRecords of badRecords as never[])
+  // Each record's type and length take room too.
+  const emptyRecords = Object.fromEntries(Array.from({ length: 600 }, (_, i) => [70_000 + i, ""]));
+  for (const customRecords of [...badRecords, emptyRecords] as never[])
     await assert.rejects(pay("lnd", { satoshis: 1, customRecords }), { code });
   await assert.rejects(pay(await addInvoice(lab, 1), { customRecords: {} }), /only a keysend/);
 });

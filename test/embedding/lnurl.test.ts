@@ -152,6 +152,17 @@ test("a withdrawal that the payee rejects ends, even if lnd deletes canceled inv
   assert.equal(state, "unknown");
 });
 
+test("a default description that is too long for an invoice is shortened", async () => {
+  using app = await startLnurlApp(lab, { terms: { defaultDescription: "é".repeat(400) } });
+  assert.equal((await lab.counterparty.redeem(app.withdraw)).memo, "é".repeat(319));
+});
+
+test("a payment of less than a satoshi names the channels' minimum", async () => {
+  using app = await startLnurlApp(lab, { terms: { minSendable: 1 } });
+  const expected = { reason: "no_route", message: /999 msat is less than .* pay at least 1 sat$/ };
+  await assert.rejects(lab.counterparty.pay(app.pay, { amountMsat: 999 }), expected);
+});
+
 const refusal = { status: "ERROR", reason: "Used up" };
 const withdrawalFailures: readonly (readonly [LnurlQuirks, string, RegExp])[] = [
   [{ reply: refusal, skipsPayment: true }, "lnurl_refused", /Used up/],

@@ -125,6 +125,10 @@ export async function explainRouting(
     const message = `insufficient balance: ${from} can send at most ${formatSat(spendable)}, because it has ${formatSat(balance)} in ${channels.length === 1 ? "the channel" : "its channels"} and must keep ${formatSat(reserve)} as the channel reserve; pay less, or open a channel from ${from} to ${to}`;
     return new PaymentError("insufficient_balance", message, code);
   }
+  if (channels.length > 0 && amountMsat < 1000n) {
+    const message = `no route: ${amountMsat} msat is less than the 1,000 msat that lnd's channels require by default; pay at least 1 sat`;
+    return new PaymentError("no_route", message, code);
+  }
   const offline: CounterpartyNode[] = [];
   for (const node of directory.deps.nodes()) {
     const hasJoined =

@@ -13,6 +13,8 @@ import { findInvoice, type ParsedInvoice } from "./read-invoice.ts";
 const finalCltvDelta = 80;
 /** What fits into an onion of 1300 bytes beside the preimage and the rest of the last hop's payload. */
 const maxRecordBytes = 1200;
+/** The least that a custom record's type and length take. */
+const recordHeaderBytes = 6;
 
 /**
  * If `target` is a node's name or public key, returns the invoice that a keysend to it stands for.
@@ -75,9 +77,9 @@ function readRecords(records: unknown): Record<string, Buffer> {
       return [type, Buffer.from(value.buffer, value.byteOffset, value.byteLength)] as const;
     throw invalidArgument(`the custom record ${type}`, value, "text or bytes");
   });
-  const size = entries.reduce((sum, [, value]) => sum + value.length, 0);
+  const size = entries.reduce((sum, [, value]) => sum + recordHeaderBytes + value.length, 0);
   if (size <= maxRecordBytes) return Object.fromEntries(entries);
-  const message = `the custom records have ${size} bytes, and a payment can carry only about ${maxRecordBytes}; shorten them`;
+  const message = `the custom records take ${size} bytes, and a payment can carry only about ${maxRecordBytes}; shorten them`;
   throw new CounterpartyError("invalid", message);
 }
 

@@ -8,6 +8,9 @@ import { requireLnurl } from "./parse-lnurl.ts";
 
 type RedeemOptions = NonNullable<Parameters<Counterparty["redeem"]>[1]>;
 
+/** The longest description that fits into a BOLT 11 invoice. */
+const maxDescriptionBytes = 639;
+
 /** Implements `Counterparty.redeem`, as LUD-03 describes it. */
 export async function redeemLnurl(
   text: string,
@@ -30,7 +33,7 @@ export async function redeemLnurl(
     ...options,
     satoshis: undefined,
     amountMsat: requireInRange(wantedMsat ?? range.max, range),
-    memo: options.memo ?? defaultDescription,
+    memo: options.memo ?? shortenDescription(defaultDescription),
   });
   const done = new LinkedAbortController(deps.signal);
   const waitFor = (isDone: (state: Invoice["state"]) => boolean, timeoutMs: number) => {
@@ -62,6 +65,12 @@ export async function redeemLnurl(
   } finally {
     done.abort();
   }
+}
+
+/** LUD-03 sets no limit, so a wallet keeps as many whole characters as fit. */
+function shortenDescription(text: string): string {
+  const { read } = new TextEncoder().encodeInto(text, new Uint8Array(maxDescriptionBytes));
+  return text.slice(0, read);
 }
 
 /** A refusal is no refusal if the app has paid, and a test that expects one must not pass. */
