@@ -5,6 +5,11 @@ import { AdapterError } from "../model/adapter.ts";
 /** The app runs in another process, so the flows wait in real time. */
 export const clock = createRealClock();
 
+/** Most apps catch up within this time, and a backoff would add half as much again to each wait. */
+const steadyMs = 300;
+const intervalMs = 10;
+const maxIntervalMs = 500;
+
 /** Repeats `attempt` until it stops throwing. After `timeoutMs`, it rejects with the last error. */
 export async function eventually<T>(
   attempt: () => Promise<T>,
@@ -21,12 +26,10 @@ export async function eventually<T>(
       return undefined;
     }
   };
-  const result = await poll(clock, tryOnce, {
-    timeoutMs,
-    intervalMs: 10,
-    maxIntervalMs: 200,
-    signal,
-  });
+  const endMs = clock.now() + timeoutMs;
+  const first = { timeoutMs: Math.min(timeoutMs, steadyMs), intervalMs, signal };
+  const rest = () => ({ ...first, timeoutMs: endMs - clock.now(), maxIntervalMs });
+  const result = (await poll(clock, tryOnce, first)) ?? (await poll(clock, tryOnce, rest()));
   if (result === undefined) throw lastError;
   return result.value;
 }
