@@ -25,7 +25,7 @@ export function trimManifest(tarball) {
  * @param {string} path
  */
 function findFile(archive, path) {
-  for (let header = 0; archive[header]; ) {
+  for (let header = 0; archive[header];) {
     const start = header + blockBytes;
     const size = Number.parseInt(archive.toString("latin1", header + 124, header + 136), 8);
     const name = archive.toString("utf8", header, archive.indexOf(0, header));

@@ -172,7 +172,7 @@ async function readPages([client]: readonly Etcd3[]) {
   const pageSize = 10_000;
   const beginMs = clock.now();
   let seen = 0;
-  for (let from = "fill/", isMore = true; isMore; ) {
+  for (let from = "fill/", isMore = true; isMore;) {
     const range = (client as Etcd3).getAll().inRange({ start: from, end: "fill0" });
     const { kvs, more } = await range.limit(pageSize).exec();
     seen += kvs.length;

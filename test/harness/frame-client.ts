@@ -76,7 +76,7 @@ export class FrameClient {
     const data = this.frames.filter((one) => one.type === frameTypes.data && one.stream === stream);
     const bytes = Buffer.concat(data.map(({ payload }) => payload));
     const messages: Message[] = [];
-    for (let at = 0; at + 5 <= bytes.length; ) {
+    for (let at = 0; at + 5 <= bytes.length;) {
       const end = at + 5 + bytes.readUInt32BE(at + 1);
       if (end > bytes.length) break;
       messages.push(decode(bytes.subarray(at + 5, end)));

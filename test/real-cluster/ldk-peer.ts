@@ -40,7 +40,7 @@ export class LdkPeer extends TestProcess implements Wallet {
     await chain.call("generate", blocks);
     const read = (method: string, ...params: unknown[]) =>
       retry(method, () => chain.call(method, ...params));
-    for (const tip = await read("getblockcount"); this.#height < tip; ) {
+    for (const tip = await read("getblockcount"); this.#height < tip;) {
       const hash = await read("getblockhash", ++this.#height);
       this.write(`block ${this.#height} ${await read("getblock", hash, 0)}`);
     }

@@ -131,7 +131,7 @@ export class LndClient implements Wallet {
   /** Reads every page of a list of invoices or payments. */
   async #readPages(path: string, field: string, firstOffset = 0): Promise<Json[]> {
     const entries = [];
-    for (let offset = firstOffset; ; ) {
+    for (let offset = firstOffset; ;) {
       const page = await waitFor(path, async () => {
         const reply = await this.call(`${path}&index_offset=${offset}`, undefined, 120_000);
         return reply?.[field] && reply;

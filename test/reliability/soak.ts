@@ -112,7 +112,7 @@ class InvoiceClient {
 
   async all(): Promise<ReadonlySet<string>> {
     const found = new Set<string>();
-    for (let offset = "0"; ; ) {
+    for (let offset = "0"; ;) {
       const path = `/v1/invoices?index_offset=${offset}&num_max_invoices=${pageSize}`;
       const reply = await this.#ask(path);
       const invoices = reply["invoices"] as readonly { readonly r_hash: string }[];

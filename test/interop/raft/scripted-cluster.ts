@@ -143,7 +143,7 @@ export class ScriptedCluster {
 
   #stabilize(members: readonly Member[]): string[] {
     const output: string[] = [];
-    for (let isDone = false; !isDone; ) {
+    for (let isDone = false; !isDone;) {
       const before = output.length;
       for (const member of members) output.push(...this.#processWithTitle(member));
       for (const { raft } of members) {

@@ -5,7 +5,7 @@
 export function takeFlags<Name extends string>(argv: readonly string[], names: readonly Name[]) {
   const rest = [...argv];
   const values: Partial<Record<Name, string>> = {};
-  for (let index = 0; index < rest.length && rest[index] !== "--"; ) {
+  for (let index = 0; index < rest.length && rest[index] !== "--";) {
     const [, flag, attached] = /^--(\w+)(?:=(.*))?$/s.exec(rest[index] ?? "") ?? [];
     const name = names.find((candidate) => candidate === flag);
     if (name === undefined) {

@@ -32,7 +32,7 @@ export async function loadRecording(
       batches.read(await file.text(), name));
     const { race, comparison, ttlMs, nowMs, presentMs, omitted } = summary;
     player.open({ ...summary, events: [] }, 0);
-    for (let from = 0; from < summary.count; ) {
+    for (let from = 0; from < summary.count;) {
       signal.throwIfAborted();
       const batch = await (simulation?.request("timelinePart", { from }) ??
         batches.batchFrom(from));

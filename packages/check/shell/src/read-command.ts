@@ -39,7 +39,7 @@ const wordPart = /'([^']*)'|"((?:[^"\\]|\\.)*)"|((?:[^\s'"\\]|\\[\s\S])+)/y;
 function splitWords(line: string, offset: number): readonly SplitWord[] | undefined {
   const words: SplitWord[] = [];
   let isInWord = false;
-  for (let cursor = 0; cursor < line.length; ) {
+  for (let cursor = 0; cursor < line.length;) {
     if (/\s/.test(line.charAt(cursor))) {
       isInWord = false;
       cursor++;

@@ -92,7 +92,7 @@ export class FileReplacement {
 
   #write(bytes: Uint8Array, position: number): void {
     const { strategy, descriptor } = this.#staging;
-    for (let written = 0; written < bytes.length; ) {
+    for (let written = 0; written < bytes.length;) {
       const offset = strategy === "direct" ? null : position + written;
       written += writeSync(descriptor, bytes, written, bytes.length - written, offset);
     }
@@ -102,7 +102,7 @@ export class FileReplacement {
   #moveToFront(): void {
     const { descriptor } = this.#staging;
     const chunk = Buffer.allocUnsafe(chunkBytes);
-    for (let moved = 0; moved < this.#bytes; ) {
+    for (let moved = 0; moved < this.#bytes;) {
       const bytesRead = readSync(descriptor, chunk, 0, chunkBytes, this.#stagingOffset + moved);
       if (bytesRead === 0) throw new Error("another program truncated it");
       this.#write(chunk.subarray(0, bytesRead), moved);

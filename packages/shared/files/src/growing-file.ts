@@ -27,7 +27,7 @@ export class GrowingFile {
     this.#check();
     const bytes = Buffer.from(text);
     try {
-      for (let written = 0; written < bytes.length; ) {
+      for (let written = 0; written < bytes.length;) {
         const position = this.#bytes + written;
         written += writeSync(this.#descriptor, bytes, written, bytes.length - written, position);
       }

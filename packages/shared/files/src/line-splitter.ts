@@ -43,7 +43,7 @@ export class LineSplitter {
   /** Reports each line that `chunk` completes. The caller must not modify `chunk` afterwards. */
   push(chunk: Uint8Array): void {
     const bytes = this.#options.splitOnCarriageReturn ? this.#normalizeLineEnds(chunk) : chunk;
-    for (let start = 0; start < bytes.length; ) {
+    for (let start = 0; start < bytes.length;) {
       const end = bytes.indexOf(lineFeed, start);
       this.#append(bytes.subarray(start, end < 0 ? bytes.length : end));
       if (end < 0) return;

@@ -74,7 +74,7 @@ export function readDatabaseFile(path: string): Buffer {
     const stats = fstatSync(file);
     if (!stats.isFile()) throw new FileLimitError("not a regular file");
     const bytes = Buffer.allocUnsafeSlow(stats.size);
-    for (let offset = 0; offset < bytes.length; ) {
+    for (let offset = 0; offset < bytes.length;) {
       const bytesRead = readSync(
         file,
         bytes,

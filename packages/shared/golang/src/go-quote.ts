@@ -78,7 +78,7 @@ export function goUnquote(text: string): string {
   if (text.length < 2 || !text.startsWith('"') || !text.endsWith('"')) throw syntaxError();
   let unquoted = "";
   const end = text.length - 1;
-  for (let index = 1; index < end; ) {
+  for (let index = 1; index < end;) {
     const character = text.charAt(index);
     if (character === '"' || character === "\n") throw syntaxError();
     if (character !== "\\") {

@@ -77,7 +77,7 @@ export async function findLostData(
   for (const [name, expected] of before) {
     const indexes = expected.map(({ index }) => index);
     const entries: Entry[] = [];
-    for (let above = Math.min(...indexes) - 1; above < Math.max(...indexes); ) {
+    for (let above = Math.min(...indexes) - 1; above < Math.max(...indexes);) {
       const page = await lists[name](observer, endpoint, above);
       entries.push(...page);
       const last = page.at(-1)?.index ?? above;

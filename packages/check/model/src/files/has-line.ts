@@ -6,7 +6,7 @@ const maxLineLength = 1000;
  * only the start of a long one, so no input can make it slow.
  */
 export function hasLine(text: string, pattern: RegExp): boolean {
-  for (let from = 0; from < text.length; ) {
+  for (let from = 0; from < text.length;) {
     const newlineIndex = text.indexOf("\n", from);
     const end = newlineIndex < 0 ? text.length : newlineIndex;
     if (

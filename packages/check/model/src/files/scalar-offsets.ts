@@ -55,7 +55,7 @@ function blockOffsets(
   const offsets: number[] = [];
   let cursor = header;
   const skipIndent = () => {
-    for (const from = cursor; cursor < from + indent && source[cursor] === " "; ) cursor++;
+    for (const from = cursor; cursor < from + indent && source[cursor] === " ";) cursor++;
   };
   skipIndent();
   for (const char of body.split("")) {

@@ -106,7 +106,7 @@ function readRequest(bytes: Buffer): ShimRequest | undefined {
   };
   const readList = () => {
     const texts: string[] = [];
-    for (const count = readNumber(); texts.length !== count; ) {
+    for (const count = readNumber(); texts.length !== count;) {
       const length = readNumber();
       if (!(offset + length <= bytes.length)) return undefined;
       texts.push(bytes.toString("utf8", offset, offset + length));

@@ -190,7 +190,7 @@ export function causesOf<Event extends CausedEvent>(
 ): Event[] {
   const chain = [event];
   const firstSeq = events[0]?.seq ?? 1;
-  for (let { cause } = event; cause !== undefined; ) {
+  for (let { cause } = event; cause !== undefined;) {
     const found = events[cause - firstSeq];
     if (found === undefined) break;
     chain.push(found);

@@ -93,7 +93,7 @@ class Search {
   async shortenFaults(): Promise<void> {
     for (let index = 0; index < this.smallest.schedule.length; index++) {
       for (const field of ["lastsMs", "atMs"] as const) {
-        for (let shouldContinue = true; shouldContinue && !this.#isDone; ) {
+        for (let shouldContinue = true; shouldContinue && !this.#isDone;) {
           const { schedule } = this.smallest;
           const halvedSchedule = schedule.map((entry, position) =>
             position === index ? { ...entry, [field]: Math.floor(entry[field] / 2) } : entry,

@@ -121,7 +121,7 @@ export class MvccStore implements ReadView {
   /** Frees compacted history, at most this many records and revisions. */
   sweep(maxSteps: number): void {
     const recordsBefore = this.#index.records;
-    for (let steps = 0; this.#sweep !== undefined && steps < maxSteps; ) {
+    for (let steps = 0; this.#sweep !== undefined && steps < maxSteps;) {
       steps += this.#sweep.step(maxSteps - steps);
       if (this.#sweep.isDone) this.#finish(this.#sweep);
     }

@@ -51,7 +51,7 @@ async function revisionsOf(chunks: AsyncIterable<Buffer>, count: number): Promis
   let seen = Buffer.alloc(0);
   for await (const chunk of chunks) {
     seen = Buffer.concat([seen, chunk]);
-    for (; seen.length >= 5; ) {
+    for (; seen.length >= 5;) {
       const end = 5 + seen.readUInt32BE(1);
       if (seen.length < end) break;
       const message = etcd.watch.methods.Watch.decodeResponse(seen.subarray(5, end));

@@ -14,7 +14,7 @@ function createFolder(context: TestContext): string {
 test("a log keeps its newest lines in two files of bounded size, also across restarts", (context) => {
   const logs = join(createFolder(context), "logs");
   const path = join(logs, "bob.log");
-  for (let line = 0; line < 200; ) {
+  for (let line = 0; line < 200;) {
     const file = new LogFile(path, assert.fail, 300);
     for (const end = line + 20; line < end; line++) file.write(`line ${line}\n`);
   }

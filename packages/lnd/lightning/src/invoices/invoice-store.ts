@@ -211,7 +211,7 @@ async function* listInvoices(
 }
 
 async function* listSettled(store: KeyValueStore, after: number): AsyncIterable<InvoiceUpdate> {
-  for (let from = after + 1; ; ) {
+  for (let from = after + 1; ;) {
     const range = { from: numberKey(from), to: numberKey(maxInvoiceNumber), limit: pageSize };
     const page = await viewBuckets(store, async (view) => {
       const found = await view.scan(bySettleIndex, range);

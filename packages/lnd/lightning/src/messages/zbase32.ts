@@ -8,7 +8,7 @@ export function encodeZbase32(bytes: Uint8Array): string {
   let [text, value, bits] = ["", 0, 0];
   for (const byte of bytes) {
     value = ((value << 8) | byte) & 0xfff;
-    for (bits += 8; bits >= 5; ) {
+    for (bits += 8; bits >= 5;) {
       bits -= 5;
       text += digits[(value >> bits) & 31];
     }

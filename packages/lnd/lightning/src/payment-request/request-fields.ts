@@ -26,7 +26,7 @@ export function readRequestFields(
   readers: FieldReaders = allReaders,
 ): RequestFields {
   const fields: RequestFields = { routeHints: [] };
-  for (let offset = 0; offset < words.length; ) {
+  for (let offset = 0; offset < words.length;) {
     if (words.length - offset < 3) throw new LndError("brokenTaggedField");
     const [kind = 0, high = 0, low = 0] = words.slice(offset, offset + 3);
     const end = offset + 3 + (high << 5) + low;

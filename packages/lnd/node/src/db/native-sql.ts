@@ -30,7 +30,7 @@ export async function moveToNativeSql(store: KeyValueStore, usesNativeSql: boole
   const target = prefixStore(store, nativeSqlPrefix);
   // Bucket ids are hashes, so a key does not tell whether it is an invoice's. All keys are copied.
   const end = Buffer.from("channeldc");
-  for (let start = Buffer.from("channeldb"); ; ) {
+  for (let start = Buffer.from("channeldb"); ;) {
     const page = await store.view((view) => view.scan(start, end, { limit: pageSize }));
     const last = page.at(-1);
     if (last === undefined) break;

@@ -99,7 +99,7 @@ function storeFile(file: FileHandle): StoreFile {
   return {
     async write(bytes, offset) {
       // When a disk fills up, one write is partial and the next write fails.
-      for (let written = 0; written < bytes.length; ) {
+      for (let written = 0; written < bytes.length;) {
         const { bytesWritten } = await file.write(
           bytes,
           written,

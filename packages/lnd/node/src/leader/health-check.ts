@@ -40,7 +40,7 @@ export async function watchLeadership(
   if (config.attempts === 0) return "stopped";
   try {
     onEvent?.({ state: "waiting", delayMs: intervalMs });
-    for (let dueMs = clock.now() + intervalMs; ; ) {
+    for (let dueMs = clock.now() + intervalMs; ;) {
       await clock.sleep(dueMs - clock.now(), signal);
       // Like Go's ticker, keep to a fixed grid, and make up for at most one missed tick.
       const lateMs = Math.max(0, clock.now() - dueMs);

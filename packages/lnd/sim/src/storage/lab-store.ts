@@ -143,7 +143,7 @@ export class LabStore {
   listDatabases(): Promise<readonly string[]> {
     return prefixStore(this.#file, nodePrefix).view(async (view) => {
       const names: string[] = [];
-      for (let from = Buffer.alloc(0); ; ) {
+      for (let from = Buffer.alloc(0); ;) {
         const [entry] = await view.scan(from, lastKey, { limit: 1 });
         if (entry === undefined) return names;
         const [name = ""] = String(entry.key).split("/");

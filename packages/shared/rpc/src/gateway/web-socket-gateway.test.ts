@@ -67,7 +67,7 @@ async function open(
     if (frames.length > 0) socket.arrive(...frames);
     await flushEventLoop();
     const received: string[] = [];
-    for (let bytes = socket.takeWritten(); bytes.length > 0; ) {
+    for (let bytes = socket.takeWritten(); bytes.length > 0;) {
       const end = 2 + bytes.readUInt8(1);
       received.push(`${bytes.readUInt8(0) & 15} ${bytes.subarray(2, end)}`);
       bytes = bytes.subarray(end);

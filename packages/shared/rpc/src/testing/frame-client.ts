@@ -72,7 +72,7 @@ export class FrameClient {
     if (frames.length > 0) this.socket.arrive(...frames);
     await flushEventLoop();
     const lines: string[] = [];
-    for (let bytes = this.socket.takeWritten(); bytes.length > 0; ) {
+    for (let bytes = this.socket.takeWritten(); bytes.length > 0;) {
       const end = 9 + bytes.readUIntBE(0, 3);
       const [name, flag] = [typeNames[bytes.readUInt8(3)], bytes.readUInt8(4)];
       const stream = bytes.readUInt32BE(5);

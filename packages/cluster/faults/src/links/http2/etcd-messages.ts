@@ -33,7 +33,7 @@ function readVarint(bytes: Buffer, offset: number): { value: bigint; end: number
  * etcd does not use.
  */
 function* readFields(bytes: Buffer): Generator<{ readonly field: number; readonly value: bigint }> {
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     const tag = readVarint(bytes, offset);
     if (tag === undefined) return;
     const field = Number(tag.value >> 3n);

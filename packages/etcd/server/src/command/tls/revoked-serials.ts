@@ -44,7 +44,7 @@ export const normalizeHex = (hex: string): string => hex.toLowerCase().replace(/
 /** Parses the children of a constructed DER value. */
 function readChildren(der: Buffer, parent: DerValue): readonly DerValue[] {
   const values: DerValue[] = [];
-  for (let offset = parent.from; offset < parent.to; ) {
+  for (let offset = parent.from; offset < parent.to;) {
     const value = readValue(der, offset, parent.to);
     values.push(value);
     offset = value.to;

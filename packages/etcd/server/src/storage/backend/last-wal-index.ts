@@ -35,7 +35,7 @@ export async function lastLogIndex(folder: string): Promise<bigint> {
 
 /** Iterates the records in a segment, stopping at a torn write. */
 function* readRecords(file: Buffer): Iterable<Uint8Array> {
-  for (let offset = 0; offset + frameHeaderBytes <= file.length; ) {
+  for (let offset = 0; offset + frameHeaderBytes <= file.length;) {
     const bytes = file.readUIntLE(offset, 6);
     const start = offset + frameHeaderBytes;
     if (bytes === 0 || start + bytes > file.length) return;
