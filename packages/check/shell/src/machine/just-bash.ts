@@ -67,7 +67,8 @@ export const limitExitCode = 126;
 /** Transforms a script after it is parsed and before it runs. */
 export type PrepareScript = (script: ScriptNode) => ScriptNode;
 
-export interface ShellOptions extends Pick<BashOptions, "env" | "files"> {
+export interface ShellOptions extends Pick<BashOptions, "env"> {
+  readonly files?: Readonly<Record<string, Uint8Array | string>>;
   readonly commands: readonly CommandName[];
   readonly programs: readonly Command[];
   readonly prepare: PrepareScript;
@@ -78,6 +79,7 @@ export async function createShell({
   commands,
   programs,
   prepare,
+  files = {},
   ...rest
 }: ShellOptions): Promise<Bash> {
   const { Bash } = await load();
@@ -89,11 +91,20 @@ export async function createShell({
     defenseInDepth: false,
     executionLimits,
   });
+  // The paths are guessed from a script, so they can collide. The shell's own files win, then directories.
+  for (const [path, content] of Object.entries(files).sort(([a], [b]) => b.length - a.length)) {
+    if (!(await shell.fs.exists(path)))
+      await shell.fs.writeFile(path, content).catch(skipCollision);
+  }
   shell.registerTransformPlugin({
     name: "prepare",
     transform: ({ ast, metadata }) => ({ ast: prepare(ast), metadata }),
   });
   return shell;
+}
+
+function skipCollision(error: Error): void {
+  if (!/^E(NOT|IS)DIR:/.test(error.message)) throw error;
 }
 
 /** Parses a script without running it. Returns the syntax error if there is one. */

@@ -130,6 +130,7 @@ test("jobs, exec, /dev/tcp and counted loops behave as in bash", async () => {
     ["sleep infinity & wait", "124||Infinity"],
     ['x=$(\n  cat <<<"a <<<"\n)\necho "$x"', "0|a <<<|0"],
     ["exec echo a; echo b", "0|a|0"],
+    ["cat /dev; cat /root; cat /dev/null/a; cat /dev/null; cat /a/b; cat /a", "1|hello|0"],
     ["exec >/dev/null 2>&1; echo a | cat", "0|a|0"],
     ["echo a >/tmp/f; exec 3</tmp/f; read -r x <&3; echo $x", "0|a|0"],
     ['C="echo a"; $C >/tmp/f; echo b; cat /tmp/f', "0|b\na|0"],
