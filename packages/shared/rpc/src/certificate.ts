@@ -127,6 +127,7 @@ function getTemplate(request: CertificateRequest, x509: typeof X509): Certificat
   const key = JSON.stringify([name, keyUsage, extendedKeyUsage, dnsNames, ipAddresses]);
   if (cachedTemplate?.key === key) return cachedTemplate.template;
   const usage = keyUsage.reduce((bits, flag) => bits | keyUsageBits[flag], 0);
+  const names = alternativeNames(request, x509.GeneralName);
   const template = {
     name: new x509.Name(name.map(nameAttribute)),
     extensions: {
@@ -137,9 +138,8 @@ function getTemplate(request: CertificateRequest, x509: typeof X509): Certificat
         ),
         new x509.BasicConstraintsExtension(true, undefined, true),
       ],
-      afterKey: [
-        new x509.SubjectAlternativeNameExtension(alternativeNames(request, x509.GeneralName)),
-      ],
+      // RFC 5280 forbids an empty list of names, and Node cannot read one.
+      afterKey: names.length === 0 ? [] : [new x509.SubjectAlternativeNameExtension(names)],
     },
   };
   cachedTemplate = { key, template };
