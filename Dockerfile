@@ -1,12 +1,12 @@
 # An image with the command `leaderlab`. Without arguments it runs a simulated lnd on regtest:
 #   docker build --tag leaderlab . && docker run --rm --publish 10009:10009 --publish 8080:8080 leaderlab
-FROM node:24.21.0-alpine AS build
+FROM node:26.15.1-alpine AS build
 WORKDIR /source
 COPY . .
 RUN mkdir /package && npm ci --ignore-scripts && node scripts/build.mjs && \
     npm pack --ignore-scripts --pack-destination /package
 
-FROM node:24.21.0-alpine
+FROM node:26.15.1-alpine
 COPY --from=build /package /package
 # Probes of lnd's containers call lncli. Their `timeout` leaves orphans, which tini reaps.
 # hadolint ignore=DL3018

@@ -18,15 +18,15 @@ runs:
     run: command -v npm > /dev/null || echo missing=true >> "$GITHUB_OUTPUT"
   - uses: actions/setup-node@v6
     if: steps.node.outputs.missing == 'true'
-    with: { node-version: 24, package-manager-cache: false }
+    with: { node-version: 26, package-manager-cache: false }
   # If the job's Node is too old, the action gets a copy of its own.
   - id: install
     name: Install leaderlab
     shell: bash
     working-directory: ${{ github.action_path }}
     run: |
-      if ! node -e 'import("./scripts/install.mjs").then((install) => install.requireNode())'; then
-        npm install --prefix "$RUNNER_TEMP/leaderlab-node" --no-audit --no-fund node@24.21.0 npm@10.9.3
+      if ! node apps/cli/bin/require-node.js; then
+        npm install --prefix "$RUNNER_TEMP/leaderlab-node" --no-audit --no-fund node@26.15.1 npm@11.21.3
         PATH="$RUNNER_TEMP/leaderlab-node/node_modules/.bin:$PATH"
       fi
       npm ci --omit=dev --ignore-scripts

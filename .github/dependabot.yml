@@ -7,19 +7,16 @@ updates:
       interval: monthly
     versioning-strategy: increase
     groups:
-      # These pin each other's exact versions. Updating only one would bundle two copies.
+      # These pin each other's exact versions. `overrides` in package.json keeps them to one copy in the bundle.
       cryptography:
         patterns: ["@noble/*", "@scure/*"]
       minor-and-patch:
         update-types: [minor, patch]
     ignore:
-      # Users install this exact PGlite as a peer, so another version would break their upgrade.
+      # Users install PGlite as a peer. Add a new version to peerDependencies by hand, so that their upgrade still resolves.
       - dependency-name: "@electric-sql/*"
       # The types are those of the oldest supported Node.
       - dependency-name: "@types/node"
-        update-types: ["version-update:semver-major"]
-      # Version 5 needs Node 22.
-      - dependency-name: fast-check
         update-types: ["version-update:semver-major"]
       # Our codecs are compared with the version that @grpc/proto-loader uses.
       - dependency-name: protobufjs

@@ -2,7 +2,6 @@
 // declarations. A step that is up to date is skipped.
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { runIfChanged } from "./build-stamp.mjs";
 import { bundle } from "./bundle.mjs";
 import { copyToPackage } from "./declarations.mjs";
@@ -78,7 +77,7 @@ function listEntries(folder) {
   return existsSync(folder) ? readdirSync(folder).map((name) => join(folder, name)) : [];
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   // `npm install -g git+https://…` runs this script before it has installed any dependencies.
   if (!isInstalled()) ensureInstalled();
   await build();

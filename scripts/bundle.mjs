@@ -5,7 +5,6 @@
 // npm packages are bundled too, with their licenses in dist/LICENSES.txt, and are not installed.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { createCommonJsEntry } from "./bundle/commonjs-entry.mjs";
 import {
   inlineEtcd3Protos,
@@ -49,7 +48,7 @@ export async function bundle() {
     chunkNames: "chunk-[hash]",
     format: "esm",
     platform: "node",
-    target: "node20",
+    target: "node26",
     mainFields: ["module", "main"],
     external: externals.flatMap((name) => [name, `${name}/*`]),
     // Nothing is minified, because Node prints the line that threw an uncaught error. This limit
@@ -75,4 +74,4 @@ export async function bundle() {
   ]);
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) await bundle();
+if (import.meta.main) await bundle();

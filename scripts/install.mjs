@@ -1,4 +1,5 @@
 // Installs the packages in package-lock.json when node_modules lacks them. Needs only Node and npm.
+import "../apps/cli/bin/require-node.js";
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -6,20 +7,6 @@ import { fileURLToPath } from "node:url";
 
 /** The root folder of the workspace. */
 export const root = fileURLToPath(new URL("..", import.meta.url));
-
-/** @type {[major: number, minor: number]} */
-const minNodeVersion = [20, 19];
-
-/** Exits with an error message if the running Node version is too old. */
-export function requireNode() {
-  const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
-  if (major > minNodeVersion[0] || (major === minNodeVersion[0] && minor >= minNodeVersion[1]))
-    return;
-  console.error(
-    `leaderlab needs Node ${minNodeVersion.join(".")} or newer; this is ${process.versions.node}.`,
-  );
-  process.exit(1);
-}
 
 /**
  * Installs the packages in the lock file if node_modules is missing, outdated or incomplete. With

@@ -1,11 +1,10 @@
 // The steps of `npm pack` before and after the build, which npm runs in between as `prepare`.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { ensureInstalled, requireNode, root } from "./install.mjs";
+import { ensureInstalled, root } from "./install.mjs";
 import { trimManifest } from "./trim-manifest.mjs";
 
 if (process.argv[2] === "before") {
-  requireNode();
   // The types need the compiler, which `npm start` does not install.
   ensureInstalled();
 } else {

@@ -41,7 +41,7 @@ export async function buildSite({
     metafile: true,
     minify: true,
     platform: "browser",
-    target: "es2023",
+    target: "es2025",
     legalComments: "none",
     plugins: [stubNodeModules, importPastBarrels],
     logLevel: "warning",

@@ -1,11 +1,10 @@
 // `npm start` installs and builds whatever is missing, then runs the playground in the same
 // process.
 import { buildLab } from "./build.mjs";
-import { ensureInstalled, requireNode } from "./install.mjs";
+import { ensureInstalled } from "./install.mjs";
 
 const flags = process.argv.slice(2).join(" ");
 
-requireNode();
 ensureInstalled("run");
 await buildLab();
 process.argv.splice(2, 0, "up", ...chooseProxyFlags());

@@ -1,7 +1,7 @@
 // `npm test` installs what is missing, and reruns what has changed since it last passed.
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import { ensureInstalled, requireNode, root } from "./install.mjs";
+import { ensureInstalled, root } from "./install.mjs";
 import { linkSelf } from "./link-self.mjs";
 import { isSlow, needsBuild, testFiles } from "./tests/find-files.mjs";
 import { findNearestTests, markTested } from "./tests/nearest-tests.mjs";
@@ -17,7 +17,6 @@ const usage = `Usage: npm test                       Rerun what your edits affec
 /** The packages' tests come first, because the other tasks rerun after almost any edit. */
 const stages = [["test"], ["lint", "typecheck", "test:root"]];
 
-requireNode();
 const args = process.argv.slice(2);
 if (args.includes("--help") || args.includes("-h")) {
   console.log(usage);

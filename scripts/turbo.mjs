@@ -4,7 +4,6 @@ import { once } from "node:events";
 import { availableParallelism } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { createInterface } from "node:readline";
-import { fileURLToPath } from "node:url";
 import { stripVTControlCharacters } from "node:util";
 import { root } from "./install.mjs";
 
@@ -83,7 +82,7 @@ export async function runTurboQuietly(task) {
   return exitCode;
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   const args = process.argv.slice(2);
   if (!args.some((arg) => arg.startsWith("--output-logs"))) args.push("--output-logs=new-only");
   process.exitCode = await runTurbo(["run", ...args], console.log);

@@ -5,7 +5,6 @@
  */
 
 import { writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import { recommendedReleases } from "@leaderlab/lnd-timing";
 import { flagTable } from "../packages/etcd/server/src/command/config/flag-table.ts";
 import { renderComparisons, renderRecordedDifferences } from "./fidelity/comparisons.ts";
@@ -141,4 +140,4 @@ ${renderComparisons()}
 `;
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) writeFileSync(page, await renderFidelity());
+if (import.meta.main) writeFileSync(page, await renderFidelity());

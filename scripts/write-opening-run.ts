@@ -4,7 +4,6 @@
  * since.
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import { openingLesson } from "../apps/page/src/course/opening-lesson.ts";
 import { readLesson } from "../apps/page/src/lessons/lesson.ts";
 import { Simulation } from "../apps/page/src/worker/simulation.ts";
@@ -28,6 +27,6 @@ export async function renderOpeningRun(): Promise<string> {
   return `${JSON.stringify(run).replaceAll("},{", "},\n{")}\n`;
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   writeFileSync(openingRunFile, await renderOpeningRun());
 }

@@ -2,7 +2,7 @@
  * Renders the site's link preview images with Chromium. The three-leaders card is drawn from that
  * lesson's run, so rerun this script when the lesson changes:
  *
- *     node --import tsx scripts/write-previews.ts
+ *     node scripts/write-previews.ts
  */
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";

@@ -1,6 +1,5 @@
 /** Writes the reference pages in docs/ from the code's tables. Part of `npm run gen`. */
 import { writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import { renderCommands } from "./reference/commands-page.ts";
 import { renderHttpApi } from "./reference/http-api-page.ts";
 import { renderScenarioFormat } from "./reference/scenario-page.ts";
@@ -12,7 +11,7 @@ export const referencePages = {
   "docs/reference/scenario-format.md": renderScenarioFormat,
 };
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   for (const [page, render] of Object.entries(referencePages)) {
     writeFileSync(new URL(`../${page}`, import.meta.url), await render());
   }

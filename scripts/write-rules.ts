@@ -3,7 +3,6 @@
  * and test/rules.test.ts fails if the page is stale.
  */
 import { writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import { ruleTable } from "@leaderlab/check-lint";
 import { policy, type RuleFamily, type RuleId, ruleIds } from "@leaderlab/check-model";
 import { slugify } from "./manual/markdown.ts";
@@ -76,4 +75,4 @@ function formatHeading(id: RuleId): string {
   return `${id}: ${ruleTable[id].title}`;
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) writeFileSync(page, renderRules());
+if (import.meta.main) writeFileSync(page, renderRules());

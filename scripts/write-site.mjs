@@ -1,9 +1,8 @@
 // `npm run site` writes dist/site: the course, and the manual in manual/.
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { build } from "./build.mjs";
-import { ensureInstalled, requireNode, root } from "./install.mjs";
+import { ensureInstalled, root } from "./install.mjs";
 import { buildSite } from "./site.mjs";
 
 /**
@@ -15,7 +14,7 @@ import { buildSite } from "./site.mjs";
 export async function writeSite(folder, siteUrl) {
   const base = new URL("manual/", siteUrl || "http://localhost/").pathname;
   const script = join(root, "scripts", "manual", "build-manual.ts");
-  const args = ["--import", "tsx", script, join(folder, "manual"), base];
+  const args = [script, join(folder, "manual"), base];
   const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: "inherit" });
   if (status === 0) await buildSite({ folder, siteUrl, hasManual: true });
   return status ?? 1;
@@ -39,9 +38,8 @@ function readSiteUrl(args) {
   process.exit(2);
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   const siteUrl = readSiteUrl(process.argv.slice(2));
-  requireNode();
   ensureInstalled();
   await build();
   process.exitCode = await writeSite(join(root, "dist", "site"), siteUrl);

@@ -43,7 +43,9 @@ test("the package depends on the versions that the workspace is tested with", ()
   const used = Object.assign({}, ...folders.map((folder) => manifestOf(folder).dependencies));
   const wanted = { ...manifest.dependencies, ...manifest.peerDependencies };
   // With "*", the package shares whichever copy the user's project has.
-  const pinned = Object.entries(wanted).filter(([, version]) => version !== "*");
+  const pinned = Object.entries(wanted)
+    .filter(([, range]) => range !== "*")
+    .map(([name, range]) => [name, range.split(" || ").at(-1)] as const);
   for (const [name, version] of pinned) assert.equal(used[name], version, name);
   assert.ok(pinned.some((row) => row.join("@") === pglitePackages[0]));
 });

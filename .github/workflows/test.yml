@@ -23,30 +23,29 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: .ci/run
 
   test:
-    name: Node ${{ matrix.node }} on ${{ matrix.os }}
+    name: npm test on ${{ matrix.os }}
     runs-on: ${{ matrix.os }}
     timeout-minutes: 25
     strategy:
       fail-fast: false
       matrix:
         os: [ubuntu-24.04]
-        node: ["20.19.0", "22", "24", "26"]
         # Remove a system's `experimental` flag once `npm test` has passed on it.
         include:
-          - { os: macos-latest, node: "24", experimental: true }
-          - { os: windows-latest, node: "24", experimental: true }
+          - { os: macos-latest, experimental: true }
+          - { os: windows-latest, experimental: true }
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       # This installs the dependencies and builds, as it does in a fresh clone.
       - run: npm test

@@ -2,7 +2,7 @@ import type { Endpoint } from "@leaderlab/rpc";
 import { getFieldRules } from "../../packages/lnd/lightning/src/fields/refuse-fields.ts";
 import { inactiveServices } from "../../packages/lnd/lightning/src/services/inactive-services.ts";
 import { listEndpoints } from "../../packages/lnd/lightning/src/services/list-endpoints.ts";
-import { codeList, groupBy, table } from "../reference/markdown.ts";
+import { codeList, table } from "../reference/markdown.ts";
 
 /** Matches the reasons of the fields that lnd ignores too, which are no difference. */
 const ignoredByLnd = /^(output only|(fails )?as in lnd[,;]|lnd (ignores|does not read))/;
@@ -42,7 +42,7 @@ function listRefusedFields(endpoints: readonly Endpoint[]): readonly (readonly s
     const fields = getFieldRules(method).flatMap((rule) => rule.refused ?? []);
     return fields.length === 0 ? [] : [{ name: method.name, fields: codeList(fields) }];
   });
-  return groupBy(methods, ({ fields }) => fields).map(([fields, group]) => [
+  return [...Map.groupBy(methods, ({ fields }) => fields)].map(([fields, group]) => [
     codeList(group.map(({ name }) => name)),
     fields,
   ]);
@@ -54,7 +54,7 @@ function listIgnoredFields(endpoints: readonly Endpoint[]): readonly (readonly s
       .flatMap((rule) => Object.entries(rule.noEffect ?? {}))
       .map(([field, reason = ""]) => ({ name: method.name, field, reason })),
   );
-  return groupBy(ignored, ({ reason }) => reason)
+  return [...Map.groupBy(ignored, ({ reason }) => reason)]
     .filter(([reason]) => !ignoredByLnd.test(reason))
     .map(([reason, group]) => [
       codeList(unique(group.map(({ name }) => name))),

@@ -32,8 +32,8 @@ type Expansion = { readonly text: string } | { readonly members: readonly ApiIte
 export async function readApi(folder: string): Promise<readonly ApiModule[]> {
   const entryPoints = copyDeclarations(folder);
   const tsconfig = join(folder, "tsconfig.json");
-  const compilerOptions = { strict: true, module: "nodenext", target: "es2023", types: ["node"] };
-  const lib = ["es2023", "esnext.disposable"];
+  const compilerOptions = { strict: true, module: "nodenext", target: "es2025", types: ["node"] };
+  const lib = ["es2025", "esnext.disposable"];
   const config = { compilerOptions: { ...compilerOptions, lib }, files: entryPoints };
   writeFileSync(tsconfig, JSON.stringify(config));
   const options = {

@@ -4,7 +4,7 @@ import { groupFlags } from "../../apps/cli/src/command-line/format-help.ts";
 import { listCommands, topics } from "../../apps/cli/src/command-table.ts";
 import { labCommands } from "../../apps/cli/src/lab/lab-commands.ts";
 import { versionChoices } from "../../packages/lnd/node/src/config/lnd-release.ts";
-import { codeBlock, generatedBy, groupBy, splitSentences, table, toMarkdown } from "./markdown.ts";
+import { codeBlock, generatedBy, splitSentences, table, toMarkdown } from "./markdown.ts";
 
 type Line = CommandLine<Flags, unknown>;
 
@@ -138,9 +138,8 @@ function listFlagRows(line: Line): readonly FlagRow[] {
 
 /** Returns the flags that several commands describe in the same words, one group per flag. */
 function findSharedFlags(lines: readonly Line[]): readonly (readonly FlagRow[])[] {
-  return groupBy(lines.flatMap(listFlagRows), ({ usage, help }) => `${usage} ${help}`)
-    .map(([, rows]) => rows)
-    .filter((rows) => rows.length > 1);
+  const groups = Map.groupBy(lines.flatMap(listFlagRows), ({ usage, help }) => `${usage} ${help}`);
+  return [...groups.values()].filter((rows) => rows.length > 1);
 }
 
 function toSharedRow(rows: readonly FlagRow[]): readonly string[] {

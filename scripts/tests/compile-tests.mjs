@@ -74,7 +74,7 @@ function createBuildOptions(files, folder, replaced) {
     bundle: true,
     splitting: true,
     platform: "node",
-    target: "node20",
+    target: "node26",
     format: "esm",
     sourcemap: "linked",
     sourcesContent: false,

@@ -2,7 +2,7 @@
 // LEADERLAB_THOROUGH=1 (as in `.ci/run --full`) it gets all of them. The seed is that of the other
 // randomized tests, so by default every run tries the same inputs.
 import { getSeed } from "@leaderlab/clock/testing";
-import fastCheck from "fast-check";
+import * as fastCheck from "fast-check";
 
 export * from "fast-check";
 
@@ -13,7 +13,7 @@ const seed = getSeed();
 /**
  * Like fast-check's `assert`, with fewer runs and a fixed seed. `numRuns` defaults to 100.
  * @template Values
- * @param {import("fast-check").IRawProperty<Values>} property
+ * @param {import("fast-check").Property<Values>} property
  * @param {import("fast-check").Parameters<Values>} parameters
  */
 export function assert(property, parameters = {}) {
@@ -26,11 +26,8 @@ export function assert(property, parameters = {}) {
  * Like fast-check's `sample`, with a fixed seed.
  * @template Value
  * @param {import("fast-check").Arbitrary<Value>} arbitrary
- * @param {import("fast-check").Parameters<Value>} parameters
+ * @param {import("fast-check").SampleParameters<Value, "arbitrary">} parameters
  */
 export function sample(arbitrary, parameters) {
   return fastCheck.sample(arbitrary, { seed, ...parameters });
 }
-
-// biome-ignore lint/style/noDefaultExport: fast-check has one
-export default { ...fastCheck, assert, sample };

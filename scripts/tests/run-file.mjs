@@ -34,14 +34,8 @@ import { compiledName } from "./compile-tests.mjs";
 
 const reporter = new URL("./reporter.mjs", import.meta.url).href;
 const ownProcess = fileURLToPath(new URL("./own-process.mjs", import.meta.url));
-/**
- * Tests run most code only a few times, so V8 should optimize less and collect garbage less often.
- * Versions after Node 20 optimize less by default, and no longer accept the first flag.
- */
-const v8Flags = [
-  ...(process.versions.v8.startsWith("11.3.") ? ["--interrupt-budget=1000000"] : []),
-  "--min-semi-space-size=16",
-];
+/** Tests are short-lived, so V8 should collect garbage less often. */
+const v8Flags = ["--min-semi-space-size=16"];
 /** On Windows, the children of a Node process die with it instead. */
 const hasProcessGroups = process.platform !== "win32";
 /** How many characters of a test file's output are kept. Older output is dropped. */
@@ -71,8 +65,6 @@ export async function runFile(file, folder, timeoutMs, env = {}, namePatterns = 
   const script = [...flags, ownProcess, join(folder, compiledName(file))];
   const run = await runProcess(file, script, timeoutMs, env);
   if (run.results.length === 0 && flags.length === 0) run.problem ??= "has no tests";
-  // Node 20 reports the other tests as skipped, and later versions leave them out.
-  run.results = run.results.filter(({ reason }) => reason !== "test name does not match pattern");
   return run;
 }
 

@@ -23,9 +23,7 @@ export function createSourceMapper(folder) {
     return maps.get(file);
   };
   // Stack traces have the folder as a URL, in which a space is `%20`.
-  const spellings = [pathToFileURL(folder).href, folder].map((text) =>
-    text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"),
-  );
+  const spellings = [pathToFileURL(folder).href, folder].map(RegExp.escape);
   const compiled = new RegExp(
     `(?:${spellings.join("|")})/([^\\s:()]+\\.mjs)(?::(\\d+)(?::(\\d+))?)?`,
     "g",

@@ -291,10 +291,7 @@ function listInstallArea() {
   const paths = ["test/installation", "test/platforms", "test/tooling"];
   const installing = suite(
     "",
-    named(
-      "test/installation",
-      "examples installation node-versions containers environments package-managers",
-    ),
+    named("test/installation", "examples installation containers environments package-managers"),
     forNpm,
   );
   return listArea([...paths, ...named("test/interop", "fish-completion")], [installing]);
@@ -325,7 +322,7 @@ export const suiteLists = {
   },
   install: {
     tools:
-      "nodes wine chromium haproxy shells fish python actionlint test-runners package-checks package-managers jest-29 test-environments",
+      "wine chromium haproxy shells fish python actionlint test-runners package-checks package-managers jest-29 test-environments",
     listSuites: listInstallArea,
   },
 };

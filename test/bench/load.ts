@@ -42,8 +42,7 @@ const timeoutMs = 600_000;
  */
 export function buildLoad(folder: string): LoadProgram {
   if (needs(parts.go).skip !== false) {
-    const options = ["--import", "tsx"];
-    return { words: "npm's etcd3", command: [process.execPath, ...options, npmLoad] };
+    return { words: "npm's etcd3", command: [process.execPath, npmLoad] };
   }
   const program = join(folder, "load");
   const args = ["build", "-buildvcs=false", "-o", program, "./bench"];

@@ -1,5 +1,5 @@
 // Runs one simulation with random faults and prints one line of JSON.
-// Usage: node --import tsx simulate-chaos.mjs NODES HOURS
+// Usage: node simulate-chaos.mjs NODES HOURS
 import { drawSchedule, simulate } from "@leaderlab/experiments";
 
 const [nodes, hours] = process.argv.slice(2).map(Number);

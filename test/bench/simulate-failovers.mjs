@@ -1,6 +1,6 @@
 // Runs one simulation and prints one line of JSON. The leader is killed
 // every ten virtual minutes and restarts as a follower two minutes later.
-// Usage: node --import tsx simulate-failovers.mjs NODES HOURS
+// Usage: node simulate-failovers.mjs NODES HOURS
 import { startCluster } from "@leaderlab/cluster-core";
 
 const [nodes, hours] = process.argv.slice(2).map(Number);

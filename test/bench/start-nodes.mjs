@@ -1,5 +1,5 @@
 // Times the startup of a cluster on real sockets, and prints one line of JSON.
-// Usage: node --import tsx start-nodes.mjs NODES
+// Usage: node start-nodes.mjs NODES
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -4,7 +4,7 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { startNetwork } from "@leaderlab/cluster-core/standalone";
 import { type FieldSchema, lnd, type MethodDefinition, schema } from "@leaderlab/proto";
 import { createRpcClient, type RpcClient, RpcError } from "@leaderlab/rpc/client";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { rest } from "../harness/lnd-peer.ts";
 import { startActiveNode } from "../harness/lnd-process.ts";
 
@@ -108,7 +108,7 @@ async function askAnything(client: RpcClient, macaroon: string): Promise<void> {
     .constantFrom(...methods)
     .chain((method) => anyMessage(method.requestType).map((request) => ({ method, request })));
   await fc.assert(
-    fc.asyncProperty(calls, async ({ method, request }) => {
+    fc.property(calls, async ({ method, request }) => {
       const anyMethod = method as typeof lnd.lightning.methods.GetInfo;
       const deadline = clock.unixNow() + patienceMs;
       const failure = await client
@@ -153,7 +153,7 @@ test("for any REST body or query, the response is JSON without an internal error
   const bodies = fc.oneof(fc.json(), fc.string(), fc.constant('{"value":1e3}'), fc.constant("{"));
   const queries = fc.webQueryParameters();
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom(...bindings),
       bodies,
       queries,

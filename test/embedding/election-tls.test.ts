@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { createSecureServer } from "node:http2";
+import { createSecureServer, type ServerHttp2Stream } from "node:http2";
 import type { AddressInfo } from "node:net";
 import { type TestContext, test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
@@ -24,7 +24,7 @@ async function callOverTls(t: TestContext, ip: string) {
   const serverNames: unknown[] = [];
   const server = createSecureServer({ cert, key })
     .on("secureConnection", (socket) => serverNames.push(socket.servername))
-    .on("stream", (stream) => {
+    .on("stream", (stream: ServerHttp2Stream) => {
       const headers = { ":status": 200, "content-type": "application/grpc", "grpc-status": "5" };
       stream.on("error", () => {}).respond(headers, { endStream: true });
     })

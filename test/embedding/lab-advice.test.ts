@@ -4,7 +4,7 @@ import { describe, test } from "node:test";
 import { getSeeds } from "@leaderlab/clock/testing";
 import { type Lab, LabError, type LabOptions } from "@leaderlab/lab-core";
 import { PaymentError } from "@leaderlab/lnd-sim";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { startHurriedLab } from "../harness/hurried-lab.ts";
 import { layouts } from "./lab-layouts.ts";
 
@@ -128,11 +128,11 @@ const quickLayouts = layouts
   .filter(({ db }) => db !== "postgres")
   .map((options): LabOptions => ({ ...options, ...network, clock: "virtual" }));
 
-describe("doing what the message says makes the call succeed", { concurrency: 4 }, () => {
+describe("doing what the message says makes the call succeed", { concurrency: 4 }, async () => {
   for (const seed of getSeeds(callNames.length)) {
     const call = callNames[seed % callNames.length] ?? "";
     const arbitrary = fc.noBias(fc.tuple(fc.constantFrom(...quickLayouts), arbitrarySteps));
-    for (const [options, steps] of fc.sample(arbitrary, { seed, numRuns: 1 })) {
+    for (const [options, steps] of await fc.sample(arbitrary, { seed, numRuns: 1 })) {
       const title = `${call} after ${steps} in ${JSON.stringify(options)}`;
       test(`${title}, with LEADERLAB_SEED=${seed}`, { timeout: 600_000 }, () =>
         play(options, steps, call),

@@ -1,7 +1,7 @@
 /** The calls of a `Lab` as fast-check commands, with what each may do and must leave behind. */
 import assert from "node:assert/strict";
 import type { Lab, LabOptions } from "@leaderlab/lab-core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { callRest } from "../harness/lab-app.ts";
 
 /** One call. */

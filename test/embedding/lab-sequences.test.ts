@@ -5,7 +5,7 @@ import { describe, test } from "node:test";
 import { settle } from "@leaderlab/clock";
 import { getSeeds } from "@leaderlab/clock/testing";
 import { type Lab, LabError, type LabOptions } from "@leaderlab/lab-core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type HurriedLab, startHurriedLab } from "../harness/hurried-lab.ts";
 import { addInvoice } from "../harness/lab-app.ts";
 import { arbitraryCall, type Call, trackChanges } from "./lab-commands.ts";
@@ -117,7 +117,7 @@ describe("every sequence of calls ends", { concurrency: 6 }, () => {
       const isAwaited = fc.integer({ min: 1, max: 10 }).map((roll) => roll <= 6);
       const command = fc.tuple(call, isAwaited).map((args) => new CallCommand(...args));
       const commands = fc.commands([command], { maxCommands: 24, size: "max" });
-      const property = fc.asyncProperty(
+      const property = fc.property(
         fc.noBias(commands),
         fc.noBias(fc.array(call, { minLength: 4, maxLength: 4 })),
         (sequence, lateCalls) => play(options, sequence, lateCalls),
@@ -126,7 +126,6 @@ describe("every sequence of calls ends", { concurrency: 6 }, () => {
         seed,
         numRuns: 1,
         endOnFailure: true,
-        includeErrorInReport: true,
       });
     });
   }

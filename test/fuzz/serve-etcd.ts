@@ -30,7 +30,7 @@ const clock = createRealClock();
 
 /** Starts the server and waits until it is ready. */
 export async function serveEtcd(): Promise<ServedEtcd> {
-  const node = [process.execPath, "--expose-gc", "--import", "tsx"] as const;
+  const node = [process.execPath, "--expose-gc"] as const;
   const server = new TestProcess([...node, "test/fuzz/served-etcd.ts"], {
     input: "open",
     cwd: root,

@@ -29,7 +29,7 @@ export async function evaluateInFirefox(
   const messages = on(socket, "message");
   const send = async (method: string, params: object) => {
     socket.send(JSON.stringify({ id: 1, method, params }));
-    const { type, message, result } = JSON.parse(String((await messages.next()).value[0]));
+    const { type, message, result } = JSON.parse(String((await messages.next()).value?.[0]));
     if (type !== "success" || result.type === "exception")
       throw new Error(`${method} failed: ${message ?? result.exceptionDetails.text}`);
     return result;

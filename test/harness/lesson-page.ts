@@ -117,10 +117,7 @@ export async function copyWith(page: Page, name: string): Promise<string> {
 
 /** Delays requests for a file until the returned function is called. */
 export async function holdBack(page: Page, file: string): Promise<() => void> {
-  let release = () => {};
-  const released = new Promise<void>((resolve) => {
-    release = resolve;
-  });
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.route(`**/${file}`, async (route) => {
     await released;
     await route.continue();

@@ -30,7 +30,7 @@ let copy: InstalledCopy;
 before(async () => {
   if (options.skip !== false) return;
   using folder = temporaryFolder();
-  copy = await install(process.execPath, { spec: pack(folder.path), flags: [] });
+  copy = await install({ spec: pack(folder.path), flags: [] });
   // One program creates gRPC channels, so it has installed grpc-js beside leaderlab.
   symlinkSync(join(parts.jest30.program, "../../@grpc"), join(copy.folder, "node_modules/@grpc"));
   // Each project has its own runners, and finds leaderlab in its parent folder.

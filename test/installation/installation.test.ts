@@ -14,56 +14,43 @@ after(() => place[Symbol.dispose]());
 const tarball = pack(place.path);
 const repository = asRepository(place.path);
 
-const nodes = { "20.19": parts.node20, "22": parts.node22, "24": parts.node24, "26": parts.node26 };
 const timeout = 300_000;
 
 let installing: Promise<InstalledCopy> | undefined;
-/** Installs the tarball on first use. Installing is slow, and gives the same files on every Node. */
-const sharedCopy = () =>
-  (installing ??= install(parts.node20.program, { spec: tarball, flags: [] }));
+/** Installs the tarball on first use, because installing is slow. */
+const sharedCopy = () => (installing ??= install({ spec: tarball, flags: [] }));
 after(async () => (await installing)?.[Symbol.dispose]());
 
-for (const [version, node] of Object.entries(nodes)) {
-  const options = { ...needs(parts.node20, node), timeout };
-  test(`on Node ${version}, the main commands work and every module loads`, options, async () => {
-    const copy = (await sharedCopy()).withNode(node.program);
-    await runsMainCommands(copy);
-    await loadsModules(copy);
-  });
-}
+test("the main commands work and every module loads", { timeout }, async () => {
+  const copy = await sharedCopy();
+  await runsMainCommands(copy);
+  await loadsModules(copy);
+});
 
-test("every module has types, for Node and for bundlers", {
-  ...needs(parts.node20),
-  timeout,
-}, async () => {
+test("every module has types, for Node and for bundlers", { timeout }, async () => {
   await hasTypes(await sharedCopy());
 });
 
 // An installation from git builds the package, which takes minutes, so there is only one. A global one is the harder
 // case, because npm runs `prepare` before it has installed any dependencies.
-test("installed globally from a git branch on Node 26, it works and has types", {
-  ...needs(parts.node26),
+test("installed globally from a git branch, it works and has types", {
   timeout: 2 * timeout,
 }, async () => {
   // Without --install-links, npm links to a clone that it then deletes.
   const flags = ["-g", "--install-links"];
-  using copy = await install(parts.node26.program, { spec: `${repository}#next`, flags });
+  using copy = await install({ spec: `${repository}#next`, flags });
   await runsMainCommands(copy);
   linkIntoProject(copy);
   await loadsModules(copy);
   await hasTypes(copy);
 });
 
-test("installed globally from a tarball on Node 26, it works", {
-  ...needs(parts.node26),
-  timeout,
-}, async () => {
-  using copy = await install(parts.node26.program, { spec: tarball, flags: ["-g"] });
+test("installed globally from a tarball, it works", { timeout }, async () => {
+  using copy = await install({ spec: tarball, flags: ["-g"] });
   await runsMainCommands(copy);
 });
 
 test("it is small, and has no code cache and no source map without its source", {
-  ...needs(parts.node20),
   timeout,
 }, async () => {
   const copy = await sharedCopy();

@@ -13,12 +13,10 @@ export interface InstalledCopy extends Disposable {
   readonly packageFolder: string;
   /** Starts `leaderlab …`. */
   leaderlab(...args: readonly string[]): TestProcess;
-  /** Runs a command to completion in the folder, using the installation's Node. */
+  /** Runs a command to completion in the folder. */
   run(...command: readonly [string, ...string[]]): ReturnType<typeof runToEnd>;
   /** Like `run`, but in another working directory. */
   runIn(cwd: string, ...command: readonly [string, ...string[]]): ReturnType<typeof runToEnd>;
-  /** Returns the same installation, run by another Node. The package has no native code. */
-  withNode(node: string): InstalledCopy;
 }
 
 /** The arguments to `npm install`. Global installations include `-g`. */
@@ -27,8 +25,8 @@ export interface Origin {
   readonly flags: readonly string[];
 }
 
-/** Installs leaderlab into a new folder, with npm on the given Node. */
-export async function install(node: string, { spec, flags }: Origin): Promise<InstalledCopy> {
+/** Installs leaderlab into a new folder with npm. */
+export async function install({ spec, flags }: Origin): Promise<InstalledCopy> {
   const place = temporaryFolder();
   const folder = join(place.path, "empty");
   mkdirSync(folder);
@@ -36,24 +34,20 @@ export async function install(node: string, { spec, flags }: Origin): Promise<In
   const prefix = isGlobal ? join(place.path, "machine") : folder;
   const bin = isGlobal ? join(prefix, "bin") : join(folder, "node_modules", ".bin");
   const modules = isGlobal ? join(prefix, "lib", "node_modules") : join(folder, "node_modules");
-  const withNode = (node: string): InstalledCopy => {
-    const env = {
-      PATH: [dirname(node), bin, process.env["PATH"]].join(delimiter),
-      TMPDIR: place.path,
-      NODE_OPTIONS: "",
-    };
-    return {
-      folder,
-      packageFolder: join(modules, "leaderlab"),
-      run: (...command) => runToEnd(command, { cwd: folder, env }),
-      runIn: (cwd, ...command) => runToEnd(command, { cwd, env }),
-      leaderlab: (...args) =>
-        new TestProcess([join(bin, "leaderlab"), ...args], { cwd: folder, env }),
-      withNode,
-      [Symbol.dispose]: () => place[Symbol.dispose](),
-    };
+  const env = {
+    PATH: [dirname(process.execPath), bin, process.env["PATH"]].join(delimiter),
+    TMPDIR: place.path,
+    NODE_OPTIONS: "",
   };
-  const copy = withNode(node);
+  const copy: InstalledCopy = {
+    folder,
+    packageFolder: join(modules, "leaderlab"),
+    run: (...command) => runToEnd(command, { cwd: folder, env }),
+    runIn: (cwd, ...command) => runToEnd(command, { cwd, env }),
+    leaderlab: (...args) =>
+      new TestProcess([join(bin, "leaderlab"), ...args], { cwd: folder, env }),
+    [Symbol.dispose]: () => place[Symbol.dispose](),
+  };
   // A package.json stops npm from searching the parent folders for one.
   writeFileSync(join(folder, "package.json"), '{ "private": true, "type": "module" }\n');
   const args = ["install", `--prefix=${prefix}`, "--no-audit", "--no-fund", ...flags, spec];

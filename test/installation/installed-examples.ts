@@ -19,7 +19,7 @@ const runners = join(root, ".cache/test-runners/node_modules");
  */
 export async function installWithExamples(examples: readonly Example[]): Promise<InstalledCopy> {
   using folder = temporaryFolder();
-  const copy = await install(process.execPath, { spec: pack(folder.path), flags: [] });
+  const copy = await install({ spec: pack(folder.path), flags: [] });
   symlinkSync(runners, join(copy.folder, "../node_modules"));
   symlinkSync(join(root, "node_modules/.bin/tsc"), join(copy.folder, "node_modules/.bin/tsc"));
   await writeExamples(join(copy.folder, "as-written"), examples, ".test.mjs");

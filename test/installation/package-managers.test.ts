@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
-import { delimiter, dirname, join } from "node:path";
+import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { runToEnd } from "../harness/child-process.ts";
 import { needs, parts } from "../harness/required-part.ts";
@@ -46,12 +46,11 @@ const managers: Readonly<Record<string, Manager>> = {
   Bun: { program: [bun], add: ["add", "--dev"], exec: ["run"] },
 };
 
-const options = { ...needs(parts.packageManagers, parts.node26), timeout: 600_000 };
+const options = { ...needs(parts.packageManagers), timeout: 600_000 };
 const place = temporaryFolder();
 after(() => place[Symbol.dispose]());
 const clone = join(place.path, "leaderlab");
 const env = {
-  PATH: [dirname(parts.node26.program), process.env["PATH"]].join(delimiter),
   NODE_OPTIONS: "",
   // The machine's own settings could add a warning, or hide one.
   HOME: join(place.path, "home"),

@@ -1,7 +1,7 @@
 // Records how the real etcd 3.6 handles each command line in the recording. To add a command line,
 // append a line with only the input. Only such lines are recorded, unless --all is given.
 //
-// Usage: LEADERLAB_ETCD36=PROGRAM node --import tsx
+// Usage: LEADERLAB_ETCD36=PROGRAM node
 // test/interop/record-command-lines.ts
 import { readFileSync, writeFileSync } from "node:fs";
 import { recordedCommandLines, runCommandLine } from "../harness/etcd-command-line.ts";

@@ -3,7 +3,7 @@ import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import type { CheckReport } from "@leaderlab/check-model";
 import { formatReports } from "@leaderlab/check-report";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { hostileReports } from "../../packages/check/report/src/testing/hostile-reports.ts";
 import {
   brokenReport,
@@ -32,7 +32,7 @@ async function offences(log: string): Promise<readonly string[]> {
 }
 
 test("SARIF is valid against its schema, whatever a report contains", options, async () => {
-  const evil = fc.sample(hostileReports, { numRuns: 8 });
+  const evil = await fc.sample(hostileReports, { numRuns: 8 });
   for (const reports of [[brokenReport, goodReport], [], ...evil]) {
     assert.deepEqual(await offences(asSarif(reports)), []);
   }

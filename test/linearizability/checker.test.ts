@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { checkByObject, checkLinearizable, type Model, type Operation } from "./checker.ts";
 import { type RegisterOp, registerModel } from "./register-model.ts";
 
@@ -133,9 +133,9 @@ function bySearchOfAllOrders(operations: readonly Register[]): boolean {
   return explains(operations, registersModel.initial);
 }
 
-test("the search gives the same result as trying all orders, and so does checking each object alone", () => {
+test("the search gives the same result as trying all orders, and so does checking each object alone", async () => {
   const outcomes = { linearizable: 0, violation: 0, gaveUp: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(anyHistory, (operations) => {
       const { kind } = checkLinearizable(registersModel, operations);
       outcomes[kind] += 1;

@@ -15,7 +15,7 @@ const code = `
 test("a copy's children end with the process that started them, even if it is killed", {
   timeout: 300_000,
 }, async () => {
-  const flags = ["--import", "tsx", "--input-type=module", "-e", code];
+  const flags = ["--input-type=module", "-e", code];
   await using starter = new TestProcess([process.execPath, ...flags], { cwd: root });
   const pid = Number((await starter.line(/^child \d+/)).split(" ")[1]);
   assert.ok(isAlive(pid));

@@ -1,7 +1,7 @@
 // Races every worker and mutant in this folder with default settings, and prints the verdicts of each, and the totals for docs/accuracy.md.
 // Each result is appended to --results as it comes. A run that finds results there continues where they end.
 //
-// node --import tsx test/race/measure-races.ts --results FILE
+// node test/race/measure-races.ts --results FILE
 //   [--faulty SEEDS] [--mutants SEEDS] [--correct SEEDS] [--concurrency RACES] [--only REGEXP]
 //
 // The published figures use --faulty 3 --mutants 3 --correct 12 --concurrency 8. Each race is one

@@ -17,7 +17,7 @@ async function bundleForBrowsers(entry: string) {
     metafile: true,
     format: "cjs",
     platform: "browser",
-    target: "es2023",
+    target: "es2025",
     external: ["buffer", "node:*"],
     logLevel: "silent",
   });

@@ -1,9 +1,8 @@
 /**
  * Simulates a cluster with a seeded mix of random faults. When run as a script, it prints the hash
- * of the timeline: `node --import tsx test/simulation/chaotic-run.ts SEED`.
+ * of the timeline: `node test/simulation/chaotic-run.ts SEED`.
  */
 import { createHash } from "node:crypto";
-import { fileURLToPath } from "node:url";
 import { createSeededRandom, type Random } from "@leaderlab/clock";
 import {
   type Cluster,
@@ -69,7 +68,7 @@ async function disturb(cluster: Cluster, random: Random, faults: ActiveFault[]):
   else await node[verb]();
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   const timeline = await chaoticTimeline(Number(process.argv[2]));
   console.log(createHash("sha256").update(timeline).digest("hex"));
 }

@@ -13,8 +13,7 @@ const hashOf = (text: string) => createHash("sha256").update(text).digest("hex")
 
 /** Runs the simulation in a child process and returns the hash of its timeline. */
 async function hashElsewhere(seed: number): Promise<string> {
-  const loader = ["--import", "tsx"];
-  const { stdout } = await promisify(execFile)(process.execPath, [...loader, program, `${seed}`]);
+  const { stdout } = await promisify(execFile)(process.execPath, [program, `${seed}`]);
   return stdout.trim();
 }
 

@@ -1,5 +1,5 @@
 // Measures how many random one-line changes to the sample wallet fail the standard flows.
-// Usage: node --import tsx test/sweep/mutate-wallet.ts [SEED [COUNT]]. SWEEP=all sweeps every flow.
+// Usage: node test/sweep/mutate-wallet.ts [SEED [COUNT]]. SWEEP=all sweeps every flow.
 import { sampleMutants } from "../../scripts/mutants/sample-mutants.mjs";
 import { readExample, startExample } from "./copy-example.ts";
 

@@ -108,11 +108,19 @@ test("tests share one posixOnly", () => {
   );
 });
 
-test("no code calls AbortSignal.any, which leaks on a long-lived signal in Node 20", () => {
+test("no code calls AbortSignal.any, which cannot be unlinked from a long-lived signal", () => {
   const callers = shippedFiles().filter(({ text }) => /(?<!`)AbortSignal\.any\(/.test(text));
   assert.deepEqual(
     callers.map(({ path }) => path),
     [],
     "Use LinkedAbortController from @leaderlab/clock.",
+  );
+});
+
+test("every fc.assert is awaited, because its test would otherwise pass before the property has run", () => {
+  const callers = typeScriptFiles().filter(({ text }) => /^ *fc\.assert\(/m.test(text));
+  assert.deepEqual(
+    callers.map(({ path }) => path),
+    [],
   );
 });

@@ -28,8 +28,7 @@ async function checkTags(repositories: Readonly<Record<string, readonly string[]
     GIT_CONFIG_KEY_0: `url.${folder.path}/.insteadOf`,
     GIT_CONFIG_VALUE_0: "https://github.com/",
   };
-  const node = ["--import", import.meta.resolve("tsx")];
-  return await runToEnd([process.execPath, ...node, script], { env });
+  return await runToEnd([process.execPath, script], { env });
 }
 
 const checkBoth = (lndTags: readonly string[], etcdTags: readonly string[]) =>

@@ -11,7 +11,7 @@ after(() => rmSync(join(root, folder), { recursive: true }));
 
 function writeTest(name: string, imports: string, body: string): string {
   const file = join(folder, `${name}.test.ts`);
-  const text = `import { test } from "node:test";\n${imports}\ntest("${name}", () => { ${body} });`;
+  const text = `import { test } from "node:test";\n${imports}\ntest("${name}", async () => { ${body} });`;
   writeFileSync(join(root, file), text);
   return file;
 }
@@ -23,8 +23,8 @@ const seeded = writeTest(
 );
 const property = writeTest(
   "property",
-  `import fc from "fast-check";`,
-  "fc.assert(fc.property(fc.nat(), () => false));",
+  `import * as fc from "fast-check";`,
+  "await fc.assert(fc.property(fc.nat(), () => false));",
 );
 const sound = writeTest(
   "sound",
@@ -33,7 +33,7 @@ const sound = writeTest(
 );
 writeTest("constant", "", "");
 
-const command = [process.execPath, "--import", "tsx", "scripts/fresh-seeds.mjs"] as const;
+const command = [process.execPath, "scripts/fresh-seeds.mjs"] as const;
 const options = { cwd: root, env: { NODE_TEST_CONTEXT: "" } };
 
 test("randomized files are found by how they get their seeds", async () => {

@@ -59,10 +59,3 @@ test("pull requests and tags run the gate, and the schedule runs every other lis
   const scheduled = listSuitesRun((on) => "schedule" in on);
   assert.deepEqual([...onPullRequests, ...scheduled], Object.keys(suiteLists));
 });
-
-test("npm test runs on the oldest supported Node, and on each later one that the package is tested on", () => {
-  const { node } = readYaml(join(folder, "test.yml")).jobs.test.strategy.matrix;
-  const { engines } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
-  const [, ...later] = Object.keys(parts).flatMap((name) => /^node(\d+)$/.exec(name)?.[1] ?? []);
-  assert.deepEqual(node, [`${engines.node.replace(">=", "")}.0`, ...later]);
-});

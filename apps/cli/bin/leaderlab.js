@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 // Starts the bundled command. A clone and an installed package run the same file.
+require("./require-node.js");
 const { existsSync } = require("node:fs");
 const { join } = require("node:path");
 const { pathToFileURL } = require("node:url");

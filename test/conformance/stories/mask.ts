@@ -46,7 +46,7 @@ const shapes: readonly (readonly [RegExp, (match: string, group?: string) => str
  */
 export function createMask(names: ReadonlyMap<string, string>) {
   const known = [...names.keys()].sort((a, b) => b.length - a.length);
-  const pattern = new RegExp(known.map((text) => text.replaceAll(/\W/g, "\\$&")).join("|"), "g");
+  const pattern = new RegExp(known.map(RegExp.escape).join("|"), "g");
   const maskText = (text: string) =>
     shapes.reduce(
       (masked, [shape, replace]) => masked.replace(shape, replace),

@@ -42,7 +42,7 @@ export class MemberHost implements AsyncDisposable {
     process.on("error", () => {});
     const lines = createInterface({ input: process })[Symbol.asyncIterator]();
     try {
-      const { value } = await lines.next();
+      const { value = "" } = await lines.next();
       const flags = readMemberFlags(JSON.parse(value));
       const cluster = this.#clusters.get(flags.initialCluster) ?? new HostedCluster();
       this.#clusters.set(flags.initialCluster, cluster);

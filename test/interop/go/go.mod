@@ -1,6 +1,6 @@
 module leaderlab.test/interop
 
-go 1.26.0
+go 1.27
 
 require (
 	github.com/owenrumney/go-sarif/v3 v3.3.1

@@ -106,8 +106,8 @@ export function follow(subscription: EventEmitter, event: string) {
   subscription.on("error", () => {});
   return async (matches: (one: Foreign) => boolean = () => true): Promise<Foreign> => {
     for (;;) {
-      const { value } = await events.next();
-      if (matches(value[0])) return value[0];
+      const event = (await events.next()).value?.[0];
+      if (matches(event)) return event;
     }
   };
 }

@@ -1,5 +1,4 @@
 import tls from "node:tls";
-import { tuneJitForShortRun } from "../process/tune-jit.ts";
 
 /**
  * The TLS key exchange groups, in the order that Go prefers them. Some builds of Node prefer P-384,
@@ -7,8 +6,7 @@ import { tuneJitForShortRun } from "../process/tune-jit.ts";
  */
 const keyExchangeGroups = "X25519:P-256:P-384:P-521";
 
-/** Tunes V8 and TLS for a short-lived check. This affects the whole process. */
+/** Tunes TLS for a short-lived check. This affects the whole process. */
 export function prepareProcess(): void {
-  tuneJitForShortRun();
   tls.DEFAULT_ECDH_CURVE = keyExchangeGroups;
 }

@@ -10,7 +10,6 @@ import {
 import { InputError } from "@leaderlab/options";
 import { wrapText } from "@leaderlab/text";
 import { defineCommand } from "../command-line/command-line.ts";
-import { tuneJitForShortRun } from "../process/tune-jit.ts";
 import { createStyle } from "../terminal/style.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";
 import type { TimedNode } from "../timing/timed-node.ts";
@@ -63,7 +62,6 @@ interface NodeResult extends Suggestions {
 
 async function analyzeNodes(options: TimingOptions): Promise<readonly NodeResult[]> {
   const { searchTimings } = await import("@leaderlab/experiments/worst-case");
-  tuneJitForShortRun();
   const { nodes, seeds } = options;
   const results: NodeResult[] = [];
   for (const node of nodes) {

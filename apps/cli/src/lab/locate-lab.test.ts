@@ -19,6 +19,7 @@ function enterProject(t: TestContext, subfolder: string) {
   const paths = getLabPaths(join(root, ".lab"));
   mkdirSync(paths.state, { recursive: true });
   writeFileSync(paths.manifest, "");
+  mkdirSync(join(root, subfolder), { recursive: true });
   t.mock.method(process, "cwd", () => join(root, subfolder));
   return paths;
 }

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { subsidyAt } from "./chain/block.ts";
 import type { Channel } from "./channels/channel.ts";
 import type { ArrivedHtlc } from "./htlcs/htlc-progress.ts";
@@ -221,8 +221,8 @@ const action = fc.record({
   amount: fc.integer({ min: 1, max: 900_000 }),
 });
 
-test("no satoshi appears or vanishes, whatever nodes do", () => {
-  fc.assert(
+test("no satoshi appears or vanishes, whatever nodes do", async () => {
+  await fc.assert(
     fc.property(fc.array(action, { minLength: 20, maxLength: 120 }), (actions) => {
       const ledger = new Ledger(() => startMs);
       const nodes = ["a", "b", "c", "d"].map((name) => new TestNode(ledger, name));

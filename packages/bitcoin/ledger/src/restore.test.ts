@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { LedgerError } from "./chain/ledger-error.ts";
 import { Channel } from "./channels/channel.ts";
 import type { ArrivedHtlc } from "./htlcs/htlc-progress.ts";
@@ -296,7 +296,7 @@ function readMutableState(ledger: Ledger): unknown {
   return toComparable([channels, nodes, ledger.chain.mempool]);
 }
 
-test("a ledger that is restored after any random operation equals the running one", () => {
+test("a ledger that is restored after any random operation equals the running one", async () => {
   const step = fc.tuple(fc.constantFrom(...Object.keys(operations)), fc.nat(20), fc.nat(999));
   const property = fc.property(
     fc.array(step, { minLength: 30 }),
@@ -320,5 +320,5 @@ test("a ledger that is restored after any random operation equals the running on
       }
     },
   );
-  fc.assert(property, { numRuns: 10 });
+  await fc.assert(property, { numRuns: 10 });
 });

@@ -4,7 +4,6 @@ import {
   type Requirement,
   trafficKinds,
 } from "@leaderlab/check-model";
-import { groupBy } from "@leaderlab/options";
 import { pluralize } from "@leaderlab/text";
 import type { TrafficResult } from "./app-traffic.ts";
 import type { SeenCalls } from "./call-hooks.ts";
@@ -139,7 +138,7 @@ function requireSingleWrites({ lostWriteExecutions }: Traffic): readonly Require
 }
 
 function requireTrafficKinds(results: readonly TrafficResult[]): readonly Requirement[] {
-  const groups = groupBy(results, ({ kind, protocol }) => `${kind} ${protocol}`);
+  const groups = Map.groupBy(results, ({ kind, protocol }) => `${kind} ${protocol}`);
   return [...groups.values()].flatMap((group) => {
     const [first] = group;
     if (first === undefined) return [];

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer, type RequestListener } from "node:http";
-import { createServer as createHttp2Server } from "node:http2";
+import { createServer as createHttp2Server, type ServerHttp2Stream } from "node:http2";
 import type { AddressInfo, Socket } from "node:net";
 import { type TestContext, test } from "node:test";
 import { listenOn } from "@leaderlab/check-held-nodes";
@@ -143,7 +143,7 @@ test("a call over gRPC recognises a follower, and closes its connection", {
     "grpc-status": 2,
     "grpc-message": "waiting to start",
   };
-  server.on("stream", (stream) =>
+  server.on("stream", (stream: ServerHttp2Stream) =>
     stream.on("error", () => {}).respond(refusal, { endStream: true }),
   );
   const closed = new Promise((resolve) =>

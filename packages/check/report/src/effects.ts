@@ -16,7 +16,6 @@ import {
   severalReadyMeasure,
   type TruthTable,
 } from "@leaderlab/check-model";
-import { groupBy } from "@leaderlab/options";
 import { pluralize, visibleText } from "@leaderlab/text";
 import { formatAmount, formatMeasure, isWithinLimit } from "./report-case.ts";
 import { shortText } from "./short-text.ts";
@@ -44,7 +43,7 @@ export function listEffects(report: CheckReport): readonly Effect[] {
       .filter(failsCheck)
       .map((row) => ({ table, row, cause: findStateCause(table, row, failures) })),
   );
-  const failed = groupBy(report.scenarios.filter(failsCheck), ({ subject }) => subject);
+  const failed = Map.groupBy(report.scenarios.filter(failsCheck), ({ subject }) => subject);
   return [
     ...describeStates(states),
     ...[...failed].flatMap(([subject, scenarios]) => {

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { stripVTControlCharacters } from "node:util";
 import type { CheckReport } from "@leaderlab/check-model";
 import { visibleText } from "@leaderlab/text";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Log } from "sarif";
 import { Parser } from "tap-parser";
 import { validateXML } from "xmllint-wasm";
@@ -15,7 +15,7 @@ import { brokenReport, goodReport, sampleSource } from "./testing/sample-reports
 
 const both = [brokenReport, goodReport];
 const sourceOf = (file: string) => (file === "deploy/lnd.yaml" ? sampleSource : undefined);
-const sample = fc.sample(hostileReports, { numRuns: 60 });
+const sample = await fc.sample(hostileReports, { numRuns: 60 });
 
 test("cases have ids that are unique, made of names, and the same when lines move", () => {
   const ids = casesOf(brokenReport).map(({ id }) => id);

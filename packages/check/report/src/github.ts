@@ -5,7 +5,6 @@ import {
   isInWorkloadOf,
   type ScenarioVerdict,
 } from "@leaderlab/check-model";
-import { groupBy } from "@leaderlab/options";
 import { pluralize, visibleText } from "@leaderlab/text";
 import { conclusionOf, shortConclusionOf } from "./conclusion.ts";
 import { joinEffects, listEffects } from "./effects.ts";
@@ -57,7 +56,7 @@ function listUnexplained(report: CheckReport, all: readonly CheckReport[]): read
   const scenarios = report.scenarios.filter((scenario) => !isExplained(scenario));
   const groups = [
     ...tables.map((table) => ({ tables: [table], scenarios: [] })),
-    ...[...groupBy(scenarios, ({ subject }) => subject).values()].map((group) => ({
+    ...[...Map.groupBy(scenarios, ({ subject }) => subject).values()].map((group) => ({
       tables: [],
       scenarios: group,
     })),

@@ -1,5 +1,4 @@
 import { type CheckReport, type Finding, isSameFinding } from "@leaderlab/check-model";
-import { groupBy } from "@leaderlab/options";
 import { visibleText } from "@leaderlab/text";
 import { joinEffects, listEffects } from "./effects.ts";
 import { compareSeverity, findingHeadline, locateFinding, renderFinding } from "./finding-text.ts";
@@ -18,7 +17,10 @@ const isDuplicate = (a: Finding, b: Finding) => isSameFinding(a, b) && a.message
 
 /** Groups findings by their remedy, so that a mistake which several nodes share is explained once. */
 const groupByCause = (findings: readonly Finding[]) => [
-  ...groupBy(findings, ({ rule, severity, advice }) => `${rule} ${severity} ${advice}`).values(),
+  ...Map.groupBy(
+    findings,
+    ({ rule, severity, advice }) => `${rule} ${severity} ${advice}`,
+  ).values(),
 ];
 
 /** Renders each error and warning once, with what it caused in the runs. */
@@ -45,7 +47,7 @@ export function renderMistakes(
       ...variants.map((variant) => findingHeadline(variant, style)),
     ]);
   });
-  const unattributed = groupBy(
+  const unattributed = Map.groupBy(
     effects.filter(({ cause }) => cause === undefined),
     ({ subject }) => subject,
   );

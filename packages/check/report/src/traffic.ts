@@ -5,13 +5,12 @@ import {
   type ScenarioVerdict,
   trafficKinds,
 } from "@leaderlab/check-model";
-import { groupBy } from "@leaderlab/options";
 
 const lostWrite = "a write whose response was lost";
 
 /** Lists, for each protocol, the traffic that every proxy in the runs carried. */
 function listTraffic(scenarios: readonly ScenarioVerdict[]) {
-  const proxies = [...groupBy(scenarios, ({ subject }) => subject).values()];
+  const proxies = [...Map.groupBy(scenarios, ({ subject }) => subject).values()];
   return Object.entries(protocolNames).flatMap(([protocol, protocolName]) => {
     const lists = proxies.flatMap((runs) => listCarried(runs, protocol));
     const names = lists[0]?.filter((name) => lists.every((list) => list.includes(name))) ?? [];

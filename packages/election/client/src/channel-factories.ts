@@ -11,7 +11,7 @@ export interface TlsFiles {
 
 /**
  * Returns a factory for TLS channels to an IP address. grpc-js sends the target's host as the TLS
- * server name, but RFC 6066 forbids an IP address there and Node 26 rejects it. The channel sends
+ * server name, but RFC 6066 forbids an IP address there and Node rejects it. The channel sends
  * "localhost" instead, and still verifies the certificate against `ip`.
  */
 export function createIpChannelFactory(ip: string, { ca, cert, key }: TlsFiles = {}) {

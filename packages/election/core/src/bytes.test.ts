@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { prefixEnd, toBytes } from "./bytes.ts";
 
 const byte = fc.constantFrom(0, 1, 0x2f, 0x7f, 0xfe, 0xff);
 const prefix = fc.uint8Array({ minLength: 1, maxLength: 4 }).map((bytes) => bytes);
 const edgy = fc.array(byte, { minLength: 1, maxLength: 4 }).map((bytes) => Uint8Array.from(bytes));
 
-test("a range up to the prefix's end contains the keys with that prefix and no others", () => {
-  fc.assert(
+test("a range up to the prefix's end contains the keys with that prefix and no others", async () => {
+  await fc.assert(
     fc.property(fc.oneof(prefix, edgy), fc.oneof(prefix, edgy), (start, key) => {
       const end = prefixEnd(start);
       const open = end.length === 1 && end[0] === 0;

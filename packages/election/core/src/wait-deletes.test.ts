@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Election } from "./election.ts";
 import { createLab } from "./testing/lab.ts";
 
@@ -71,7 +71,7 @@ async function replay(steps: readonly Step[]) {
 
 test("whatever contenders do, only the one that has waited longest leads", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 40 }), (steps) => replay(steps)),
+    fc.property(fc.array(step, { maxLength: 40 }), (steps) => replay(steps)),
     { numRuns: 200 },
   );
 });

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { planDatabase } from "./plan-database.ts";
 import { readDatabase } from "./read-database.ts";
 
@@ -58,14 +58,14 @@ test("large values take several pages, and many entries need several levels of b
   assert.deepEqual(contentOf(fileOf(content)), content);
 });
 
-test("any buckets are read as they were written, in the order of the keys", () => {
+test("any buckets are read as they were written, in the order of the keys", async () => {
   const size = fc.oneof(fc.nat(40), fc.nat(1500), fc.constantFrom(3000, 5000));
   const bucket = fc
     .array(size, { maxLength: 60 })
     .map((sizes) =>
       sizes.map((length, at) => [String(at).padStart(9, "0"), "v".repeat(length)] as const),
     );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.dictionary(fc.stringMatching(/^[a-z]{1,8}$/), bucket), (content) => {
       assert.deepEqual({ ...contentOf(fileOf(content)) }, { ...content });
     }),
@@ -100,9 +100,9 @@ test("foreign, truncated and corrupt files are rejected", () => {
   refused(tooLong, /past the end of its page/);
 });
 
-test("no damage to a page makes the reader hang or fail in another way", () => {
+test("no damage to a page makes the reader hang or fail in another way", async () => {
   const whole = fileOf({ key: numbered(2000, "value"), meta: [["a", "b"]] });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(whole.length - 1), fc.nat(255), (place, value) => {
       const file = Buffer.from(whole);
       file.writeUInt8(value, place);

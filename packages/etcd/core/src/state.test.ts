@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { createEtcd } from "./create-etcd.ts";
 import type { Etcd } from "./etcd.ts";
 import { applyOperation } from "./testing/apply-operation.ts";
@@ -17,8 +17,8 @@ function apply(etcd: Etcd, operations: readonly Operation[], time: { nowMs: numb
   });
 }
 
-test("a store that imports another's state answers every later request as that one does", () => {
-  fc.assert(
+test("a store that imports another's state answers every later request as that one does", async () => {
+  await fc.assert(
     fc.property(arbitraryHistory(), arbitraryHistory(), (before, after) => {
       const time = { nowMs: 0 };
       const original = createEtcd();

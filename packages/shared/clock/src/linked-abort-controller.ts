@@ -10,7 +10,8 @@ const linksByParent = new WeakMap<AbortSignal, Links>();
  * An abort controller that also aborts when one of its parent signals does, with the same reason.
  * Call `abort` or `unlink` when the work ends, so that the parents let go of it.
  *
- * It replaces `AbortSignal.any`, which in Node 20 adds an entry to each parent and never removes it.
+ * It replaces `AbortSignal.any`, which cannot be unlinked: while its signal has a listener and is
+ * not aborted, a long-lived parent retains it.
  */
 export class LinkedAbortController {
   readonly #controller = new AbortController();

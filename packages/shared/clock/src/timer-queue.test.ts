@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { queryObjects } from "node:v8";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type PendingTimer, TimerQueue } from "./timer-queue.ts";
 
 /** Times within a few seconds, and some far away. */
 const momentMs = fc.oneof(fc.nat(20), fc.nat(5000), fc.nat(1e9), fc.constant(Infinity));
 
-test("timers come out in the order of time and insertion, whatever was cancelled before", () => {
+test("timers come out in the order of time and insertion, whatever was cancelled before", async () => {
   const moments = fc.array(fc.record({ dueMs: momentMs, cancelled: fc.boolean() }));
-  fc.assert(
+  await fc.assert(
     fc.property(moments, (timers) => {
       const queue = new TimerQueue(() => 0);
       const set = timers.map(({ dueMs }) => queue.add(dueMs, () => {}));
@@ -26,9 +26,9 @@ test("timers come out in the order of time and insertion, whatever was cancelled
   );
 });
 
-test("a timer that is set while others are being fired still comes out in its place", () => {
+test("a timer that is set while others are being fired still comes out in its place", async () => {
   const steps = fc.array(fc.record({ dueMs: momentMs, takes: fc.nat(2) }));
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (timers) => {
       const queue = new TimerQueue(() => 0);
       const waiting = new Set<PendingTimer>();

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { formatGoDuration, parseGoDuration, toMs } from "./go-duration.ts";
 import { GoValueError } from "./go-quote.ts";
 
@@ -35,9 +35,9 @@ test("an invalid duration is refused with Go's message", () => {
   }
 });
 
-test("a duration that is printed and read again is the same", () => {
+test("a duration that is printed and read again is the same", async () => {
   const least = -(2n ** 63n);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.bigInt({ min: least, max: -least - 1n }), (nanoseconds) => {
       assert.equal(parseGoDuration(formatGoDuration(nanoseconds)), nanoseconds);
     }),

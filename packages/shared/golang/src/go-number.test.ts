@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   formatGoFloat,
   type GoIntegerKind,
@@ -77,7 +77,7 @@ test("a parse error says whether the syntax or the range is wrong", () => {
   assert.throws(() => parseGoInteger("0xffffffffffffffff", signed), reasonOf("value out of range"));
 });
 
-test("an integer that is written in any base is read as the same number", () => {
+test("an integer that is written in any base is read as the same number", async () => {
   const prefixes = [
     ["", 10],
     ["0x", 16],
@@ -85,7 +85,7 @@ test("an integer that is written in any base is read as the same number", () => 
     ["0", 8],
     ["0b", 2],
   ] as const;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.bigInt({ min: 0n, max: 2n ** 63n - 1n }), (value) => {
       for (const [prefix, base] of prefixes) {
         const text = `-${prefix}${value.toString(base)}`;
@@ -121,8 +121,8 @@ test("floats and booleans are read as Go's strconv does", () => {
   assert.equal(attempt(parseGoBool, "yes"), 'strconv.ParseBool: parsing "yes": invalid syntax');
 });
 
-test("a float that is printed and read again is the same", () => {
-  fc.assert(
+test("a float that is printed and read again is the same", async () => {
+  await fc.assert(
     fc.property(fc.double(), (value) => {
       assert.ok(Object.is(parseGoFloat(formatGoFloat(value)), value));
     }),

@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import { posix } from "node:path";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { goCleanPath, goDirOfPath, goJoinPath } from "./go-path.ts";
 
 const path = fc.array(fc.constantFrom("/", ".", "..", "a", "b.c"), { maxLength: 9 });
 
-test("paths are cleaned and joined as Node does it, but for slashes at the end", () => {
+test("paths are cleaned and joined as Node does it, but for slashes at the end", async () => {
   const withoutEnd = (text: string) => (text === "/" ? text : text.replace(/\/$/, ""));
-  fc.assert(
+  await fc.assert(
     fc.property(path, path, (left, right) => {
       const [one, other] = [left.join(""), right.join("")];
       assert.equal(goCleanPath(one), withoutEnd(posix.normalize(one)));

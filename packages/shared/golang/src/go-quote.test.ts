@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { goQuote, goTimeQuote, goTrimSpace, goUnquote } from "./go-quote.ts";
 
 test("a string is quoted as Go quotes it", () => {
@@ -8,8 +8,8 @@ test("a string is quoted as Go quotes it", () => {
   assert.equal(goQuote("é\u007f\u00a0"), '"é\\x7f\\u00a0"');
 });
 
-test("a string that is quoted and unquoted again is the same", () => {
-  fc.assert(
+test("a string that is quoted and unquoted again is the same", async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: "binary" }), (text) => {
       assert.equal(goUnquote(goQuote(text)), text);
     }),

@@ -9,7 +9,6 @@
 export { checkOptions, type OptionTable, suggestName } from "./check-options.ts";
 export { convertDurations, type WithDurations } from "./durations.ts";
 export { CommandError, InputError, UsageError } from "./errors.ts";
-export { groupBy } from "./group-by.ts";
 export { parseJson } from "./parse-json.ts";
 export { invalidType, outOfRange, type Rule, wrongType } from "./rule.ts";
 export * as is from "./rules.ts";

@@ -4,8 +4,7 @@
  */
 
 import { mkdirSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { readApiHistory, renderApiHistory } from "./api-history.ts";
 import { loadProtos } from "./load-protos.ts";
 import { selectPackages } from "./model.ts";
@@ -59,8 +58,8 @@ export function generate(): Map<string, string> {
   return files;
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const folder = join(dirname(fileURLToPath(import.meta.url)), "../src/gen");
+if (import.meta.main) {
+  const folder = join(import.meta.dirname, "../src/gen");
   mkdirSync(folder, { recursive: true });
   for (const [name, text] of generate()) writeFileSync(join(folder, name), text);
 }

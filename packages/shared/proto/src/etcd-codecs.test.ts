@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { MethodDefinition, MethodTypes } from "./codec/service-definition.ts";
 import * as etcd from "./etcd.ts";
 import { loadService } from "./load.ts";
@@ -30,9 +30,9 @@ const pairs = Object.values(services).flatMap(({ name, methods }) => {
 
 const numRuns = 60;
 
-test("each message of etcd is encoded and decoded exactly as by protobufjs", () => {
+test("each message of etcd is encoded and decoded exactly as by protobufjs", async () => {
   for (const { ours, theirs } of pairs) {
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryMessage(ours.requestType), (message) => {
         const bytes = ours.encodeRequest(message);
         assert.equal(bytes.toString("hex"), theirs.encodeRequest(message).toString("hex"));
@@ -40,7 +40,7 @@ test("each message of etcd is encoded and decoded exactly as by protobufjs", () 
       }),
       { numRuns },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryMessage(ours.responseType), (message) => {
         const bytes = ours.encodeResponse(message);
         assert.equal(bytes.toString("hex"), theirs.encodeResponse(message).toString("hex"));
@@ -59,12 +59,12 @@ test("a method of etcd is described as its .proto file describes it", () => {
   }
 });
 
-test("any invalid bytes are rejected with a message", () => {
+test("any invalid bytes are rejected with a message", async () => {
   for (const { ours } of pairs) {
-    fc.assert(
+    await fc.assert(
       fc.property(
         arbitraryMessage(ours.requestType),
-        fc.infiniteStream(fc.nat()),
+        fc.iterator(fc.nat(), { minLength: Number.POSITIVE_INFINITY }),
         (message, chance) => {
           const bytes = ours.encodeRequest(message);
           const draw = () => chance.next().value as number;

@@ -38,7 +38,7 @@ test("a large message is taken only from a client whose call the guards let pass
   const router = createRouter({
     implementations: [kv, maintenance],
     guards: [guard],
-    onFault: assert.fail,
+    onFault: assert.ifError,
   });
   const gated = createGrpcListener(router, { maxUngatedBytes: 65_536 });
   const port = await startPortMux({ host: "127.0.0.1", grpc: gated.accept });

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import "@leaderlab/proto/etcd";
 import "@leaderlab/proto/lnd";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { readLeadingGoJson } from "./json/go-json.ts";
 import { readProtoJson } from "./json/proto-json-read.ts";
 import { writeProtoJson } from "./json/proto-json-write.ts";
@@ -114,7 +114,7 @@ test("strings are UTF-8, and surrogates need their other half", () => {
   }
 });
 
-test("exactly what JSON.parse accepts is accepted", () => {
+test("exactly what JSON.parse accepts is accepted", async () => {
   const taken = (text: string) => {
     try {
       const bytes = Buffer.from(text).toString("latin1");
@@ -138,7 +138,7 @@ test("exactly what JSON.parse accepts is accepted", () => {
       const place = at % (json.length + 1);
       return json.slice(0, place) + letter + json.slice(place + 1);
     });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.json(), spoiled, fc.string()), (text) => {
       assert.equal(taken(text), parsed(text), JSON.stringify(text));
     }),

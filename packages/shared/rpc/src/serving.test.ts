@@ -226,7 +226,7 @@ test("a connection that does not speak HTTP is answered with 400 and closed, and
   const answer = await new Promise<string>((resolve) => {
     let text = "";
     const socket = connect(mux.port, "127.0.0.1", () => socket.write("PRX nonsense\r\n\r\n"));
-    socket.on("data", (chunk) => {
+    socket.on("data", (chunk: Buffer) => {
       text += chunk;
     });
     socket.on("close", () => resolve(text));
@@ -244,7 +244,7 @@ test("a preface that arrives byte by byte is still gRPC", async () => {
       }
       socket.write(Buffer.from("000000040000000000", "hex")); // an empty SETTINGS frame
     });
-    socket.once("data", (chunk) => {
+    socket.once("data", (chunk: Buffer) => {
       socket.destroy();
       resolve(chunk);
     });

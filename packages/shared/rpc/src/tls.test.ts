@@ -35,7 +35,7 @@ let mux: PortMux;
 
 before(async () => {
   const state = implement(lnd.state, { GetState: () => ({ state: "LOCKED" }) });
-  const router = createRouter({ implementations: [state], onFault: assert.fail });
+  const router = createRouter({ implementations: [state], onFault: assert.ifError });
   mux = await startPortMux({
     host: "0.0.0.0",
     tls: files,

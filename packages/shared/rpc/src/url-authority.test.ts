@@ -19,7 +19,7 @@ before(async () => {
       return { state: "LOCKED" };
     },
   });
-  const router = createRouter({ implementations: [state], onFault: assert.fail });
+  const router = createRouter({ implementations: [state], onFault: assert.ifError });
   mux = await startPortMux({ host: "127.0.0.1", grpc: createGrpcListener(router).accept });
 });
 after(() => mux.stop());

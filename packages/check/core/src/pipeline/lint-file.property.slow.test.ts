@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { judgeFile, proposeFixes } from "@leaderlab/check-lint";
 import { SourceError } from "@leaderlab/check-model";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { fixtures } from "../testing/fixtures.ts";
 
 const settings = { contract: "serving" } as const;
@@ -66,7 +66,7 @@ const mutated = fc
 
 test("no manifest, compose file or script makes the linter or the fixer crash", async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       mutated,
       fc.constantFrom(...kinds),
       async (text, kind) => await survives(text, kind),
@@ -134,7 +134,7 @@ test("no substituted value makes the linter crash", async () => {
       return JSON.stringify(place === 5 ? { services: { lnd: { healthcheck: node } } } : list);
     });
   await fc.assert(
-    fc.asyncProperty(pods, async (text) => {
+    fc.property(pods, async (text) => {
       await survives(text, "kubernetes");
       await survives(text, "compose");
     }),
@@ -154,7 +154,7 @@ test("no text at all makes the linter crash", async () => {
     { maxLength: 25 },
   );
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.oneof(
         fc.string(),
         pieces.map((words) => words.join(" ")),
@@ -180,7 +180,7 @@ test("a field unknown to Kubernetes is reported, with its position and the likel
       written: name.slice(0, at) + char + name.slice(at + 1),
     }));
   await fc.assert(
-    fc.asyncProperty(misspelt, async ({ name, written }) => {
+    fc.property(misspelt, async ({ name, written }) => {
       const text = `apiVersion: v1\nkind: Pod\nspec:\n  containers:\n  - name: lnd\n    livenessProbe: {exec: {command: [lncli, state]}, ${written}: 7}\n`;
       const { unjudged: notices = [] } = await judgeFile({ file: "p.yaml", text }, settings);
       assert.equal(notices.length, 1);
@@ -202,7 +202,7 @@ test("fixing leaves the rest of a file unchanged, and is idempotent", async () =
     "",
   );
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       noise,
       fc.constantFrom(...fixtures.filter(({ kind }) => kind === "kubernetes")),
       async (before, fixture) => {

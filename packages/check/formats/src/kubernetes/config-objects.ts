@@ -14,7 +14,6 @@ import {
   type YamlNode,
   yamlRoots,
 } from "@leaderlab/check-model";
-import { groupBy } from "@leaderlab/options";
 import { readConfEntries } from "../lnd-conf/read-conf.ts";
 
 /** The keys of a ConfigMap or Secret, with their decoded values. */
@@ -58,7 +57,7 @@ function indexObjects(files: readonly SourceText[]) {
       .flatMap(flattenList)
       .map((root) => ({ file, root })),
   );
-  return groupBy(
+  return Map.groupBy(
     objects,
     ({ root }) => `${textAt(root, "kind")} ${textAt(root, "metadata", "name")}`,
   );

@@ -20,7 +20,6 @@ import {
   type SurvivalAnswer,
   type Workload,
 } from "@leaderlab/check-model";
-import { groupBy } from "@leaderlab/options";
 import type { Violation } from "../rules/rule.ts";
 
 /** Each scenario's display name, and the id and text of its requirement. */
@@ -105,7 +104,7 @@ function findUnsimulatedClusters(
   const listElected = (workloads: readonly Workload[] = []) =>
     workloads.filter((workload) => detectWorkloadElection(workload) === "yes");
   const getKey = ({ lndNodes }: Workload) => lndNodes[0]?.effective?.electionKey;
-  const elections = groupBy(listElected(objects.workloads), getKey);
+  const elections = Map.groupBy(listElected(objects.workloads), getKey);
   // Workloads with the same name are one workload in several environments.
   const countNodes = (workload: Workload) => {
     const members = [...(elections.get(getKey(workload)) ?? []), workload];

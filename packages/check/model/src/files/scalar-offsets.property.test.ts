@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { scalarOffsets } from "./scalar-offsets.ts";
 import { readYaml } from "./yaml-document.ts";
 import { nodeAt } from "./yaml-node.ts";
@@ -25,7 +25,7 @@ function traced(
   return { value: found.text, offsets: scalarOffsets(text, found) };
 }
 
-test("each character of a block or quoted text is found where it is written", () => {
+test("each character of a block or quoted text is found where it is written", async () => {
   const writings: readonly ((script: string) => string)[] = [
     (script) => `a:\n  b: |\n${indented(script)}\n  c: 1\n`,
     (script) => `a:\n  b: |-\n${indented(script)}\n`,
@@ -38,7 +38,7 @@ test("each character of a block or quoted text is found where it is written", ()
     (script) => `a:\n  b: z${script.replace(/[:#]/g, "").replaceAll("\n", "\n    ")}\n`,
   ];
   let [tried, checked] = [0, 0];
-  fc.assert(
+  await fc.assert(
     fc.property(scripts, fc.constantFrom(...writings), (script, write) => {
       tried++;
       const text = write(script);

@@ -7,7 +7,6 @@ import {
   toPlainValue,
   type YamlNode,
 } from "@leaderlab/check-model";
-import { groupBy } from "@leaderlab/options";
 
 interface FilterConfig {
   readonly config: YamlNode;
@@ -81,5 +80,5 @@ const indexRoutes = memoize((root: YamlNode) => {
         return [...listClusters(route)].map((cluster) => ({ cluster, found }));
       }),
   );
-  return groupBy(routes, ({ cluster }) => cluster);
+  return Map.groupBy(routes, ({ cluster }) => cluster);
 });

@@ -6,7 +6,6 @@ import {
   type PooledServer,
   type Transport,
 } from "@leaderlab/check-model";
-import { groupBy } from "@leaderlab/options";
 import { type CheckSchedule, computeDetection } from "../common/detection.ts";
 import { parseProxyDuration } from "../common/time-span.ts";
 import { withComment } from "../text/config-text.ts";
@@ -285,7 +284,7 @@ export function findFrontends(
 }
 
 const indexFrontends = memoize(({ sections }: HaproxyFile) =>
-  groupBy(
+  Map.groupBy(
     sections
       .filter(({ kind }) => kind === "frontend" || kind === "listen")
       .flatMap((section) =>

@@ -1,5 +1,4 @@
 import { memoize, SourceError, type SourceText } from "@leaderlab/check-model";
-import { groupBy } from "@leaderlab/options";
 import { type ConfigText, configText, type Word } from "../text/config-text.ts";
 
 /** One word of a line. */
@@ -75,7 +74,9 @@ export function linesWithDefaults(section: HaproxySection): readonly HaproxyLine
   return [...(defaults === undefined ? [] : linesWithDefaults(defaults)), ...lines];
 }
 
-const indexByKind = memoize(({ sections }: HaproxyFile) => groupBy(sections, ({ kind }) => kind));
+const indexByKind = memoize(({ sections }: HaproxyFile) =>
+  Map.groupBy(sections, ({ kind }) => kind),
+);
 
 /** Returns the sections of one kind, such as `global`. */
 export const listSections = (file: HaproxyFile, kind: string): readonly HaproxySection[] =>
@@ -95,7 +96,7 @@ export function lastLine(
 
 function* readLines(file: ConfigText): Iterable<HaproxyLine> {
   const { text } = file;
-  for (let lineFrom = 0; lineFrom < text.length; ) {
+  for (let lineFrom = 0; lineFrom < text.length;) {
     const words: HaproxyWord[] = [];
     const indent = /^[ \t]*/.exec(text.slice(lineFrom, lineFrom + 200))?.[0] ?? "";
     let offset = lineFrom;

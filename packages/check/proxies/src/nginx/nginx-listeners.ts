@@ -1,5 +1,4 @@
 import type { ProxyListener } from "@leaderlab/check-model";
-import { groupBy } from "@leaderlab/options";
 import { parseHostAddress } from "../text/address.ts";
 import { allDirectives } from "../text/read-blocks.ts";
 import type { NginxPool } from "./nginx-pools.ts";
@@ -10,7 +9,7 @@ export function nginxListeners(
   file: NginxFile,
   pools: readonly NginxPool[],
 ): readonly ProxyListener[] {
-  const byServer = groupBy(
+  const byServer = Map.groupBy(
     pools.flatMap(({ subject, passes }) =>
       passes.map(({ directive }) => ({ subject, server: findEnclosingBlock(directive, "server") })),
     ),

@@ -6,7 +6,6 @@ import {
   type ProxiedPool,
   type Transport,
 } from "@leaderlab/check-model";
-import { groupBy } from "@leaderlab/options";
 import { parseHostAddress } from "../text/address.ts";
 import { withComment } from "../text/config-text.ts";
 import { allDirectives, findDirective } from "../text/read-blocks.ts";
@@ -34,7 +33,7 @@ export interface NginxPool extends ProxiedPool {
 
 function findPasses(file: NginxFile): readonly NginxPass[] {
   const all = allDirectives(file.directives);
-  const upstreams = groupBy(
+  const upstreams = Map.groupBy(
     all.filter(({ name, block }) => name.text === "upstream" && block !== undefined),
     ({ args }) => args[0]?.text,
   );

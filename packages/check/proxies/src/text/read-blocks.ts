@@ -1,5 +1,4 @@
 import { memoize, SourceError } from "@leaderlab/check-model";
-import { groupBy } from "@leaderlab/options";
 import type { ConfigText, Word } from "./config-text.ts";
 
 /** A directive in an nginx-style configuration: a list of words and an optional block. */
@@ -200,7 +199,7 @@ export function findDirective(
 }
 
 const indexByName = memoize((block: readonly Directive[]) =>
-  groupBy(block, ({ name }) => name.text),
+  Map.groupBy(block, ({ name }) => name.text),
 );
 
 /** Returns a block's directives of one name, without searching a block of many sites each time. */

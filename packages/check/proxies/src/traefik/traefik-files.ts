@@ -16,7 +16,6 @@ import {
   type YamlNode,
   yamlRoots,
 } from "@leaderlab/check-model";
-import { groupBy } from "@leaderlab/options";
 
 export function isToml({ file, text }: SourceText): boolean {
   return /\.toml$/.test(file) || hasLine(text, /^\s*\[+(http|tcp|udp|tls)\b[^:]*\]$/);
@@ -43,7 +42,7 @@ export function nestLabels(labels: readonly YamlEntry[], prefix: string): readon
   const inside = labels.filter(({ key }) => key.toLowerCase().startsWith(prefix));
   const getName = ({ key }: YamlEntry) =>
     key.slice(prefix.length).toLowerCase().replace(/\..*/, "");
-  return [...groupBy(inside, getName)].flatMap(([key, group]) =>
+  return [...Map.groupBy(inside, getName)].flatMap(([key, group]) =>
     group.slice(0, 1).map(({ keyPosition, value }): YamlEntry => {
       const entries = nestLabels(group, `${prefix}${key}.`);
       const map = { kind: "map", entries, position: keyPosition } as const;

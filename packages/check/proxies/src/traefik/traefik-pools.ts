@@ -16,7 +16,6 @@ import {
   type YamlEntry,
   type YamlNode,
 } from "@leaderlab/check-model";
-import { groupBy } from "@leaderlab/options";
 import { type CheckSchedule, computeDetection } from "../common/detection.ts";
 import { parseProxyDuration } from "../common/time-span.ts";
 import { parseHostAddress } from "../text/address.ts";
@@ -34,7 +33,7 @@ export function traefikPools(root: YamlNode, others: readonly YamlNode[]): reado
     // A file that defines services of the same names is for another Traefik.
     const isRival = (other: YamlNode) =>
       services.entries.some(({ key }) => nodeAt(other, protocol, "services", key));
-    const routersByService = groupBy(
+    const routersByService = Map.groupBy(
       [root, ...others.filter((other) => !isRival(other))].flatMap((item) =>
         entriesAt(item, protocol, "routers"),
       ),

@@ -1,5 +1,5 @@
 import type { CheckReport } from "@leaderlab/check-model";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { brokenReport } from "./sample-reports.ts";
 
 const specialStrings = [

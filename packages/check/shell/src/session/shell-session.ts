@@ -312,7 +312,7 @@ function findCallSite(
   name: string,
   started: readonly StartedCommand[],
 ): StartedCommand | undefined {
-  const word = new RegExp(`(?:^|[\\s/])${name.replace(/\W/g, "\\$&")}(?:\\s|$)`);
+  const word = new RegExp(`(?:^|[\\s/])${RegExp.escape(name)}(?:\\s|$)`);
   const callsProgram = ({ command: { words } }: StartedCommand) => {
     const [part] = words[0]?.parts ?? [];
     if (part?.kind === "variable") return /^[A-Za-z_]/.test(part.name);

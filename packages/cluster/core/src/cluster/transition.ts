@@ -5,13 +5,11 @@ export class Transition {
 
   /** Begins a transition, which lasts until the returned function is called. */
   begin(): () => void {
-    let release = () => {};
-    this.pending = new Promise<void>((resolve) => {
-      release = resolve;
-    });
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.pending = promise;
     return () => {
       this.pending = undefined;
-      release();
+      resolve();
     };
   }
 }

@@ -10,7 +10,7 @@ import {
   StateHistory,
 } from "@leaderlab/cluster-core/state";
 import { createTimeline } from "@leaderlab/cluster-core/testing";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { drawSchedule } from "./chaos.ts";
 import { runSchedule, supervise } from "./run-schedule.ts";
 
@@ -42,7 +42,7 @@ function snapshotOf(cluster: Cluster) {
 
 test("the state from events is the cluster's own snapshot, at any moment of any chaos", async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.nat(100_000),
       fc.integer({ min: 1, max: 5 }),
       fc.boolean(),

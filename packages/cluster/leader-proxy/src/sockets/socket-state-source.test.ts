@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { createSecureServer } from "node:http2";
+import { createSecureServer, type ServerHttp2Stream } from "node:http2";
 import type { AddressInfo } from "node:net";
 import { test } from "node:test";
 import * as lnd from "@leaderlab/proto/lnd";
@@ -29,7 +29,7 @@ const create = (overrides: Partial<Parameters<typeof createCertificate>[0]> = {}
 async function getState(own: CertificateFiles, trusted: readonly CertificateFiles[]) {
   const response = lnd.state.methods.GetState.encodeResponse({ state: "SERVER_ACTIVE" });
   const server = createSecureServer(own).listen(0, "127.0.0.1");
-  server.on("stream", (stream) => {
+  server.on("stream", (stream: ServerHttp2Stream) => {
     stream.on("error", () => {}).respond();
     stream.end(frameMessage(response));
   });

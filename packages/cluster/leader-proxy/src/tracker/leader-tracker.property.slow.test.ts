@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { FakeElection, FakeNode, fakeStateSource } from "../testing/fake-cluster.ts";
 import { LeaderTracker } from "./leader-tracker.ts";
 
@@ -86,7 +86,7 @@ for (const looksIntoEtcd of [false, true]) {
   const how = looksIntoEtcd ? "with a look into etcd" : "by states alone";
   test(`a node does not lead once its successor's election is visible, ${how}`, async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 30 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 30 }), async (steps) => {
         const world = new World(looksIntoEtcd);
         const { tracker, nodes } = world;
         tracker.start();

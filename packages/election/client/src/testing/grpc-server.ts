@@ -55,7 +55,7 @@ export async function startGrpcServer(
       if (sessions.size === 0) report("empty");
     });
   });
-  server.on("stream", (stream, headers) => {
+  server.on("stream", (stream: ServerHttp2Stream, headers) => {
     const method = String(headers[":path"]).replace("/etcdserverpb.", "");
     stream.on("error", () => {});
     stream.on("close", () => {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { isEmptyRange, rangeContains } from "../common/key-range.ts";
 import type { KeyRange } from "../common/requests.ts";
 import { isGrantable, type Permission } from "./permission.ts";
@@ -24,8 +24,8 @@ const ranges = (...pairs: (readonly [key: string, rangeEnd?: string])[]): RangeP
     pairs.map(([first, rangeEnd = ""]) => ({ type: "read", key: first, rangeEnd })),
   );
 
-test("a range is allowed exactly when some permission allows each of its keys", () => {
-  fc.assert(
+test("a range is allowed exactly when some permission allows each of its keys", async () => {
+  await fc.assert(
     fc.property(fc.array(permission, { maxLength: 6 }), range, (granted, asked) => {
       const wanted = keys.filter((one) => rangeContains(asked, one));
       // Keys beyond the last letter represent all that follow.

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type Deadline, DeadlineQueue } from "./deadline-queue.ts";
 
 test("the earliest deadline comes first, equal ones in the order in which they were added", () => {
@@ -48,13 +48,13 @@ test("an earlier deadline may take the position of a removed one", () => {
   );
 });
 
-test("any sequence of add, move and remove gives the same order as sorting", () => {
+test("any sequence of add, move and remove gives the same order as sorting", async () => {
   const command = fc.record({
     what: fc.constantFrom("add", "add", "move", "remove"),
     at: fc.nat(9),
     which: fc.nat(99),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(command, { maxLength: 80, size: "max" }), (commands) => {
       const queue = new DeadlineQueue<number>();
       const held: { deadline: Deadline<number>; dueMs: number; item: number }[] = [];

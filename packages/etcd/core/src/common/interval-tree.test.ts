@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type Interval, IntervalTree } from "./interval-tree.ts";
 
 const arbitraryInterval: fc.Arbitrary<Interval> = fc
@@ -33,13 +33,13 @@ test("a key is found by the intervals that begin at or below it and end above it
   assert.equal(tree.covers("zz"), true);
 });
 
-test("any sequence of add and delete finds what a list of intervals would", () => {
+test("any sequence of add and delete finds what a list of intervals would", async () => {
   const command = fc.record({
     interval: arbitraryInterval,
     isDelete: fc.boolean(),
     which: fc.nat(99),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(command, { maxLength: 120, size: "max" }), (commands) => {
       const tree = new IntervalTree<number>();
       const list: { interval: Interval; item: number }[] = [];

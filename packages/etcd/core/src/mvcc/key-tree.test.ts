@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { KeyTree } from "./key-tree.ts";
 import { Branch, Leaf, maxEntries, minEntries, type TreeNode } from "./key-tree-node.ts";
 
@@ -50,10 +50,10 @@ test("a value can be replaced where its key is, and nowhere else", () => {
   assert.throws(() => tree.replace("5000", 1), /not in the tree/);
 });
 
-test("thousands of random inserts and deletes leave what a sorted list would contain", () => {
+test("thousands of random inserts and deletes leave what a sorted list would contain", async () => {
   const command = fc.record({ number: fc.nat(3000), isDelete: fc.boolean() });
   const commands = fc.array(command, { minLength: 2000, maxLength: 6000, size: "max" });
-  fc.assert(
+  await fc.assert(
     fc.property(commands, fc.nat(3000), (some, from) => {
       const [tree, keys] = [new KeyTree<string>(), new Set<string>()];
       for (const { number, isDelete } of some) {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { createEtcd } from "../create-etcd.ts";
 import { applyOperation } from "./apply-operation.ts";
 import { arbitraryHistory, type Operation } from "./arbitrary-operations.ts";
@@ -21,8 +21,8 @@ function runBoth(operations: readonly Operation[]) {
   return { etcd, model };
 }
 
-test("any sequence of operations gets the same responses as from a store that copies itself each time", () => {
-  fc.assert(
+test("any sequence of operations gets the same responses as from a store that copies itself each time", async () => {
+  await fc.assert(
     fc.property(arbitraryHistory(), (operations) => {
       const { etcd, model } = runBoth(operations);
       assert.equal(etcd.proposals, model.proposals);
@@ -33,8 +33,8 @@ test("any sequence of operations gets the same responses as from a store that co
   );
 });
 
-test("every revision that is not compacted can be read unchanged", () => {
-  fc.assert(
+test("every revision that is not compacted can be read unchanged", async () => {
+  await fc.assert(
     fc.property(arbitraryHistory(), (operations) => {
       const { etcd, model } = runBoth(operations);
       for (
@@ -54,8 +54,8 @@ test("every revision that is not compacted can be read unchanged", () => {
   );
 });
 
-test("compaction keeps exactly the records that reads at or above it can distinguish", () => {
-  fc.assert(
+test("compaction keeps exactly the records that reads at or above it can distinguish", async () => {
+  await fc.assert(
     fc.property(arbitraryHistory(), (operations) => {
       const { etcd, model } = runBoth(operations);
       etcd.put({ key: "last", value: "" });

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { WatchEvent, WatchResponse } from "../common/responses.ts";
 import { splitIntoFragments } from "./fragments.ts";
 import { responseWireBytes } from "./wire-size.ts";
@@ -29,9 +29,9 @@ test("a response below the limit stays whole, and so does one of a single event"
   assert.deepEqual(splitIntoFragments(single, 1000), [single]);
 });
 
-test("the fragments contain all events in order, are marked except for the last, and stay small", () => {
+test("the fragments contain all events in order, are marked except for the last, and stay small", async () => {
   const lengths = fc.array(fc.nat(400), { minLength: 2, maxLength: 40, size: "max" });
-  fc.assert(
+  await fc.assert(
     fc.property(lengths, fc.integer({ min: 200, max: 3000 }), (valueLengths, maxBytes) => {
       const response = responseOf(valueLengths);
       const parts = splitIntoFragments(response, maxBytes);

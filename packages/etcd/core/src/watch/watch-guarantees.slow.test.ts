@@ -3,7 +3,7 @@
 // https://etcd.io/docs/v3.6/learning/api_guarantees/#watch-apis
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { KeyRange, WatchCreateRequest } from "../common/requests.ts";
 import type { KeyValue, WatchEvent, WatchResponse } from "../common/responses.ts";
 import { createEtcd } from "../create-etcd.ts";
@@ -93,8 +93,8 @@ function watch({ etcd, outbox, watched }: Run, stream: WatchStream, request: Wat
 }
 
 /** Checks a guarantee on each watcher of each run. */
-function holdsForEachWatcher(check: (watched: Watched, run: Run) => void): void {
-  fc.assert(
+async function holdsForEachWatcher(check: (watched: Watched, run: Run) => void): Promise<void> {
+  await fc.assert(
     fc.property(scenario, (given) => {
       const run = play(given);
       for (const watched of run.watched) check(watched, run);
@@ -136,8 +136,8 @@ function canceledBy(run: Run, { id }: Watched): WatchResponse | undefined {
   return run.outbox.responses.find((response) => response.watchId === id && response.canceled);
 }
 
-test("ordered: a watcher receives revisions in ascending order", () => {
-  holdsForEachWatcher(({ id }, { outbox }) => {
+test("ordered: a watcher receives revisions in ascending order", async () => {
+  await holdsForEachWatcher(({ id }, { outbox }) => {
     const revisions = outbox.events(id).map(({ kv }) => kv.modRevision);
     assert.deepEqual(
       revisions,
@@ -149,15 +149,15 @@ test("ordered: a watcher receives revisions in ascending order", () => {
   });
 });
 
-test("unique: a watcher receives no change twice", () => {
-  holdsForEachWatcher(({ id }, { outbox }) => {
+test("unique: a watcher receives no change twice", async () => {
+  await holdsForEachWatcher(({ id }, { outbox }) => {
     const names = outbox.events(id).map(({ type, kv }) => `${type} ${kv.key} ${kv.modRevision}`);
     assert.equal(new Set(names).size, names.length);
   });
 });
 
-test("atomic: all changes of a revision arrive in one message", () => {
-  holdsForEachWatcher(({ id }, { outbox }) => {
+test("atomic: all changes of a revision arrive in one message", async () => {
+  await holdsForEachWatcher(({ id }, { outbox }) => {
     const perMessage = outbox
       .eventResponses(id)
       .map(({ events }) => new Set(events.map(({ kv }) => kv.modRevision)));
@@ -166,8 +166,8 @@ test("atomic: all changes of a revision arrive in one message", () => {
   });
 });
 
-test("reliable: a watcher receives every change in its range, or learns that history is gone", () => {
-  holdsForEachWatcher((watched, run) => {
+test("reliable: a watcher receives every change in its range, or learns that history is gone", async () => {
+  await holdsForEachWatcher((watched, run) => {
     const reported = withoutPrevious(lasting(run.outbox.events(watched.id), run));
     const expected = lasting(expectedEvents(run, watched, watched.from), run);
     const canceled = canceledBy(run, watched);
@@ -184,8 +184,8 @@ test("reliable: a watcher receives every change in its range, or learns that his
   });
 });
 
-test("resumable: a new watcher from a revision on receives what the first one received", () => {
-  holdsForEachWatcher((watched, run) => {
+test("resumable: a new watcher from a revision on receives what the first one received", async () => {
+  await holdsForEachWatcher((watched, run) => {
     for (const from of [1, 2, 5, 9]) {
       if (from < run.model.compactRevision || from > run.model.revision) continue;
       const outbox = new RecordingOutbox();
@@ -196,8 +196,8 @@ test("resumable: a new watcher from a revision on receives what the first one re
   });
 });
 
-test("prevKV: the previous record is that of one revision before, or absent when compacted", () => {
-  holdsForEachWatcher(({ id, request }, { model, outbox }) => {
+test("prevKV: the previous record is that of one revision before, or absent when compacted", async () => {
+  await holdsForEachWatcher(({ id, request }, { model, outbox }) => {
     for (const { kv, prevKv, type } of outbox.events(id)) {
       const before = model.stateAt(kv.modRevision - 1).get(kv.key);
       const isCreation = type === "put" && kv.createRevision === kv.modRevision;
@@ -208,8 +208,8 @@ test("prevKV: the previous record is that of one revision before, or absent when
   });
 });
 
-test("bookmarkable: nothing that a progress message covers comes after it", () => {
-  fc.assert(
+test("bookmarkable: nothing that a progress message covers comes after it", async () => {
+  await fc.assert(
     fc.property(scenario, (given) => {
       const { outbox, watched } = play(given);
       let bookmark = 0;

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { isEmptyRange } from "../common/key-range.ts";
 import { arbitraryRange } from "../testing/arbitrary-operations.ts";
 import { Watcher, type WatchingStream } from "./watcher.ts";
@@ -8,13 +8,13 @@ import { WatcherGroup } from "./watcher-group.ts";
 
 const stream = {} as WatchingStream;
 
-test("a key finds exactly its watchers, as they are added and removed", () => {
+test("a key finds exactly its watchers, as they are added and removed", async () => {
   const command = fc.record({
     range: arbitraryRange.filter((range) => !isEmptyRange(range)),
     isDelete: fc.boolean(),
     which: fc.nat(99),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(command, { maxLength: 60, size: "max" }), (commands) => {
       const [group, watchers] = [new WatcherGroup(), new Set<Watcher>()];
       for (const [id, { range, isDelete, which }] of commands.entries()) {

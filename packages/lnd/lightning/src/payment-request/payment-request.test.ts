@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { signDigest } from "@leaderlab/lnd-node";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { decodeAmount, encodeAmount } from "./amount.ts";
 import { decodePaymentRequest } from "./decode-payment-request.ts";
 import { encodePaymentRequest } from "./encode-payment-request.ts";
@@ -53,10 +53,10 @@ test("a recorded request, decoded and encoded again, has the same text up to its
   }
 });
 
-test("the signer of a request is its payee, whatever it says", () => {
+test("the signer of a request is its payee, whatever it says", async () => {
   const key = Buffer.alloc(32, 7);
   const bytes = fc.uint8Array({ minLength: 32, maxLength: 32 }).map((array) => Buffer.from(array));
-  fc.assert(
+  await fc.assert(
     fc.property(
       bytes,
       fc.bigInt({ min: 1n, max: 2n ** 53n }),

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type Flag, helpFlag } from "./flag.ts";
 import { FlagError, moveFlagsFirst, parseFlags } from "./parse-flags.ts";
 
@@ -120,13 +120,13 @@ test("a command's flags may follow its arguments, with their values", () => {
   assert.deepEqual(order("a", "--foo", "b"), ["a", "--foo", "b"], "another's flag is an argument");
 });
 
-test("any command line is either parsed or refused with a FlagError", () => {
+test("any command line is either parsed or refused with a FlagError", async () => {
   const argument = fc.oneof(
     fc.constantFrom("--", "-", "--network", "-n=x", "--stdin", "--window", "5", "__proto__", "-h"),
     fc.string({ maxLength: 8 }).map((text) => `-${text}`),
     fc.string({ maxLength: 8 }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(argument, { maxLength: 6 }), (argv) => {
       try {
         const { args } = parseFlags(flags, moveFlagsFirst(flags, argv), {});

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parseLndConfig } from "./config.ts";
 import { createFakeEnvironment } from "./fake-environment.ts";
 import { lndFlagRows } from "./release-flags.ts";
@@ -48,10 +48,10 @@ const line = fc.oneof(
   fc.string({ unit: "binary", maxLength: 12 }),
 );
 
-test("any command line and lnd.conf give a configuration or a reason", () => {
+test("any command line and lnd.conf give a configuration or a reason", async () => {
   const argv = fc.array(flag, { maxLength: 6 });
   const file = fc.array(line, { maxLength: 6 }).map((lines) => lines.join("\n"));
-  fc.assert(
+  await fc.assert(
     fc.property(argv, file, (flags, text) => {
       const environment = createFakeEnvironment({ files: { "/lnd/lnd.conf": text } });
       const outcome = parseLndConfig(["--lnddir=/lnd", ...flags], environment);
@@ -65,8 +65,8 @@ test("any command line and lnd.conf give a configuration or a reason", () => {
   );
 });
 
-test("the meaning of a command line does not depend on when it is read", () => {
-  fc.assert(
+test("the meaning of a command line does not depend on when it is read", async () => {
+  await fc.assert(
     fc.property(fc.array(flag, { maxLength: 4 }), (flags) => {
       const read = () => JSON.stringify(parseLndConfig(flags, createFakeEnvironment()), bigintText);
       assert.equal(read(), read());

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   CorruptLogError,
   readLog,
@@ -45,8 +45,8 @@ function readAll(file: Buffer) {
   return { found, length };
 }
 
-test("a log that is cut at any byte contains every complete transaction, and ends after the last of them", () => {
-  fc.assert(
+test("a log that is cut at any byte contains every complete transaction, and ends after the last of them", async () => {
+  await fc.assert(
     fc.property(transactions, (all) => {
       const { file, ends } = writeLog(all);
       for (let length = ends[0] ?? 0; length <= file.length; length++) {
@@ -59,8 +59,8 @@ test("a log that is cut at any byte contains every complete transaction, and end
   );
 });
 
-test("a log that is cut at any byte of what was acknowledged is refused", () => {
-  fc.assert(
+test("a log that is cut at any byte of what was acknowledged is refused", async () => {
+  await fc.assert(
     fc.property(transactions, (all) => {
       const { length } = writeLog(all).file;
       const { file } = writeLog(all, length);
@@ -75,8 +75,8 @@ test("a log that is cut at any byte of what was acknowledged is refused", () => 
   );
 });
 
-test("a last line that is zeros from any byte on, or up to any byte, was never finished", () => {
-  fc.assert(
+test("a last line that is zeros from any byte on, or up to any byte, was never finished", async () => {
+  await fc.assert(
     fc.property(transactions, (all) => {
       const { file, ends } = writeLog(all);
       const [start = 0] = ends.slice(-2);
@@ -96,8 +96,8 @@ test("a length that a crash left incomplete is unknown, and everything else is r
   assert.equal(readAll(Buffer.from(file).fill(0, firstLineBytes + 30, 100)).found.length, 1);
 });
 
-test("a bit that flips in a transaction or the first line is found, at its line", () => {
-  fc.assert(
+test("a bit that flips in a transaction or the first line is found, at its line", async () => {
+  await fc.assert(
     fc.property(transactions, (all) => {
       const { file, ends } = writeLog(all);
       for (let bit = 0; bit < file.length * 8; bit++) {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { scanMap } from "./scan-map.ts";
 import { SortedEntries } from "./sorted-entries.ts";
 
@@ -18,7 +18,7 @@ test("entries are those of a map, in order, through any changes", async () => {
   const batches = fc.array(fc.array(write, { maxLength: 400 }), { maxLength: 6 });
   const ranges = fc.array(fc.tuple(name, name, fc.nat(300), fc.boolean()), { maxLength: 10 });
   await fc.assert(
-    fc.asyncProperty(fc.array(name), batches, ranges, async (first, changes, asked) => {
+    fc.property(fc.array(name), batches, ranges, async (first, changes, asked) => {
       const model = new Map(first.map((text) => [text, bytes(text)]));
       let entries = SortedEntries.from(model);
       for (const change of changes) {

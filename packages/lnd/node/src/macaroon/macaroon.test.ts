@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { createSeededRandom } from "@leaderlab/clock";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { LndError } from "../errors/index.ts";
 import { getRequiredPermissions } from "../permissions/method-permissions.ts";
 import { canonical, formatPermission, parsePermissions } from "../permissions/permission.ts";
@@ -161,7 +161,7 @@ test("an address caveat matches the caller's address in any notation", async () 
   assert.match(await getError({ macaroons, peerIp: "10.0.0.2" }), /different IP address$/);
 });
 
-test("a macaroon of any bytes is decoded unchanged", () => {
+test("a macaroon of any bytes is decoded unchanged", async () => {
   const bytes = fc.uint8Array({ maxLength: 300 }).map((array) => Buffer.from(array));
   const plain = { noNullPrototype: true };
   const caveat = fc.oneof(
@@ -184,16 +184,16 @@ test("a macaroon of any bytes is decoded unchanged", () => {
     },
     plain,
   );
-  fc.assert(
+  await fc.assert(
     fc.property(macaroon, (written) => {
       assert.deepEqual(parseMacaroon(serialiseMacaroon(written)), written);
     }),
   );
 });
 
-test("random bytes are always refused with an LndError", () => {
+test("random bytes are always refused with an LndError", async () => {
   const start = Buffer.from(realAdmin, "hex");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), fc.nat({ max: 319 }), (noise, length) => {
       for (const bytes of [
         Buffer.from(noise),

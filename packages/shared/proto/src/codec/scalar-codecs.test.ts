@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import protobuf from "protobufjs";
 import { withoutDefaults } from "../loader/canonical.ts";
 import { arbitraryMessage } from "../testing/arbitrary-messages.ts";
@@ -34,8 +34,8 @@ function encodeTheirs(message: object): Buffer {
   return Buffer.from(theirs.encode(theirs.fromObject(canonical)).finish());
 }
 
-test("every scalar type of protobuf is encoded and decoded exactly as by protobufjs", () => {
-  fc.assert(
+test("every scalar type of protobuf is encoded and decoded exactly as by protobufjs", async () => {
+  await fc.assert(
     fc.property(arbitraryMessage("test.Scalars"), (message) => {
       const bytes = encode(message);
       assert.equal(bytes.toString("hex"), encodeTheirs(message).toString("hex"));
@@ -46,10 +46,10 @@ test("every scalar type of protobuf is encoded and decoded exactly as by protobu
   );
 });
 
-test("a number that does not fit its type is truncated as by protobufjs", () => {
+test("a number that does not fit its type is truncated as by protobufjs", async () => {
   const numbers = fc.oneof(fc.double(), fc.integer().map(String), fc.constantFrom("1.5", "x"));
   const integers = fields.filter(({ type, label }) => /int|fixed/.test(type) && label);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...integers), fc.array(numbers), ({ name }, values) => {
       const message = { [name]: values };
       assert.equal(encode(message).toString("hex"), encodeTheirs(message).toString("hex"), name);

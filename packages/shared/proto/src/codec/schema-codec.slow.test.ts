@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { lndSchema } from "../gen/lnd-schema.ts";
 import * as lnd from "../lnd.ts";
 import { loadMessage, loadService } from "../load.ts";
@@ -17,10 +17,10 @@ const outerMessages = Object.keys(lndSchema.messages).filter(
   (name) => name.split(".").length === 2,
 );
 
-test("each message of lnd is encoded and decoded exactly as by protobufjs", () => {
+test("each message of lnd is encoded and decoded exactly as by protobufjs", async () => {
   for (const name of outerMessages) {
     const [ours, theirs] = [codecOf(name), loadMessage("lnd", name)];
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryMessage(name), (message) => {
         const bytes = ours.encode(message);
         assert.equal(bytes.toString("hex"), theirs.encode(message).toString("hex"), name);
@@ -121,7 +121,7 @@ test("messages are encoded and decoded where no code may be generated at run tim
     const { encodeResponse, decodeResponse } = state.methods.GetState;
     console.log(decodeResponse(encodeResponse({ state: "LOCKED" })).state);
   `;
-  const flags = ["--disallow-code-generation-from-strings", "--import", "tsx"];
+  const flags = ["--disallow-code-generation-from-strings"];
   const args = [...flags, "--input-type=module", "--eval", script];
   const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
   assert.equal(stdout, "LOCKED\n", stderr);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { schema } from "../codec/known-schema.ts";
 import type { FieldSchema } from "../codec/schema.ts";
 

@@ -17,9 +17,7 @@ export interface PathPattern {
 export function pathPattern({ path }: HttpBinding): PathPattern {
   const parts = path.split(/\{([\w.]+)\}/);
   const names = parts.filter((_part, index) => index % 2 === 1);
-  const source = parts.map((part, index) =>
-    index % 2 === 1 ? "([^/]*)" : part.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"),
-  );
+  const source = parts.map((part, index) => (index % 2 === 1 ? "([^/]*)" : RegExp.escape(part)));
   const pattern = new RegExp(`^${source.join("")}$`);
   return {
     matches: (candidate) => pattern.test(candidate),

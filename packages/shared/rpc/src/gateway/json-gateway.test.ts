@@ -29,7 +29,7 @@ test(
         }
       },
     });
-    const router = createRouter({ implementations: [state], onFault: assert.fail });
+    const router = createRouter({ implementations: [state], onFault: assert.ifError });
     const gateway = createJsonGateway(router, {
       unary: { emitUnset: true, separator: "," },
       stream: { emitUnset: true, separator: "," },

@@ -7,13 +7,7 @@ import { untilAborted } from "../routing/interceptor.ts";
 import { createRouter } from "../routing/router.ts";
 import { RpcError, type StatusCode } from "../routing/status.ts";
 import { flushEventLoop } from "../testing/memory-socket.ts";
-import {
-  deferred,
-  echoes,
-  type TextMessage,
-  type TextMethods,
-  texts,
-} from "../testing/text-service.ts";
+import { echoes, type TextMessage, type TextMethods, texts } from "../testing/text-service.ts";
 import { parsePath, parseQueryString } from "./http-rule.ts";
 import { createJsonGateway, type JsonDialect } from "./json-gateway.ts";
 import { answerInMemory, type MemoryRequest, MemoryResponse } from "./memory-exchange.ts";
@@ -151,7 +145,7 @@ test("a body and a message may be as large as their limits, and no larger", asyn
 
 test("a request stream is answered while its body arrives, and a body that breaks off cancels the call", async () => {
   const { post } = serve();
-  const rest = deferred();
+  const rest = Promise.withResolvers<void>();
   async function* chunks() {
     yield Buffer.from('{"text":"a"}{"te');
     await rest.promise;

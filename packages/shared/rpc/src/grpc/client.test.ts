@@ -24,7 +24,7 @@ before(async () => {
       }
     },
   });
-  const router = createRouter({ implementations: [lease], onFault: assert.fail });
+  const router = createRouter({ implementations: [lease], onFault: assert.ifError });
   mux = await startPortMux({ host: "127.0.0.1", grpc: createGrpcListener(router).accept });
   client = createRpcClient(mux.address);
 });

@@ -7,7 +7,7 @@ import { untilAborted } from "../routing/interceptor.ts";
 import { RpcError } from "../routing/status.ts";
 import { bodyFrames, frame, settingFrame, word } from "../testing/frame-client.ts";
 import { begin, connectToTexts, messages } from "../testing/text-connection.ts";
-import { deferred, echoes, type TextMessage } from "../testing/text-service.ts";
+import { echoes, type TextMessage } from "../testing/text-service.ts";
 
 const head = "HEADERS 1 :status=200 content-type=application/grpc";
 const success = "HEADERS 1 END grpc-status=0 grpc-message=";
@@ -216,7 +216,7 @@ test("a handler sees the client's address and metadata, without the headers that
 test("a large request is not read until the guards have decided, and they run once", async () => {
   for (const method of ["Say", "Spell"]) {
     for (const isAllowed of [true, false]) {
-      const verdict = deferred();
+      const verdict = Promise.withResolvers<void>();
       let asked = 0;
       const guard = () => {
         asked += 1;
@@ -244,7 +244,7 @@ test("a client has to wait once more than 64 KiB of its requests are unread, and
       [65_536, true],
       [65_537, false],
     ] as const) {
-      const verdict = deferred();
+      const verdict = Promise.withResolvers<void>();
       const { client } = await connectToTexts({
         handlers,
         router: { guards: [() => verdict.promise] },
@@ -267,7 +267,7 @@ test("a client has to wait once more than 64 KiB of its requests are unread, and
 
 test("a large request behind a small one arrives, although the handler was busy when it began", async () => {
   for (const handlers of [{}, each]) {
-    const verdict = deferred();
+    const verdict = Promise.withResolvers<void>();
     const { client } = await connectToTexts({
       handlers,
       router: { guards: [() => verdict.promise] },
@@ -295,7 +295,7 @@ test("a handler that stops reading lets its client keep sending", async () => {
 });
 
 test("requests that are unread when their client cancels never reach the handler", async () => {
-  const verdict = deferred();
+  const verdict = Promise.withResolvers<void>();
   const seen: TextMessage[] = [];
   const Join = async (requests: AsyncIterable<TextMessage>) => {
     seen.push(await echoes.Join(requests));

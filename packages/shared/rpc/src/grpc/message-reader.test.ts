@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { frameMessage, MessageReader } from "./message-reader.ts";
 
 const readerOf = (bytes: Uint8Array, encoding = "", maxBytes = 100) => {
@@ -11,10 +11,10 @@ const readerOf = (bytes: Uint8Array, encoding = "", maxBytes = 100) => {
 };
 const refusal = (code: string, message: string) => ({ code, message });
 
-test("messages arrive as sent, however their bytes are split", () => {
+test("messages arrive as sent, however their bytes are split", async () => {
   const messages = fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 6 });
   const cuts = fc.array(fc.nat({ max: 300 }), { maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(messages, cuts, (sent, places) => {
       const bytes = Buffer.concat(sent.map((message) => frameMessage(message, false)));
       const reader = new MessageReader({ maxBytes: 100, encoding: "" });

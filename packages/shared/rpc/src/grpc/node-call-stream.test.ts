@@ -5,7 +5,7 @@ import { answerEach } from "../routing/conversation.ts";
 import { bodyFrames, frame, settingFrame, word } from "../testing/frame-client.ts";
 import { MemorySocket } from "../testing/memory-socket.ts";
 import { begin, connectToTexts, messages } from "../testing/text-connection.ts";
-import { deferred, type TextMessage } from "../testing/text-service.ts";
+import type { TextMessage } from "../testing/text-service.ts";
 import { clientOf } from "./grpc-connection.ts";
 import type { BehindHttp } from "./grpc-listener.ts";
 
@@ -57,7 +57,7 @@ test("an error is in trailers too, and a client that is still sending is asked t
 });
 
 test("a call ends with a status at its deadline, and its signal aborts", async () => {
-  const late = deferred<TextMessage>();
+  const late = Promise.withResolvers<TextMessage>();
   const { client, clock, calls } = await connectToTexts({
     http,
     handlers: { Say: () => late.promise },
@@ -114,7 +114,7 @@ test("a stream's handler waits for a client that does not read, and ends when it
   await client.send(settingFrame(4, 0), begin(1, "Spell"), sendLast(""));
   const before = sent;
   assert.ok(before < 10, `${before} messages wait`);
-  // The window must exceed the stream's buffer, which is 64 KiB since Node 22.
+  // The window must exceed the stream's buffer, which is 64 KiB.
   await client.send(...[0, 1].map((stream) => frame("WINDOW_UPDATE", stream, word(100_000))));
   await client.send();
   assert.ok(sent > before && sent < 20, `${sent} messages were taken`);
@@ -124,7 +124,7 @@ test("a stream's handler waits for a client that does not read, and ends when it
 
 test("a client waits while its requests are unread, and continues when they are read", async () => {
   for (const handlers of [{}, { Chat: answerEach(() => ({ text: "" })) }]) {
-    const verdict = deferred();
+    const verdict = Promise.withResolvers<void>();
     const { client, ends } = await connectToTexts({
       http,
       handlers,

@@ -14,7 +14,7 @@ const notBefore = Date.UTC(2026, 0, 1);
 
 test("a call that arrives behind its client's GOAWAY is answered", async () => {
   const kv = implement(etcd.kv, { Range: () => ({}) });
-  const router = createRouter({ implementations: [kv], onFault: assert.fail });
+  const router = createRouter({ implementations: [kv], onFault: assert.ifError });
   const tls = await createCertificate({
     curve: "P-256",
     hash: "SHA-256",

@@ -3,7 +3,7 @@ import { Duplex } from "node:stream";
 import { test } from "node:test";
 import { setImmediate as turn } from "node:timers/promises";
 import { createVirtualClock } from "@leaderlab/clock";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   flags,
   frameHeadBytes,
@@ -214,7 +214,7 @@ function take(client: AccountingClient, next: Step): void {
 
 test("whatever windows, settings and the socket do, every byte arrives, in order, and few bytes wait", async () => {
   await fc.assert(
-    fc.asyncProperty(answers, steps, fc.boolean(), async (answered, steps, isConnectionLast) => {
+    fc.property(answers, steps, fc.boolean(), async (answered, steps, isConnectionLast) => {
       const client = new AccountingClient(answered);
       const settle = async () => {
         await turn();

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import http2 from "node:http2";
 import { type AddressInfo, createServer } from "node:net";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { FrameReader, headerBlockPart } from "./frame-reader.ts";
 import { frameTypes } from "./frames.ts";
 import { HpackDecoder, HpackError } from "./hpack-decoder.ts";
@@ -44,10 +44,10 @@ test("the examples of RFC 7541 are decoded as it says, in their order", () => {
   }
 });
 
-test("what is encoded is decoded unchanged, on any connection", () => {
+test("what is encoded is decoded unchanged, on any connection", async () => {
   const name = fc.stringMatching(/^[a-z-]{1,20}$/);
   const value = fc.stringMatching(/^[ -~]{0,300}$/);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.dictionary(name, value, { maxKeys: 8 }), (headers) => {
       const { raw } = new HpackDecoder({ maxListBytes: maxBytes }).decode(encodeHeaders(headers));
       assert.deepEqual(raw, Object.entries(headers).flat());
@@ -107,7 +107,7 @@ async function nghttp2Blocks(sent: readonly http2.OutgoingHttpHeaders[]): Promis
   const frames = new FrameReader();
   const blocks: Buffer[] = [];
   const server = createServer((socket) =>
-    socket.on("data", (chunk) => {
+    socket.on("data", (chunk: Buffer) => {
       frames.push(chunk);
       for (let frame = frames.next(); frame !== undefined; frame = frames.next()) {
         if (frame.type === frameTypes.headers) blocks.push(headerBlockPart(frame));
@@ -137,7 +137,7 @@ test("a block with a string beyond the limit is invalid, as in Go", () => {
   assert.throws(() => decoder.decode(hex("4001610461626364")), HpackError);
 });
 
-test("invalid blocks are refused", () => {
+test("invalid blocks are refused", async () => {
   for (const block of [
     "80",
     "ff",
@@ -154,7 +154,7 @@ test("invalid blocks are refused", () => {
       block,
     );
   }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
       try {
         new HpackDecoder({ maxListBytes: maxBytes }).decode(Buffer.from(bytes));

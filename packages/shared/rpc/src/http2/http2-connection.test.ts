@@ -21,7 +21,7 @@ before(async () => {
   const kv = implement(etcd.kv, {
     Range: ({ limit }) => ({ kvs: [{ value: Buffer.alloc(Number(limit), 7) }] }),
   });
-  const router = createRouter({ implementations: [kv], onFault: assert.fail });
+  const router = createRouter({ implementations: [kv], onFault: assert.ifError });
   const listener = createGrpcListener(router, { clock, maxConcurrentStreams: 2 });
   server = createServer(listener.accept).listen(0, "127.0.0.1");
   await once(server, "listening");
@@ -75,7 +75,7 @@ class RawClient {
     this.socket = socket;
     sockets.add(socket);
     socket.on("error", () => {});
-    socket.on("data", (chunk) => {
+    socket.on("data", (chunk: Buffer) => {
       this.#bytes = Buffer.concat([this.#bytes, chunk]);
       while (this.#bytes.length >= 9 && this.#bytes.length >= 9 + this.#bytes.readUIntBE(0, 3)) {
         const end = 9 + this.#bytes.readUIntBE(0, 3);
@@ -128,7 +128,7 @@ const isTrailer = (stream: number) => (frame: Received) =>
 const pinged = async (client: RawClient) => {
   const answers = client.frames.filter(({ type }) => type === ping).length;
   client.socket.write(pingOf(1));
-  for (let seen = answers; seen === answers; ) {
+  for (let seen = answers; seen === answers;) {
     await once(client.socket, "data");
     seen = client.frames.filter(({ type }) => type === ping).length;
   }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import "@leaderlab/proto/lnd";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { indentJson } from "./indent-json.ts";
 import { writeProtoJson } from "./proto-json-write.ts";
 
@@ -25,8 +25,8 @@ test("JSON punctuation inside strings is ignored", () => {
   assert.equal(indentJson('{"a":"{},:[]\\"\\\\"}', ""), '{\n"a":  "{},:[]\\"\\\\"\n}');
 });
 
-test("indenting does not change the value of a JSON text", () => {
-  fc.assert(
+test("indenting does not change the value of a JSON text", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       const text = JSON.stringify(value);
       assert.deepEqual(JSON.parse(indentJson(text, "    ")), JSON.parse(text));

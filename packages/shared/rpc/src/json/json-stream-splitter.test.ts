@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { JsonStreamSplitter } from "./json-stream-splitter.ts";
 
 /** The values in these chunks, including the last one. */
@@ -31,9 +31,9 @@ test("a value is returned as soon as it is complete, and a truncated one at the 
   assert.equal(splitter.bufferedBytes, 1);
 });
 
-test("the chunk boundaries make no difference", () => {
+test("the chunk boundaries make no difference", async () => {
   const value = fc.json();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(value, { maxLength: 4 }), fc.nat(20), (values, size) => {
       const text = Buffer.from(values.join("\n"));
       const chunks: string[] = [];

@@ -86,14 +86,3 @@ export const echoes = {
     yield* requests;
   },
 };
-
-/** Returns a promise together with its `resolve` and `reject` functions. */
-export function deferred<T = void>() {
-  let resolve: (value: T) => void = () => {};
-  let reject: (error: unknown) => void = () => {};
-  const promise = new Promise<T>((onValue, onError) => {
-    resolve = onValue;
-    reject = onError;
-  });
-  return { promise, resolve, reject };
-}

@@ -1,6 +1,5 @@
 // A copy that sends a fencing token with every write may go on after it has lost its lock, because the database rejects
 // its writes once a successor has written. LAB_WORK stands in for that database.
-import { groupBy } from "@leaderlab/options";
 import { type CopyEvent, sortEvents } from "../model/copy-event.ts";
 import { type Lag, lagAllowanceMs } from "./lag.ts";
 import { continuousWorkMs, type Span } from "./spans.ts";
@@ -53,7 +52,7 @@ export function separateFencedWrites(
   { ttlMs, lags = [] }: FencingLimits,
 ): FencedWrites {
   if (ttlMs === undefined) return { events, rejections: [] };
-  const terms = groupBy(listWrites(events), ({ event, token }) => `${event.copy} ${token}`);
+  const terms = Map.groupBy(listWrites(events), ({ event, token }) => `${event.copy} ${token}`);
   const harmless = new Set<CopyEvent>();
   const rejections: Overlap[] = [];
   for (const term of terms.values()) {

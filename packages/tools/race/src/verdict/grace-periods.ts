@@ -1,6 +1,5 @@
 // Two kinds of overlap happen even with a well-behaved lock library, and only fencing prevents them. A copy that was
 // frozen may work on until its renewal times out, and so may a copy whose lock was taken away without notice.
-import { groupBy } from "@leaderlab/options";
 import { type CopyEvent, sortEvents } from "../model/copy-event.ts";
 import { type Lag, lagAllowanceMs } from "./lag.ts";
 import { type CopySpan, continuousWorkMs, mergeSpans, type Span, wakeGraceMs } from "./spans.ts";
@@ -19,7 +18,7 @@ export function findGracePeriods(
 ): readonly GracePeriod[] {
   if (ttlMs === undefined) return [];
   const changes = sortEvents(events.filter(({ kind }) => kind !== "seen"));
-  return [...groupBy(changes, ({ copy }) => copy)].flatMap(([copy, own]) => {
+  return [...Map.groupBy(changes, ({ copy }) => copy)].flatMap(([copy, own]) => {
     const startingAt = ({ atMs }: CopyEvent) => ({ fromMs: atMs, toMs: atMs + ttlMs });
     const losses = mergeSpans(own.filter(({ kind }) => kind === "deposed").map(startingAt));
     const wakes = own.flatMap((event, index): GracePeriod[] => {

@@ -1,6 +1,5 @@
 // A periodic job works only for an instant, so two copies that both run it never overlap. Instead, this file detects
 // copies that take turns while the lock in etcd keeps its owner, and copies that report the same run of the job.
-import { groupBy } from "@leaderlab/options";
 import { type CopyEvent, type EtcdVersion, sortEvents } from "../model/copy-event.ts";
 import { type Span, wakeGraceMs } from "./spans.ts";
 
@@ -86,7 +85,7 @@ function findWorkWhilePartitioned(signals: readonly WorkSignal[]): readonly Inte
   const partitioned = signals.filter(
     ({ isolatedSinceMs, run }) => isolatedSinceMs !== undefined && run === undefined,
   );
-  const partitions = groupBy(
+  const partitions = Map.groupBy(
     partitioned,
     (signal) => `${signal.event.copy} ${signal.isolatedSinceMs}`,
   );
@@ -167,7 +166,7 @@ function groupByRun(
   events: readonly CopyEvent[],
 ): ReadonlyMap<string | undefined, readonly CopyEvent[]> {
   const namedReports = events.filter((event) => getJob(event) !== undefined);
-  const groups = [...groupBy(sortEvents(namedReports), getJob)];
+  const groups = [...Map.groupBy(sortEvents(namedReports), getJob)];
   return new Map(
     groups.filter(
       ([, reports]) => new Set(reports.map(({ copy }) => copy)).size === reports.length,
@@ -184,7 +183,7 @@ function findInterleavingsWithinTerms(
   signals: readonly WorkSignal[],
   getTerm: (signal: WorkSignal) => number | string,
 ): readonly Interleaving[] {
-  return [...groupBy(signals, getTerm).values()].flatMap((term) => {
+  return [...Map.groupBy(signals, getTerm).values()].flatMap((term) => {
     const ranges = new Map<string, Span>();
     for (const { event } of term) {
       ranges.set(event.copy, {

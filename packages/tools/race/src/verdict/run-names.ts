@@ -1,6 +1,5 @@
 // Naming a run reveals a duplicate only if two copies would give it the same name. A name that contains a host name, a
 // process id, a random id or the current time never repeats, with a lock or without one.
-import { groupBy } from "@leaderlab/options";
 import type { NamedRun } from "./periodic-jobs.ts";
 
 /** The share of a copy's turns that must continue the sequence. Faults skip runs, and dates roll over. */
@@ -12,11 +11,11 @@ const minRegularShare = 1 / 4;
  */
 export function shareRunNames(runs: readonly NamedRun[]): boolean {
   // Names that differ in more than their digits belong to different jobs.
-  const jobs = groupBy(runs, ({ job }) => job.replace(/\d+/g, "0"));
+  const jobs = Map.groupBy(runs, ({ job }) => job.replace(/\d+/g, "0"));
   const turns = [...jobs.values()].flatMap(listTurns);
   return (
     turns.some(({ isRegular }) => isRegular) &&
-    [...groupBy(turns, ({ copy }) => copy).values()].every(
+    [...Map.groupBy(turns, ({ copy }) => copy).values()].every(
       (own) =>
         own.filter(({ isRegular }) => isRegular).length >= Math.floor(own.length * minRegularShare),
     )
@@ -30,7 +29,7 @@ function listTurns(runs: readonly NamedRun[]) {
     isTurn: copy !== runs[index]?.copy,
     size: toNumber(job) - toNumber(runs[index]?.job),
   }));
-  const [usual = []] = [...groupBy(steps, ({ size }) => size).values()].toSorted(
+  const [usual = []] = [...Map.groupBy(steps, ({ size }) => size).values()].toSorted(
     (a, b) => b.length - a.length,
   );
   return steps

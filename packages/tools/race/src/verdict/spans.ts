@@ -1,4 +1,3 @@
-import { groupBy } from "@leaderlab/options";
 import { type CopyEvent, sortEvents } from "../model/copy-event.ts";
 
 /** An interval, in milliseconds since the start of the race. */
@@ -61,7 +60,7 @@ function mapCopies(
   events: readonly CopyEvent[],
   findSpans: (copyEvents: readonly CopyEvent[]) => readonly Span[],
 ): readonly CopySpan[] {
-  return [...groupBy(sortEvents(events), ({ copy }) => copy)].flatMap(([copy, copyEvents]) =>
+  return [...Map.groupBy(sortEvents(events), ({ copy }) => copy)].flatMap(([copy, copyEvents]) =>
     findSpans(copyEvents).map((span) => ({ ...span, copy })),
   );
 }

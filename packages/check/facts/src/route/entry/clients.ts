@@ -6,7 +6,6 @@ import {
   type Position,
   type VerifyingClient,
 } from "@leaderlab/check-model";
-import { groupBy } from "@leaderlab/options";
 import type { EntryContext } from "./backends.ts";
 import { lookUpInCompose } from "./compose-dns.ts";
 import { lookUpInKubernetes } from "./kubernetes-dns.ts";
@@ -110,7 +109,7 @@ function listAddresses(program: DeployedProgram): readonly ClientAddress[] {
 }
 
 /** Resolves an address, unless the container belongs to a node or a proxy, or dials one particular pod. */
-const indexByName = memoize((hosts: readonly Host[]) => groupBy(hosts, ({ name }) => name));
+const indexByName = memoize((hosts: readonly Host[]) => Map.groupBy(hosts, ({ name }) => name));
 
 function lookUp({ program, host, port }: ClientAddress, context: EntryContext): Lookup {
   const unresolved = { endpoints: [] };

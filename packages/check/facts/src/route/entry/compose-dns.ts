@@ -1,5 +1,4 @@
 import { formatList, type Host, isIpAddress, isLoopback, memoize } from "@leaderlab/check-model";
-import { groupBy } from "@leaderlab/options";
 import { listSockets } from "../../common/sockets.ts";
 import { type Endpoint, type Lookup, listReplicas, stripKind, type Topology } from "./topology.ts";
 
@@ -57,7 +56,7 @@ const splitLabels = (name: string) => name.replace(/^tasks\./, "").split(".");
 const getFirstLabel = (name: string) => splitLabels(name)[0] ?? "";
 
 const indexByLabel = memoize((hosts: readonly Host[]) =>
-  groupBy(
+  Map.groupBy(
     hosts.flatMap((host) => {
       const names = [...(host.compose?.networks.values() ?? [])].flat();
       return [...new Set(names.map(getFirstLabel))].map((label) => ({ label, host }));

@@ -7,7 +7,6 @@ import type {
   Service,
   Uncertainty,
 } from "@leaderlab/check-model";
-import { groupBy } from "@leaderlab/options";
 
 /** The parts of a deployment through which traffic can get to one group of nodes. */
 export interface Topology {
@@ -64,7 +63,7 @@ export function createTopology(group: NodeGroup, deployment: Deployment): Topolo
   );
   const findOwner = (host: Host) => byNetworkMode.get(host.compose?.networkMode ?? "") ?? host;
   // A compose service that joins another one's network is a sidecar of that service.
-  const byOwner = groupBy(declared, findOwner);
+  const byOwner = Map.groupBy(declared, findOwner);
   const merged = new Map(
     declared
       .filter((host) => findOwner(host) === host)

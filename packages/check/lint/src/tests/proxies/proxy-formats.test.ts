@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { generators } from "@leaderlab/check-formats";
 import { SourceError } from "@leaderlab/check-model";
 import { generateDefaults, proxyFormats, proxyKinds } from "@leaderlab/check-proxies";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { listReportedRules } from "../../testing/reported-rules.ts";
 
 const { nginx, caddy, envoy, traefik } = proxyFormats;
@@ -261,7 +261,7 @@ method = "HEAD"
   );
 });
 
-test("a linter given any damaged configuration fails only with a SourceError", () => {
+test("a linter given any damaged configuration fails only with a SourceError", async () => {
   const names = ["haproxy", "nginx", "caddy", "envoy", "traefik"] as const;
   const spoiled = fc.record({
     name: fc.constantFrom(...names),
@@ -276,7 +276,7 @@ test("a linter given any damaged configuration fails only with a SourceError", (
       },
     ),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(spoiled, ({ name, cuts }) => {
       let text = generators[name](generateDefaults);
       for (const [at, length, put] of cuts)

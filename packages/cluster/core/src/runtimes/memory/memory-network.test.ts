@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createHostClock, createVirtualClock } from "@leaderlab/clock";
 import type { Toxic } from "@leaderlab/cluster-faults";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { ConnectionEnd } from "./memory-connection.ts";
 import { MemoryNetwork, type NetworkLatency } from "./memory-network.ts";
 
@@ -47,7 +47,7 @@ function lab(speed: NetworkLatency = {}, seed = 1) {
 test("messages arrive once and in order, whatever jitter, losses and delays affect each of them", async () => {
   const delays = fc.array(fc.integer({ min: 0, max: 50 }), { maxLength: 40 });
   await fc.assert(
-    fc.asyncProperty(delays, fc.nat(1000), async (gaps, seed) => {
+    fc.property(delays, fc.nat(1000), async (gaps, seed) => {
       const { clock, heard, addToxic, dial } = lab({ latencyMs: 20, jitterMs: 20 }, seed);
       addToxic({ openJudge: (random) => () => ({ delayMs: random.nextFloat() * 100 }) });
       const outcome = dial();

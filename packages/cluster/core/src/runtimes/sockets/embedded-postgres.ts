@@ -10,8 +10,8 @@ export interface EmbeddedPostgres {
 
 /** The npm packages that provide the embedded Postgres. Users install the first; the second is bundled. */
 export const pglitePackages = [
-  "@electric-sql/pglite@0.5.14",
-  "@electric-sql/pglite-socket@0.2.17",
+  "@electric-sql/pglite@0.6.4",
+  "@electric-sql/pglite-socket@0.3.5",
 ] as const;
 
 /** Thrown when an optional dependency is not installed. */

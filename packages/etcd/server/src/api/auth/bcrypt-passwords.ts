@@ -63,7 +63,7 @@ export function createBcryptPasswords(cost: number): Passwords {
       tasks.delete(id);
       if (tasks.size === 0) newWorker.unref();
     });
-    newWorker.on("error", (error) => newWorker === worker && terminate(error));
+    newWorker.on("error", (error: Error) => newWorker === worker && terminate(error));
     return newWorker;
   };
   const run = (task: { password: string; hash?: string; cost?: number }): Promise<unknown> =>

@@ -77,7 +77,7 @@ function parsePrivateKey(family: Family, der: Buffer): KeyObject {
   throw keyError(keyTexts.unreadable);
 }
 
-/** Parses only the given format, as Go does. Newer versions of Node also accept the others. */
+/** Parses only the given format, as Go does. Node also accepts the others. */
 function tryParsePrivateKey(der: Buffer, type: "pkcs1" | "pkcs8" | "sec1"): KeyObject | undefined {
   const length = der[1] ?? 0;
   const headerBytes = length < 0x80 ? 2 : 2 + (length & 0x7f);

@@ -8,35 +8,29 @@ import type { Accept, CreateInterceptor } from "@leaderlab/rpc";
  */
 export class Freezer {
   readonly #sockets = new Set<Socket>();
-  #freezeState:
-    | { readonly unfrozen: Promise<void>; readonly resolveUnfrozen: () => void }
-    | undefined;
+  #unfrozen: PromiseWithResolvers<void> | undefined;
 
   get isFrozen(): boolean {
-    return this.#freezeState !== undefined;
+    return this.#unfrozen !== undefined;
   }
 
   freeze(): void {
-    if (this.#freezeState !== undefined) return;
-    let resolveUnfrozen = () => {};
-    const unfrozen = new Promise<void>((resolve) => {
-      resolveUnfrozen = resolve;
-    });
-    this.#freezeState = { unfrozen, resolveUnfrozen };
+    if (this.#unfrozen !== undefined) return;
+    this.#unfrozen = Promise.withResolvers();
     for (const socket of this.#sockets) socket.pause();
   }
 
   unfreeze(): void {
-    const freezeState = this.#freezeState;
-    this.#freezeState = undefined;
-    if (freezeState === undefined) return;
+    const unfrozen = this.#unfrozen;
+    this.#unfrozen = undefined;
+    if (unfrozen === undefined) return;
     for (const socket of this.#sockets) socket.resume();
-    freezeState.resolveUnfrozen();
+    unfrozen.resolve();
   }
 
   /** Suspends in-flight calls while frozen. */
   readonly interceptor: CreateInterceptor = () => {
-    const pass = () => this.#freezeState?.unfrozen.then(() => "pass" as const) ?? "pass";
+    const pass = () => this.#unfrozen?.promise.then(() => "pass" as const) ?? "pass";
     return { request: pass, response: pass };
   };
 
@@ -48,8 +42,8 @@ export class Freezer {
       // The socket may have closed while it was deferred. A handler would never see its `close`
       // event, so the handler's timers would keep the process alive.
       if (socket.destroyed) return;
-      if (this.#freezeState !== undefined) {
-        void this.#freezeState.unfrozen.then(() => this.wrapAccept(accept, protocol)(socket));
+      if (this.#unfrozen !== undefined) {
+        void this.#unfrozen.promise.then(() => this.wrapAccept(accept, protocol)(socket));
         return;
       }
       if (protocol === "grpc") {
@@ -63,8 +57,8 @@ export class Freezer {
   /** Defers HTTP requests on existing connections while frozen. */
   wrapHandler(handler: RequestListener): RequestListener {
     return (request, response) => {
-      if (this.#freezeState === undefined) handler(request, response);
-      else void this.#freezeState.unfrozen.then(() => this.wrapHandler(handler)(request, response));
+      if (this.#unfrozen === undefined) handler(request, response);
+      else void this.#unfrozen.promise.then(() => this.wrapHandler(handler)(request, response));
     };
   }
 }

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { FlagError } from "../../common/flag-error.ts";
 import { createServerLog } from "../log/server-log.ts";
 import { flagTable } from "./flag-table.ts";
@@ -68,7 +68,7 @@ test("any configuration is accepted or refused in etcd's way, whatever it contai
   const serverLog = createServerLog({ out: () => {}, err: () => {} }, { unixNow: () => 0 });
   const filled = (text: string) => text.replaceAll("FOLDER", folder);
   await fc.assert(
-    fc.asyncProperty(corruptedLine, async ({ args, env, files }) => {
+    fc.property(corruptedLine, async ({ args, env, files }) => {
       for (const [name, text] of Object.entries(files)) {
         writeFileSync(join(folder, name), filled(text));
       }

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readDatabase } from "@leaderlab/bbolt";
 import { type AuthState, createEtcd, type Etcd } from "@leaderlab/etcd-core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { adaptState } from "./adapt-state.ts";
 import { backendHash } from "./backend-hash.ts";
 import { encodeBuckets } from "./encode-buckets.ts";
@@ -89,13 +89,13 @@ test("a snapshot contains the whole state except the age of its leases, and rest
   }
 });
 
-test("any history survives, with the same checksum", () => {
+test("any history survives, with the same checksum", async () => {
   const key = fc.constantFrom("a", "b", "c\xff", "d".repeat(40));
   const change = fc.oneof(
     fc.record({ key, value: fc.string({ unit: "binary-ascii", maxLength: 300 }) }),
     fc.record({ key, delete: fc.constant(true) }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 200 }), fc.nat(200), (changes, compaction) => {
       const etcd = createEtcd({ member });
       for (const one of changes) {
