@@ -43,6 +43,7 @@ There is no authentication, and \`/api/connections\` returns the nodes' macaroon
 
 An error is \`{"error": "…"}\`, usually with status 400 (invalid request, or etcd is down), 403 (the page or host name of another site), 404 (unknown route or name),
 409 (not possible in the current state), 413 (body too large), 421 ([the URL has another lab's ID](lab.md#how-commands-find-a-lab)) or 503 (too many event streams).
+It has \`"isInterrupted": true\` if a payment or another call of the counterparty timed out or lost its node midway, and so may have taken effect.
 
 ## Request bodies
 

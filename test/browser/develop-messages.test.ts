@@ -40,6 +40,18 @@ describe("a message in Develop changes with its cause", options, () => {
     await result(/Nothing was paid/);
   });
 
+  test("an interrupted payment is recognized whatever the lab's words are", async () => {
+    const reply = { status: 409, json: { error: "other words", isInterrupted: true } };
+    await lab.page.route(
+      "**/invoices/pay",
+      (route) => route.fetch().then(() => route.fulfill(reply)),
+      { times: 1 },
+    );
+    await send();
+    await result(/went through|Other words/);
+    assert.equal(await lab.page.getByText("Other words").count(), 0);
+  });
+
   test("the result of a held payment follows it to its end", async () => {
     await lab.api("payments/fail-next", { reason: "stuck" });
     await send();

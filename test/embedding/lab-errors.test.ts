@@ -86,6 +86,27 @@ test("with lag, a payment right after a failover is told to wait", async () => {
   assert.equal((await lab.counterparty.pay(invoice, { wait: true })).status, "settled");
 });
 
+for (const [from, payee] of [
+  ["lnd", "alice"],
+  ["alice", "lnd"],
+] as const) {
+  test(`the API tells an interrupted payment to ${payee} from a refused one`, async () => {
+    await using lab = await startLab({ lag: 7 });
+    const { invoice } = await lab.counterparty.createInvoice({ payee, satoshis: 5 });
+    const pay = async () => {
+      const headers = { "Content-Type": "application/json" };
+      const init = { method: "POST", headers, body: JSON.stringify({ invoice, from }) };
+      return Object(await (await fetch(`${lab.apiUrl}api/invoices/pay`, init)).json());
+    };
+    const sent = new Promise((resolve) =>
+      lab.timeline.onEvent(({ kind }) => kind === "paymentSent" && resolve(kind)),
+    );
+    const [interrupted] = await Promise.all([pay(), sent.then(() => lab.node("lnd").kill())]);
+    assert.equal(interrupted.isInterrupted, true, JSON.stringify(interrupted));
+    assert.deepEqual(Object.keys(await pay()), ["error", "reason", "code"]);
+  });
+}
+
 test("channels open and close through a failover, and a force close does not wait", async () => {
   await using lab = await startLab({ nodes: 4, clock: "virtual", lag: 1 });
   const [first] = lab.status().channels;

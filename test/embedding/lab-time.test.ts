@@ -151,6 +151,7 @@ test("pay with wait keeps its full timeout when your node is the payer", async (
   await lab.node("lnd-1").kill();
   await assert.rejects(lab.counterparty.pay(invoice, { from: "lnd", wait: true }), {
     code: "LAB_UNAVAILABLE",
+    isInterrupted: true,
     message: /within 110 s.*etcd is down/,
   });
 });

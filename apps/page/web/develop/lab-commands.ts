@@ -52,8 +52,7 @@ export async function payInvoice(
     if (payment.status === "settled") return { payment, report: describePayment(payment) };
     return { payment, report: (lab) => followHeldPayment(lab, payment) };
   } catch (error) {
-    const { noReply, message } = error as ApiError;
-    if (!noReply && !/stopped before it replied|^no result within/.test(message)) throw error;
+    if (!(error as ApiError).isInterrupted) throw error;
     return { report: (lab) => followInterruptedPayment(lab, order.invoice) };
   }
 }

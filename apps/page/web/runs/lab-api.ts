@@ -18,8 +18,17 @@ export class ApiError extends Error {
   override readonly name = "ApiError";
   reason: string | undefined;
   code: string | undefined;
-  /** Why no reply arrived, if none did. The lab may have carried out the request all the same. */
+  /** Whether the lab may have carried out the request all the same. */
+  isInterrupted = false;
+  /** Why no reply arrived, if none did. */
   noReply: "timeout" | "disconnected" | undefined;
+}
+
+interface ErrorReply {
+  readonly error?: string;
+  readonly reason?: string;
+  readonly code?: string | null;
+  readonly isInterrupted?: boolean;
 }
 
 /** Sends a request to the lab's API. The method defaults to POST if there is a body, or else GET. */
@@ -36,15 +45,17 @@ export async function request<Reply>(
   };
   const init = { method, headers, signal, ...(body && { body: JSON.stringify(body) }) };
   let response: Response;
-  let reply: { readonly error?: string; readonly reason?: string; readonly code?: string | null };
+  let reply: ErrorReply;
   try {
     response = await fetch(`${apiAddress}${path}`, init);
     reply = await response.json();
   } catch {
     const error = new ApiError("The lab did not reply. Check what it did before you try again.");
-    throw Object.assign(error, { noReply: signal.aborted ? "timeout" : "disconnected" });
+    const noReply = signal.aborted ? "timeout" : "disconnected";
+    throw Object.assign(error, { noReply, isInterrupted: true });
   }
   if (response.ok) return reply as Reply;
   const error = new ApiError(reply.error ?? `the lab returned ${response.status}`);
-  throw Object.assign(error, { reason: reply.reason, code: reply.code ?? undefined });
+  const { reason, code, isInterrupted = false } = reply;
+  throw Object.assign(error, { reason, code: code ?? undefined, isInterrupted });
 }

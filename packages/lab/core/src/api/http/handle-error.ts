@@ -18,6 +18,7 @@ export const handleError: ErrorRequestHandler = (error, request, response, _next
   response.status(toHttpStatus(error)).json({
     error: error instanceof Error ? maskBody(describeError(error, spell), request.body) : "failed",
     ...(error instanceof PaymentError && { reason: error.reason, code: error.code }),
+    ...(error instanceof CounterpartyError && { isInterrupted: error.isInterrupted }),
   });
 };
 

@@ -87,6 +87,7 @@ export const counterpartySchemas = {
     {
       reason: described(oneOf(...paymentFailureReasons), "Why a payment failed."),
       code: described(orNull(text), "The failure reason that lnd gives the payer."),
+      isInterrupted: described(boolean, "Set if the request may have taken effect all the same."),
     },
   ),
 };

@@ -8,7 +8,7 @@ import { isLabRefusal } from "../lab-network.ts";
 import { judgeEvents } from "../status/judge-events.ts";
 import { invalidArgument, parseFailure, requireInteger, requireString } from "./arguments.ts";
 import type { CallFilter, Counterparty, InvoiceOptions, PeerStatus } from "./counterparty.ts";
-import { CounterpartyError, unavailable } from "./errors.ts";
+import { CounterpartyError, interrupted, unavailable } from "./errors.ts";
 import { createChainOperations } from "./lab-chain.ts";
 import { LabInvoices } from "./lab-invoices.ts";
 import type { LnurlDeps } from "./lnurl/lnurl-service.ts";
@@ -170,7 +170,7 @@ async function runOperation<T>(
       const hint = timeoutHints[name] ?? (obstacle === undefined && timeoutHints["default"]);
       const guess = name === "pay" && !obstacle && "if a channel was force closed, mine 6 blocks";
       const parts = [`no result within ${limitMs / 1000} s`, obstacle, hint, guess];
-      reject(unavailable(parts.filter(Boolean).join("; ")));
+      reject(interrupted(unavailable(parts.filter(Boolean).join("; "))));
     });
     done.signal.addEventListener(
       "abort",

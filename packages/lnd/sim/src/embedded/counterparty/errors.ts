@@ -13,6 +13,8 @@ export class CounterpartyError extends Error {
   readonly kind: "invalid" | "notFound" | "conflict";
   /** One of the codes of `LabError`. A `PaymentError` has lnd's instead. */
   readonly code: string | null;
+  /** Set if the call timed out or lost its node midway, and so may have taken effect all the same. */
+  declare readonly isInterrupted?: true;
 
   constructor(
     kind: CounterpartyError["kind"],
@@ -29,6 +31,11 @@ export class CounterpartyError extends Error {
 /** Returns the error for a node that is offline, or that did not answer in time. */
 export function unavailable(message: string): CounterpartyError {
   return new CounterpartyError("conflict", message, { code: "LAB_UNAVAILABLE" });
+}
+
+/** Marks the error of a call whose outcome is unknown. */
+export function interrupted<T extends CounterpartyError>(error: T): T {
+  return Object.assign(error, { isInterrupted: true });
 }
 
 /** Returns the error for custom records on a payment that has an invoice. */

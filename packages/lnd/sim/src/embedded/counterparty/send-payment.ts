@@ -1,7 +1,7 @@
 import { describeRouteHints, payFromOutside } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
-import { PaymentError } from "./errors.ts";
+import { interrupted, PaymentError } from "./errors.ts";
 import {
   directPaymentsHint,
   explainInvoice,
@@ -34,9 +34,11 @@ const keysendHint = "; lnd takes a keysend only with --accept-keysend (acceptKey
 
 /** The error for a payee that went offline with the payment in flight. */
 export const payeeStopped = () =>
-  new PaymentError(
-    "payee_offline",
-    "the payee stopped before it replied; start it, and look up the invoice",
+  interrupted(
+    new PaymentError(
+      "payee_offline",
+      "the payee stopped before it replied; start it, and look up the invoice",
+    ),
   );
 
 /** Sends a payment and waits until it is settled. Rejects with a `PaymentError` if it fails. */
@@ -157,7 +159,9 @@ async function sendFromNode(
     }
     const current = directory.find(payer.name);
     const remedy = current?.isServing === false ? describeOffline(current) : "look up the invoice";
-    throw new PaymentError("payer_offline", `the payer stopped before it replied; ${remedy}`);
+    throw interrupted(
+      new PaymentError("payer_offline", `the payer stopped before it replied; ${remedy}`),
+    );
   }
 }
 
