@@ -18,6 +18,7 @@ import {
 import { inEveryFont, openPage } from "../harness/browser.ts";
 import { drawn } from "../harness/every-look.ts";
 import { freePorts } from "../harness/lab-command.ts";
+import { openLabPage } from "../harness/lab-page.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { findIllegibleText, findLayoutProblems } from "../harness/legibility.ts";
 import { announced, isOnScreen, useLessonPage } from "../harness/lesson-page.ts";
@@ -45,6 +46,25 @@ async function findProblems(page: Page, screen: string, sizes = commonViewports)
   }
   return problems;
 }
+
+test("Live fits a small laptop without scrolling, also after a failover", options, async () => {
+  await using lab = await openLabPage("#live", "--proxy", "--proxy-ports=0,0,0");
+  const { page } = lab;
+  await page.setViewportSize(shortLaptop.viewport);
+  const assertFits = () =>
+    inEveryFont(page, async (font) => {
+      await drawn(page);
+      const overflow = await page
+        .locator(".stage")
+        .evaluate((stage) => stage.scrollHeight - stage.clientHeight);
+      assert.equal(overflow, 0, font);
+    });
+  await lab.see("open channel");
+  await assertFits();
+  await lab.api("nodes/lnd-1/kill", {});
+  await lab.see("default lease of");
+  await assertFits();
+});
 
 test(
   "no text is under 12 px, clipped or covered, and every form shows its button, on a laptop, at 200 % zoom or on a phone",
