@@ -100,6 +100,15 @@ function testQuizzes(open: Open): void {
     );
   });
 
+  test("a quiz's look ahead does not make a safeguard seem to shorten the downtime", async () => {
+    const page = await open("nodes=2&seed=1&do=20s.kill.lnd-2,20s.kill.lnd-1&at=40s");
+    await page.getByText("No standby is running").waitFor();
+    await openQuizDialog(page);
+    await page.keyboard.press("Escape");
+    await page.getByRole("switch", { name: "Watchdog" }).click();
+    assert.match(await page.locator(".harm").innerText(), /at least 5 min.*→\s*at least 5 min/s);
+  });
+
   test("a quiz about a run of Your cluster offers no link, which would open that run instead", async () => {
     const page = await open("cluster&broke=kill&seconds=200&run=1");
     await readDiagram(page, "dead");

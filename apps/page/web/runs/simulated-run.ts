@@ -135,7 +135,10 @@ export class SimulatedRun extends Store implements RunSource {
     while (this.#pendingRequest !== undefined) await this.#pendingRequest;
     const previous = this.#spec;
     const { steps } = previous;
-    const before = steps.length > 0 ? this.#measure() : undefined;
+    // An outage that never ends would look longer in the run that was simulated further.
+    const lastMs = Math.max(0, ...steps.map(({ atMs }) => atMs));
+    const untilMs = lastMs + Math.max(maxComparedMs, getLookaheadMs(previous));
+    const before = steps.length > 0 ? this.#measure(untilMs) : undefined;
     const scenario = { ...this.#spec.scenario, ...changeSettings(this.#spec.scenario, change) };
     // The switch moves at once, while the run is still being simulated.
     this.#spec = { ...this.#spec, scenario };
@@ -144,10 +147,11 @@ export class SimulatedRun extends Store implements RunSource {
     this.#keep(previous);
   }
 
-  #measure(): Outcome {
+  #measure(untilMs = Number.POSITIVE_INFINITY): Outcome {
     const { knownEvents: events, knownMs } = this.player;
     const settings = this.#spec.scenario;
-    const harm = measureHarm(events, knownMs, { isFenced: settings.fence === true });
+    const endMs = Math.min(knownMs, untilMs);
+    const harm = measureHarm(events, endMs, { isFenced: settings.fence === true });
     return { settings, harm, active: listActiveSafeguards(events) };
   }
 
