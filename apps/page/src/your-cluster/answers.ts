@@ -52,7 +52,7 @@ export function answerProbe(probe: ProbeVerdict | undefined): Answer {
   if (!probe.assumesCurl || probe.outcome === "could-not-run") return answer;
   return {
     ...answer,
-    ...(!answer.isProblem && { lead: "Yes, if your image has curl" }),
+    ...(!answer.isProblem && { lead: `${answer.lead}, if your image has curl` }),
     caveat: "lnd's own image has no curl since 0.21.",
     fix: lncliAdvice,
   };

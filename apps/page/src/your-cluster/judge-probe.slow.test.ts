@@ -22,3 +22,10 @@ test("curl is never advised, and a command that needs it is told about lnd's ima
     assert.match(fix, /^Use lncli/);
   }
 });
+
+test("a curl command keeps its own caveat, which is no reason for a yes", async () => {
+  const { lead } = await answer(
+    "curl -fks https://localhost:8080/v1/state | grep -q SERVER_ACTIVE",
+  );
+  assert.equal(lead, "Yes, with a caveat, if your image has curl");
+});
