@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
+import { createRealClock } from "@leaderlab/clock";
 import type { Page } from "playwright-core";
 import { openPage } from "../harness/browser.ts";
 import { clickAgain, doubleClick, type LabPage, openLabPage } from "../harness/lab-page.ts";
@@ -85,7 +86,7 @@ describe("one gesture acts once in Develop", options, () => {
     const { x, y } = (await lab.button("Mine 1 block").boundingBox()) ?? assert.fail();
     const session = await lab.page.context().newCDPSession(lab.page);
     const click = { x: x + 9, y: y + 9, button: "left", clickCount: 1 } as const;
-    const startSeconds = await lab.page.evaluate<number>("Date.now() / 1000");
+    const startSeconds = createRealClock().unixNow() / 1000;
     const send = async (timestamp: number) => {
       for (const type of ["mousePressed", "mouseReleased"] as const)
         await session.send("Input.dispatchMouseEvent", { ...click, type, timestamp });

@@ -22,7 +22,7 @@ const maxRepairButtons = 3;
 
 /** The actions that are available at the cursor. `onDone` is called when one has been chosen. */
 export function FaultButtons({ view, onDone }: { view: RunView; onDone?: () => void }) {
-  const { player, run, state, selected, shortcuts, onAction } = view;
+  const { player, run, state, selected, onAction } = view;
   const heading = useRef<HTMLHeadingElement>(null);
   if (player.isPlaceholder) return null;
   const act = (action: Action) => {
@@ -34,22 +34,7 @@ export function FaultButtons({ view, onDone }: { view: RunView; onDone?: () => v
     heading.current?.focus({ preventScroll: true });
     act(action);
   };
-  const withKey = (button: FaultButton) => ({
-    ...button,
-    key: findShortcut(shortcuts, button.action),
-  });
-  const buttons = [
-    ...listFaultButtons(state, selected),
-    ...listEtcdActions(state),
-    ...listPostgresButtons(state.postgresStatus),
-  ].map(withKey);
-  const rank = ({ action, key }: FaultButton) => 2 * Number(action.on === selected) + key.length;
-  const repairs = listResumeActions(state)
-    .filter(({ action }) => action.on !== selected)
-    .concat(listStartActions(state))
-    .map(withKey)
-    .sort((a, b) => rank(b) - rank(a))
-    .slice(0, maxRepairButtons);
+  const { buttons, repairs } = listButtons(view);
   return (
     <div class="offers">
       <h2 ref={heading} tabIndex={-1}>
@@ -91,6 +76,27 @@ export function FaultButtons({ view, onDone }: { view: RunView; onDone?: () => v
       )}
     </div>
   );
+}
+
+/** Returns the buttons that break something and those that bring a process back, with their keys. */
+function listButtons({ state, selected, shortcuts }: RunView) {
+  const withKey = (button: FaultButton) => ({
+    ...button,
+    key: findShortcut(shortcuts, button.action),
+  });
+  const buttons = [
+    ...listFaultButtons(state, selected),
+    ...listEtcdActions(state),
+    ...listPostgresButtons(state.postgresStatus),
+  ].map(withKey);
+  const rank = ({ action, key }: FaultButton) => 2 * Number(action.on === selected) + key.length;
+  const repairs = listResumeActions(state)
+    .filter(({ action }) => action.on !== selected)
+    .concat(listStartActions(state))
+    .map(withKey)
+    .sort((a, b) => rank(b) - rank(a))
+    .slice(0, maxRepairButtons);
+  return { buttons, repairs };
 }
 
 function ActionButton(props: { button: FaultButton; onAction: (action: Action) => void }) {

@@ -70,16 +70,7 @@ export function ActivityLists({ onOpenChannel }: { onOpenChannel: (to: string) =
         </div>
       </header>
       <div key={tab} role="tabpanel" aria-labelledby={getTabId(tab)}>
-        {tab !== "calls" && isHistoryUnknown(lab) && <p class="quiet empty">{lockedText}</p>}
-        {tab === "calls" ? (
-          <CallsTable />
-        ) : (
-          <ActivityTable
-            rows={rows[tab]}
-            emptyText={isHistoryUnknown(lab) ? "" : emptyTexts[tab]}
-            handlers={handlers}
-          />
-        )}
+        <TabContent tab={tab} rows={rows} handlers={handlers} />
       </div>
       <p class="unseen" role="status">
         {acted && `${acted.title}: ${acted.state}`}
@@ -103,6 +94,19 @@ export function ActivityLists({ onOpenChannel }: { onOpenChannel: (to: string) =
         />
       )}
     </section>
+  );
+}
+
+function TabContent(props: { tab: TabName; rows: ActivityTabs; handlers: RowHandlers }) {
+  const { tab, rows, handlers } = props;
+  const isUnknown = isHistoryUnknown(useLab());
+  if (tab === "calls") return <CallsTable />;
+  const emptyText = isUnknown ? "" : emptyTexts[tab];
+  return (
+    <>
+      {isUnknown && <p class="quiet empty">{lockedText}</p>}
+      <ActivityTable rows={rows[tab]} emptyText={emptyText} handlers={handlers} />
+    </>
   );
 }
 

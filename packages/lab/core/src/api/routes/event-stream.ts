@@ -1,9 +1,11 @@
+import type { Clock } from "@leaderlab/clock";
 import type { Response } from "express";
-import type { ApiDeps } from "./route.ts";
 import { shareDryRuns } from "./share-dry-runs.ts";
-import { takeSnapshot } from "./take-snapshot.ts";
+import { type SnapshotSources, takeSnapshot } from "./take-snapshot.ts";
 
-type StreamDeps = Pick<ApiDeps, "cluster" | "clock" | "lab">;
+interface StreamDeps extends SnapshotSources {
+  readonly clock: Clock;
+}
 
 /** How often to send a snapshot when nothing changes, so that lease countdowns stay current. */
 const refreshMs = 500;
