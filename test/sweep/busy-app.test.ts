@@ -97,11 +97,21 @@ const mistakes: Record<string, Mistake> = {
     wallet: [inWithdraw("if (db.deposits[hash]) await cancelOwn(invoice, hash);")],
     verdict: /"transfer from an empty account: DEPOSIT_CANCELED"/,
   },
+  "pays its own invoice in its books, and leaves it open": {
+    flow: "own invoice, then paid from outside",
+    wallet: [
+      [
+        "  const payment_hash =",
+        '  db.deposits[hash].user = "nobody";\n  return { status: "SUCCEEDED", fee_msat: 0 };\n  const payment_hash =',
+      ],
+    ],
+    verdict: /the users lose 3000 sat.*Usual fix: +Call CancelInvoice before/s,
+  },
   "forgets the fee that its adapter states": {
     flow: "same invoice twice",
-    wallet: chargesFee("!payee && fee_msat % 1000 === 0"),
+    wallet: [...chargesFee("false"), ["feeLimitMsat - fee_msat", "feeLimitMsat - 6000"]],
     adapter: [declaresFee],
-    verdict: /the app loses 30 sat.*Usual fix: +Charge the fee that settings.feeSats declares/s,
+    verdict: /the app loses 29.5 sat.*Usual fix: +Charge the fee that settings.feeSats declares/s,
   },
   "drops a deposit after an expiry of its own choice": {
     flow: "deposit that is paid and expires while the app is down",

@@ -115,7 +115,7 @@ function compare(books: Books, outcome: Outcome) {
   const texts = (wrong.length > 0 ? wrong : rows).map(({ name, actual, expected }) =>
     describeBalance(name, actual, `${expected}${fees}`),
   );
-  const kept = outcome.feeSats ? `, of which ${round(outcome.feeSats)} are your fees` : "";
+  const kept = outcome.feeSats ? `, and your declared fees come to ${round(outcome.feeSats)}` : "";
   const facts = `${texts.join("; ")}; the node gained ${round(gainSats)} sat${kept}`;
   const problems: Problem[] = [];
   if (excessSats > 0) problems.push({ code: "APP_LOSES", sats: excessSats, facts });

@@ -1,3 +1,4 @@
+import { formatSeconds } from "@leaderlab/clock";
 import { checkBooks } from "../books/check-books.ts";
 import { round, sum } from "../books/outcomes.ts";
 import { AdapterError, type AppUser } from "../model/adapter.ts";
@@ -228,7 +229,7 @@ export class OtherPayments {
     indexes.pop();
     if (indexes.length < withdrawals.length) {
       settings.log(
-        `Your app does not send all withdrawals at once, so a fault meets only ${indexes.length} of the ${withdrawals.length} ${otherPayments}.`,
+        `Your app did not send each of several withdrawals within ${formatSeconds(requestTimeoutMs)}, so a fault meets only ${indexes.length} of the ${withdrawals.length} ${otherPayments}.`,
       );
     }
     return indexes;

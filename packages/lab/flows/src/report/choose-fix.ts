@@ -42,10 +42,15 @@ export function chooseFix({ code, sats = 0 }: Problem, evidence: Evidence): stri
 function explainExcess(sats: number, { invoices, fees }: Evidence): string {
   const paid = invoices.filter(({ isSettled }) => isSettled);
   const routingSats = round(sum(paid.map(({ routingFeeSats = 0 }) => routingFeeSats)));
-  const chargedSats = paid.map(({ sats, routingFeeSats = 0 }) =>
+  const withdrawalFees = paid.map(({ sats, routingFeeSats = 0 }) =>
     fees.charge({ kind: "withdrawal", sats, routingFeeSats, isTransfer: false }),
   );
-  if (sats === round(sum(chargedSats)))
+  const depositFees = invoices.flatMap(({ receivedSats: sats }) =>
+    sats > 0 ? fees.charge({ kind: "deposit", sats, routingFeeSats: 0, isTransfer: false }) : [],
+  );
+  const declared = [withdrawalFees, depositFees, [...withdrawalFees, ...depositFees]].map(sum);
+  // The app may have rounded against its user as well.
+  if (declared.some((feeSats) => feeSats >= 1 && Math.abs(sats - feeSats) < 1))
     return "Charge the fee that settings.feeSats declares, on every path that books a payment.";
   if (sats === routingSats) return "Charge the payer fee_msat, which lnd reports with the payment.";
   if (sats < Math.max(1, paid.length))
@@ -56,9 +61,14 @@ function explainExcess(sats: number, { invoices, fees }: Evidence): string {
 function explainLoss(sats: number, { invoices }: Evidence): string {
   if (invoices.some((each) => round(each.receivedSats - each.sats) === sats))
     return "Credit amt_paid_msat, and not the amount that the invoice asks for.";
+  if (invoices.some((each) => each.isReportedPaid && each.receivedSats > 0))
+    return "Call CancelInvoice before you pay an own invoice in your books, and refuse one that a customer has paid.";
   const unpaid = invoices.filter((each) => each.payers.length > 0 && !each.isSettled);
   if (unpaid.some((each) => !each.isReportedPaid && sats >= each.sats))
     return "Return the whole reserve when a withdrawal fails or is refused, on every path.";
   if (invoices.some((each) => each.sats > 0 && sats >= each.sats)) return bookOnce;
-  return "Return the unused part of the fee reserve, on every path that books a payment. If the amount is your own fee, declare it in settings.feeSats.";
+  const declare = "If the amount is your own fee, declare it in settings.feeSats.";
+  if (invoices.every(({ payers }) => payers.length === 0))
+    return `Credit amt_paid_msat. ${declare}`;
+  return `Return the unused part of the fee reserve, on every path that books a payment. ${declare}`;
 }

@@ -9,7 +9,8 @@ import { chooseFix } from "./choose-fix.ts";
 const maxListedCalls = 10;
 /** As many as a node remembers. */
 const maxReadCalls = 1000;
-const rightBalances = "Each balance is what its user has received, less what that user has paid.";
+const rightBalances =
+  "Each balance is what its user has received, less what that user has paid and your declared fees.";
 
 const expectations: Record<ProblemCode, string> = {
   UNPAID_REPORTED_PAID: "withdraw throws unless the payee has been paid.",
@@ -68,5 +69,5 @@ function describeCalls(calls: Awaited<ReturnType<typeof listAppCalls>>): string 
   }
   const texts = [...counts].map(([text, count]) => (count > 1 ? `${text} (${count} times)` : text));
   if (texts.length > maxListedCalls) texts.splice(maxListedCalls, Infinity, "and more");
-  return texts.length > 0 ? `${texts.join("; ")}.` : "None reached lnd.";
+  return texts.length > 0 ? `For all users: ${texts.join("; ")}.` : "None reached lnd.";
 }
