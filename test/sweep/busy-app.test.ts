@@ -23,6 +23,12 @@ const chargesFee = (condition: string): Edit[] => [
   ],
 ];
 
+const offersList: Edit = ["    balance:", '    list: () => post("/list", { user }),\n    balance:'];
+const servesList = (code: string): Edit => [
+  "const routes = new Map([",
+  `const routes = new Map([["/list", ({ user }) => Object.values(db.withdrawals).filter((each) => each.user === user).map((each) => ${code})],`,
+];
+
 interface Mistake {
   readonly flow: string;
   readonly only?: string;
@@ -53,12 +59,13 @@ const mistakes: Record<string, Mistake> = {
   "keeps the fee reserve once its user has listed a pending withdrawal": {
     flow: "held withdrawal that succeeds",
     wallet: [
-      ["  return own.map(", "  for (const each of own) each.wasListed = true;\n  return own.map("],
+      servesList("(each.wasListed = true)"),
       [
         "feeLimitMsat - Number(fee_msat)",
         "db.withdrawals[hash].wasListed ? 0 : feeLimitMsat - fee_msat",
       ],
     ],
+    adapter: [offersList],
     verdict: /the users lose 44.5 sat.*Usual fix: +Return the unused part/s,
   },
   "resumes only one withdrawal after a crash": {
@@ -199,10 +206,12 @@ describe("the standard flows", { concurrency: 2 }, () => {
     const mine = `async run({ user, createInvoice, restartApp }) {
       await user.withdraw(await createInvoice(1000, { routingFeeSats: 7 }));
       await restartApp();
-      console.log("seen", await user.balance(), (await user.withdrawals()).length);
+      console.log("seen", await user.balance(), (await user.list()).length);
     }`;
     const { code, output } = await runFlows("mine", {
       flows: [["flowContract()", `flowContract({ flows: { mine: { ${mine} } } })`]],
+      wallet: [servesList("each.invoice")],
+      adapter: [offersList],
     });
     assert.deepEqual([code, /seen 8993 1\n/.test(output)], [0, true], output);
   });
