@@ -46,7 +46,7 @@ export async function explainFailure(
   const calls = await listAppCalls(lab, { limit: maxReadCalls });
   const rows: [string, readonly (string | undefined)[]][] = [
     // A balance that has changed later belongs to an earlier run.
-    [problem.code === "CHANGED_LATER" ? "Since then:" : "Steps:", accounts.log.describe()],
+    [problem.code === "CHANGED_LATER" ? "Later run:" : "Steps:", accounts.log.describe()],
     ["Expected:", [expectations[problem.code]]],
     ["App calls:", [describeCalls(calls.filter(({ id }) => id > lastCallId)), explanation?.facts]],
     ["Usual fix:", [explanation?.fix ?? chooseFix(problem, evidence)]],
@@ -54,7 +54,7 @@ export async function explainFailure(
   const lines = rows.flatMap(([label, texts]) =>
     texts
       .filter((text) => text !== undefined)
-      .map((text, index) => `  ${(index === 0 ? label : "").padEnd(12)}${visibleText(text)}`),
+      .map((text, index) => `  ${(index === 0 ? label : "").padEnd(11)}${visibleText(text)}`),
   );
   return new Failure([failure.reason, ...lines].join("\n"), failure.entries);
 }
