@@ -79,6 +79,23 @@ const mistakes: Record<string, Mistake> = {
     ],
     verdict: /did not survive the fault "crash in-flight".*the (third|fourth) user has/s,
   },
+  "keeps its reserves only in memory": {
+    flow: "withdrawal",
+    only: "crash in-flight",
+    wallet: [
+      [
+        "getBalance(user) < msat + feeLimitMsat",
+        "getBalance(user) + forgotten(user) < msat + feeLimitMsat",
+      ],
+      [
+        "const routes =",
+        `const resumed = Object.values(db.withdrawals);
+        const forgotten = (user) => resumed.filter((each) => each.user === user && each.isPending).reduce((sum, each) => sum + each.msat + feeLimitMsat, 0);
+        const routes =`,
+      ],
+    ],
+    verdict: /a user is overdrawn: your app sent \d+ sat for the fourth user/,
+  },
   "allows a larger routing fee than it has checked the balance for": {
     flow: "largest withdrawal from a small balance",
     wallet: [["getBalance(user) < msat + feeLimitMsat", "getBalance(user) < 1.01 * msat"]],

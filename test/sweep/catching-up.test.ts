@@ -34,7 +34,7 @@ describe("the standard flows", { concurrency: 2 }, () => {
       wallet: followStream("settle_index > (db.settleIndex ?? 0)"),
       adapter: [sweepWith('patience: "4s"')],
     });
-    assert.match(output, /the users lose 6000 sat.*from settle_index 1\..*Usual fix: Look up/s);
+    assert.match(output, /the users lose 6000 sat.*from settle_index [1-9]\..*Usual fix: Look up/s);
     assert.equal(code, 1, output);
   });
 

@@ -81,6 +81,7 @@ describe("the standard flows", { concurrency: 3 }, () => {
     const retry: Edit = ["const status = await", "await send(invoice);\nconst status = await"];
     const { code, output } = await runFlows("retry after a failure", {
       wallet: [retry],
+      adapter: [["skip: []", 'skip: ["other payments"]']],
       env: { SWEEP: "all" },
     });
     assert.deepEqual(
@@ -234,7 +235,7 @@ describe("the standard flows", { concurrency: 3 }, () => {
         ],
         ["function balance({ user }) {", "function balance({ user }) { book(user, 0);"],
       ],
-      /the wrong user has the money/,
+      /the second user has \d+ sat, expected 0/,
     ],
     [
       "takes any invoice with a deposit's hash for its own",

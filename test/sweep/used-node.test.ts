@@ -65,7 +65,7 @@ const firstPageBugs: readonly [list: string, flow: string, Edit, RegExp][] = [
       `const invoice = (await lnd("/v1/invoices")).invoices.find(
         ({ r_hash }) => Buffer.from(r_hash, "base64").toString("hex") === hash);`,
     ],
-    /no deposit was credited\s+After the payment, the first user has 0 sat, expected 10000/,
+    /no deposit was credited: the first user has 0 sat, expected 10000/,
   ],
   [
     "payments",

@@ -64,6 +64,8 @@ export class CaseRunner {
     ].filter(Boolean);
     const summary = `Flows: ${passed} passed, ${failed} failed, ${skipped.join(", ")}.`;
     if (passed + failed + partlyTested > 0) return this.#session?.settings.log(summary);
+    // node:test reports the failure of a hook outside a suite, but would still exit with 0.
+    process.exitCode ||= 1;
     throw new Failure(`No flow has tested anything. Each one's skip says why. ${summary}`);
   }
 

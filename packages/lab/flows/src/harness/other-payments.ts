@@ -50,6 +50,8 @@ export class OtherPayments {
   /** What the node has gained through earlier users. */
   #retiredSats = 0;
   #pending: Pending[] = [];
+  /** The users who have been allowed to spend a reserve. */
+  readonly #overdrafts = new WeakMap<Accounts, Problem>();
   #ending: Promise<unknown> = Promise.resolve();
   /** The kind of fault that the payments were started for. */
   #fault = "none";
@@ -130,7 +132,7 @@ export class OtherPayments {
     this.#balances = undefined;
     for (const accounts of this.#accounts) {
       const books = await accounts.readBooks(getGainSats(accounts), true);
-      const problems = checkBooks(books);
+      const problems = [...checkBooks(books), this.#overdrafts.get(accounts) ?? []].flat();
       this.#failed = accounts;
       for (const problem of problems) if (!isKnown(problem)) known.report(otherPayments, problem);
       this.#failed = undefined;
@@ -197,14 +199,17 @@ export class OtherPayments {
   /** Returns whether the payment has arrived. */
   async #start(withdrawal: Withdrawal): Promise<boolean> {
     const accounts = this.#accounts[withdrawal.user] as Accounts;
-    const terms = { outcome: "hold", routingFeeSats: 0 } as const;
-    const invoice = await accounts.createInvoice(withdrawal.sats, terms);
-    const arrival = { timeoutMs: requestTimeoutMs };
-    const payment = await startHeldPayment(this.#context, accounts.getUser(0), invoice, arrival);
+    const payment = await this.#withdraw(accounts, withdrawal.sats);
     this.#pending.push({ ...withdrawal, payment });
     // If it were sent later, it could pass for the flow's own payment.
     if (!payment.hasArrived) await mayFail(payment.release("cancelInvoice"));
     return payment.hasArrived;
+  }
+
+  async #withdraw(accounts: Accounts, sats: number): Promise<HeldPayment> {
+    const invoice = await accounts.createInvoice(sats, { outcome: "hold", routingFeeSats: 0 });
+    const arrival = { timeoutMs: requestTimeoutMs };
+    return startHeldPayment(this.#context, accounts.getUser(0), invoice, arrival);
   }
 
   async #release(pending: readonly Pending[]): Promise<void> {
@@ -243,10 +248,12 @@ export class OtherPayments {
     );
     if (accounts === undefined || reserved === undefined) return;
     const sats = Math.floor(getGainSats(accounts)) - reserved.sats + 1;
-    const invoice = await accounts.createInvoice(sats, { routingFeeSats: 0 });
-    const { lab, app } = this.#context;
-    await awaitEnd(requestTimeoutMs, accounts.getUser(0).withdraw(invoice), app.signal);
-    await mayFail(lab.counterparty.cancelInvoice(invoice));
+    // It never succeeds, because a sweep would take it for a second payment of the flow.
+    const payment = await this.#withdraw(accounts, sats);
+    await payment.release("cancelInvoice");
+    if (!payment.hasArrived) return;
+    const facts = `your app sent ${sats} sat for ${accounts.names[0]}, who had at most ${sats - 1} besides a pending withdrawal`;
+    this.#overdrafts.set(accounts, { code: "OVERDRAWN", facts });
   }
 }
 

@@ -130,16 +130,13 @@ async function restartApp({ context, accounts, others }: StepsDeps, whileDown?: 
   // Only a sweep lets a crash meet pending payments, because `knownFailures` names those by their fault.
   await others.end();
   await accounts.log.take("restartApp", "your app is killed", () => app.kill());
-  try {
-    await whileDown?.();
-    // A crash that kills nothing would pass any app.
-    if (!seen.hasKilled && (await app.answers())) {
-      throw new Failure(
-        "The app still answers after the adapter's kill. Kill its whole process group.",
-      );
-    }
-    seen.hasKilled = true;
-  } finally {
-    await accounts.log.take("restartApp", "your app is started again", () => app.start());
-  }
+  const [whileDownResult] = await Promise.allSettled([(async () => whileDown?.())()]);
+  // A crash that kills nothing would pass any app. A second start would also lose track of the first.
+  if (!seen.hasKilled && (await app.answers()))
+    throw new Failure(
+      "The app still answers after the adapter's kill. Kill its whole process group.",
+    );
+  seen.hasKilled = true;
+  await accounts.log.take("restartApp", "your app is started again", () => app.start());
+  if (whileDownResult.status === "rejected") throw whileDownResult.reason;
 }
