@@ -240,13 +240,13 @@ export class OtherPayments {
     return indexes;
   }
 
-  /** Tries to spend what is reserved for a withdrawal that will succeed. A restart may have lost that reserve. */
+  /** Tries to spend what is reserved for a withdrawal that will succeed. A crash may have lost that reserve. */
   async #overspend(late: readonly Pending[]): Promise<void> {
     const accounts = this.#accounts[late[0]?.user ?? -1];
     const reserved = late.find(
       ({ release, payment }) => release === "settleInvoice" && payment.hasArrived,
     );
-    if (accounts === undefined || reserved === undefined) return;
+    if (this.#fault !== "crash" || accounts === undefined || reserved === undefined) return;
     const sats = Math.floor(getGainSats(accounts)) - reserved.sats + 1;
     // It never succeeds, because a sweep would take it for a second payment of the flow.
     const payment = await this.#withdraw(accounts, sats);
