@@ -70,7 +70,7 @@ func (lab *Lab) openBackendLink(name string) string {
 	var link backendLink
 	waitUntil(time.Minute, func() bool {
 		finished := output.process.finished.Load()
-		for _, line := range strings.Split(output.lastLines(), "\n") {
+		for line := range strings.SplitSeq(output.lastLines(), "\n") {
 			_ = json.Unmarshal([]byte(line), &link)
 		}
 		return link.API != "" || finished

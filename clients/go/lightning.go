@@ -127,7 +127,7 @@ func StartLightning(t testing.TB, flags ...string) *LightningLab {
 		t.Fatalf("leaderlab up did not start. Is leaderlab on PATH, or installed for this directory?\n%s", server.lastLines())
 	}
 	lab, env := &LightningLab{t: t}, map[string]string{}
-	for _, line := range strings.Split(string(content), "\n") {
+	for line := range strings.SplitSeq(string(content), "\n") {
 		if name, value, found := strings.Cut(line, "="); found {
 			env[name] = unquoteEnv(value)
 			lab.Env = append(lab.Env, name+"="+env[name])

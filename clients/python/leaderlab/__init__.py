@@ -4,8 +4,6 @@ A `Lab` is an in-memory etcd whose clock and links the test controls. It runs co
 link to etcd, injects faults, and checks that two copies never work at once.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re
@@ -16,8 +14,9 @@ import threading
 import time
 import urllib.error
 import urllib.request
+from collections.abc import Callable
 from pathlib import Path
-from typing import Any, Callable
+from typing import Any
 
 from ._backend import BackendLink, check_reachable, split_backend_flag
 from ._process import ProcessGroup

@@ -1,12 +1,10 @@
 """Links to a server that the lab does not control."""
 
-from __future__ import annotations
-
 import json
 import queue
 import signal
 import socket
-from typing import Sequence
+from collections.abc import Sequence
 
 from ._process import ProcessGroup
 from ._verdict import Event

@@ -1,7 +1,5 @@
 """A process of a Lightning lab."""
 
-from __future__ import annotations
-
 import dataclasses
 import urllib.parse
 from typing import TYPE_CHECKING

@@ -1,10 +1,9 @@
 """Payment errors and arguments, and the commands that contact an LNURL, which the lab's API never does."""
 
-from __future__ import annotations
-
 import json
 import subprocess
-from typing import Any, Mapping
+from collections.abc import Mapping
+from typing import Any
 
 from . import LabError, _leaderlab_command
 

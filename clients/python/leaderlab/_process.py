@@ -1,7 +1,5 @@
 """Runs a process in its own process group."""
 
-from __future__ import annotations
-
 import contextlib
 import glob
 import os
@@ -10,7 +8,8 @@ import subprocess
 import threading
 import time
 import uuid
-from typing import IO, Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import IO
 
 from ._verdict import Event
 

@@ -1,7 +1,5 @@
 """Takes the steps of a sweep. The lab chooses them, and decides the verdict."""
 
-from __future__ import annotations
-
 import contextlib
 import dataclasses
 import inspect
@@ -10,7 +8,8 @@ import queue
 import sys
 import threading
 import traceback
-from typing import Any, Callable
+from collections.abc import Callable
+from typing import Any
 
 from ._verdict import InconclusiveError
 

@@ -1,7 +1,5 @@
 """Decides from recorded events whether two copies worked at once."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 # Shorter overlaps are ignored. During a handover two copies print almost together, and their pipes can be read in either order.

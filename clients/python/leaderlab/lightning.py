@@ -1,7 +1,5 @@
 """Tests Lightning apps against a simulated lnd, with the test acting as the other party."""
 
-from __future__ import annotations
-
 import collections
 import json
 import os
@@ -12,7 +10,8 @@ import tempfile
 import urllib.error
 import urllib.parse
 import urllib.request
-from typing import Any, Callable, Mapping
+from collections.abc import Callable, Mapping
+from typing import Any
 
 from . import InconclusiveError, LabError, _leaderlab_command, _opener, _wait_until
 from ._node import LabNode

@@ -209,9 +209,7 @@ func calls(pool []*clientv3.Client, one call) (Result, error) {
 	var failed atomic.Pointer[error]
 	var group sync.WaitGroup
 	for caller := range *clients {
-		group.Add(1)
-		go func() {
-			defer group.Done()
+		group.Go(func() {
 			client := pool[caller%len(pool)]
 			for turn := 0; failed.Load() == nil; turn++ {
 				start := time.Now()
@@ -226,7 +224,7 @@ func calls(pool []*clientv3.Client, one call) (Result, error) {
 					latencies[caller] = append(latencies[caller], time.Since(start))
 				}
 			}
-		}()
+		})
 	}
 	group.Wait()
 	if err := failed.Load(); err != nil {
@@ -296,11 +294,9 @@ func createWatchers(pool []*clientv3.Client) (Result, error) {
 	begin := time.Now()
 	for watcher := range *count {
 		own := fmt.Sprintf("watched/%08d", watcher)
-		group.Add(1)
-		go func() {
-			defer group.Done()
+		group.Go(func() {
 			<-pool[watcher%len(pool)].Watch(ctx, own, clientv3.WithCreatedNotify())
-		}()
+		})
 	}
 	group.Wait()
 	return Result{Calls: *count, Seconds: time.Since(begin).Seconds()}, nil
@@ -314,16 +310,14 @@ func fill(pool []*clientv3.Client) (Result, error) {
 	var failed atomic.Pointer[error]
 	begin := time.Now()
 	for caller := range *clients {
-		group.Add(1)
-		go func() {
-			defer group.Done()
+		group.Go(func() {
 			for at := next.Add(1); at <= int64(*count) && failed.Load() == nil; at = next.Add(1) {
 				own := fmt.Sprintf("fill/%08d", at)
 				if _, err := pool[caller%len(pool)].Put(ctx, own, value); err != nil {
 					failed.Store(&err)
 				}
 			}
-		}()
+		})
 	}
 	group.Wait()
 	if err := failed.Load(); err != nil {

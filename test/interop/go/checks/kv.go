@@ -205,7 +205,7 @@ var txnChecks = []check{
 	}},
 	{"a transaction of too many operations, or with a key twice, is refused", func(s *scene) {
 		many := []clientv3.Op{}
-		for i := 0; i < 129; i++ {
+		for range 129 {
 			many = append(many, clientv3.OpGet(s.key("k")))
 		}
 		_, err := s.client.Txn(s.ctx).Then(many...).Commit()

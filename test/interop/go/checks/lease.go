@@ -41,7 +41,7 @@ var leaseChecks = []check{
 		s.ok(err)
 		s.same("ttl", []any{next(s, one, "kept").TTL, next(s, two, "left").TTL}, "[2 2]")
 		watch := s.client.Watch(s.ctx, s.prefix, clientv3.WithPrefix())
-		for i := 0; i < 4; i++ {
+		for range 4 {
 			next(s, one, "kept")
 		}
 		s.same("still there", len(s.get("", clientv3.WithPrefix())), 2)
@@ -62,7 +62,7 @@ var leaseChecks = []check{
 	}},
 	{"many leases share a stream of keep-alives", func(s *scene) {
 		channels := []<-chan *clientv3.LeaseKeepAliveResponse{}
-		for i := 0; i < 50; i++ {
+		for i := range 50 {
 			alive, err := s.client.KeepAlive(s.ctx, s.grant(60+int64(i)))
 			s.ok(err)
 			channels = append(channels, alive)

@@ -83,7 +83,7 @@ var resumeChecks = []check{
 		next(s, watch, "created")
 		const rounds, puts = 3, 20
 		go func() {
-			for i := 0; i < rounds*puts; i++ {
+			for i := range rounds * puts {
 				_, _ = s.client.Put(s.ctx, s.key("k"), fmt.Sprint(i))
 			}
 		}()
@@ -129,7 +129,7 @@ var resumeChecks = []check{
 		next(s, alive, "first")
 		c.cut()
 		time.AfterFunc(100*time.Millisecond, c.mend)
-		for i := 0; i < 3; i++ {
+		for range 3 {
 			s.same("ttl", next(s, alive, "alive").TTL, 4)
 		}
 	}},

@@ -43,12 +43,10 @@ var sessionChecks = []check{
 		var order []int
 		var guard sync.Mutex
 		var all sync.WaitGroup
-		for i := 0; i < many; i++ {
+		for i := range many {
 			mutex := concurrency.NewMutex(s.session(60), s.key("lock"))
 			asked := make(chan error, 1)
-			all.Add(1)
-			go func() {
-				defer all.Done()
+			all.Go(func() {
 				asked <- mutex.Lock(s.ctx)
 				guard.Lock()
 				inside++
@@ -59,7 +57,7 @@ var sessionChecks = []check{
 				inside--
 				guard.Unlock()
 				_ = mutex.Unlock(s.ctx)
-			}()
+			})
 			for len(s.get("lock/", clientv3.WithPrefix(), clientv3.WithRev(0))) == 0 && len(asked) == 0 {
 				s.ok(s.ctx.Err())
 			}

@@ -23,11 +23,9 @@ func increments(s *scene, level concurrency.Isolation) int {
 	names := counters(3)
 	var all sync.WaitGroup
 	errs := make(chan error, workers*rounds)
-	for worker := 0; worker < workers; worker++ {
-		all.Add(1)
-		go func() {
-			defer all.Done()
-			for round := 0; round < rounds; round++ {
+	for worker := range workers {
+		all.Go(func() {
+			for round := range rounds {
 				key := s.key(names[(worker+round)%len(names)])
 				_, err := concurrency.NewSTM(s.client, func(stm concurrency.STM) error {
 					count, _ := strconv.Atoi(stm.Get(key))
@@ -36,10 +34,10 @@ func increments(s *scene, level concurrency.Isolation) int {
 				}, concurrency.WithIsolation(level), concurrency.WithAbortContext(s.ctx))
 				errs <- err
 			}
-		}()
+		})
 	}
 	all.Wait()
-	for i := 0; i < workers*rounds; i++ {
+	for range workers * rounds {
 		s.ok(<-errs)
 	}
 	sum := 0
@@ -61,11 +59,11 @@ func transfers(s *scene, level concurrency.Isolation) {
 	}
 	var all sync.WaitGroup
 	sums := make(chan string, 100)
-	for worker := 0; worker < 3; worker++ {
+	for worker := range 3 {
 		all.Add(2)
 		go func() {
 			defer all.Done()
-			for round := 0; round < 10; round++ {
+			for round := range 10 {
 				from, to := s.key(names[(worker+round)%5]), s.key(names[(worker*2+round*3+1)%5])
 				if from == to {
 					continue
@@ -84,7 +82,7 @@ func transfers(s *scene, level concurrency.Isolation) {
 		}()
 		go func() {
 			defer all.Done()
-			for round := 0; round < 10; round++ {
+			for range 10 {
 				sum := 0
 				_, err := concurrency.NewSTM(s.client, func(stm concurrency.STM) error {
 					sum = 0

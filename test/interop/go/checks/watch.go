@@ -115,7 +115,7 @@ var watchChecks = []check{
 	}},
 	{"a hundred watches of one client are told each of its own key", func(s *scene) {
 		watches := []clientv3.WatchChan{}
-		for i := 0; i < 100; i++ {
+		for i := range 100 {
 			watch := s.client.Watch(s.ctx, s.key(fmt.Sprint("k", i)), clientv3.WithCreatedNotify())
 			next(s, watch, "created")
 			watches = append(watches, watch)

@@ -82,7 +82,7 @@ var wrapperChecks = []check{
 		violation := ordering.NewOrderViolationSwitchEndpointClosure(s.client)
 		kv := ordering.NewKV(s.client.KV, violation)
 		var last int64
-		for i := 0; i < 20; i++ {
+		for range 20 {
 			s.put("k", "v")
 			response, err := kv.Get(s.ctx, s.key("k"), clientv3.WithSerializable())
 			s.ok(err)

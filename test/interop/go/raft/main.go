@@ -131,7 +131,7 @@ func (c *cluster) start(m *member, applied uint64) {
 }
 
 func (c *cluster) run(steps int) {
-	for i := 0; i < steps; i++ {
+	for i := range steps {
 		if i%150 == 0 {
 			c.cutOff = uint64(c.random.Intn(2 * members))
 		}
