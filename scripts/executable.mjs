@@ -3,8 +3,6 @@
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
-  chmodSync,
-  copyFileSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -19,10 +17,6 @@ import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { root } from "./install.mjs";
 
-/** The tool that Node's SEA documentation uses to inject a resource into an executable. */
-const postject = "postject@1.0.0-alpha.6";
-/** The sentinel that postject flips to mark that a resource was injected. */
-const fuse = "NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2";
 /**
  * Returns whether a file is unnecessary at run time.
  * @param {string} path
@@ -41,17 +35,13 @@ try {
   );
   const config = {
     main: fileURLToPath(new URL("executable/main.cjs", import.meta.url)),
-    output: join(folder, "blob"),
+    output: file,
     disableExperimentalSEAWarning: true,
     assets: { package: join(folder, "package.gz"), digest: join(folder, "digest") },
   };
   writeFileSync(join(folder, "config.json"), JSON.stringify(config));
-  run(process.execPath, "--experimental-sea-config", join(folder, "config.json"));
   mkdirSync(dirname(file), { recursive: true });
-  copyFileSync(process.execPath, file);
-  chmodSync(file, 0o755);
-  const postjectArgs = [file, "NODE_SEA_BLOB", config.output, "--sentinel-fuse", fuse];
-  run("npm", "exec", "--yes", `--package=${postject}`, "--", "postject", ...postjectArgs);
+  run(process.execPath, "--build-sea", join(folder, "config.json"));
   console.log(`${file}: ${Math.round(statSync(file).size / 1e6)} MB`);
 } finally {
   rmSync(folder, { recursive: true, force: true });
