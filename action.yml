@@ -16,7 +16,7 @@ runs:
     name: Look for Node
     shell: bash
     run: command -v npm > /dev/null || echo missing=true >> "$GITHUB_OUTPUT"
-  - uses: actions/setup-node@v6
+  - uses: actions/setup-node@v7
     if: steps.node.outputs.missing == 'true'
     with: { node-version: 26, package-manager-cache: false }
   # If the job's Node is too old, the action gets a copy of its own.
