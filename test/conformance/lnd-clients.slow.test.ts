@@ -112,7 +112,7 @@ test(
   async () => {
     await using node = await startActiveNode();
     const client = LndClient.create({
-      socket: `127.0.0.1:${node.rpcPort}`,
+      socket: `localhost:${node.rpcPort}`,
       cert: readFileSync(`${node.folder}/tls.cert`).toString("hex"),
       macaroon: node.macaroon,
     });

@@ -56,11 +56,11 @@ export function clientOf(lnd: unknown): Foreign {
 }
 
 /** Connects with the node's admin macaroon, or with the given base64 macaroon. */
-export function connect(node: Pick<Lnd, "cert" | "macaroon" | "rpcAddress">, macaroon?: string) {
+export function connect(node: Pick<Lnd, "cert" | "macaroon" | "grpcHost">, macaroon?: string) {
   const { lnd } = lnService.authenticatedLndGrpc({
     cert: Buffer.from(node.cert).toString("base64"),
     macaroon: macaroon ?? Buffer.from(node.macaroon, "hex").toString("base64"),
-    socket: node.rpcAddress,
+    socket: node.grpcHost,
   });
   return clientOf(lnd);
 }

@@ -19,7 +19,7 @@ export function nodeCases(): void {
   test("a wallet is created, and the node reports its states and stops", async () => {
     await using own = await startOwnNode();
     const cert = readFileSync(`${own.folder}/tls.cert`, "utf8");
-    const socket = `127.0.0.1:${own.rpcPort}`;
+    const socket = `localhost:${own.rpcPort}`;
     const locked = clientOf(lnService.unauthenticatedLndGrpc({ cert: btoa(cert), socket }).lnd);
     const ready = follow(locked.subscribeToWalletStatus(), "ready");
     assert.equal((await locked.getWalletStatus()).is_absent, true);
@@ -27,7 +27,7 @@ export function nodeCases(): void {
     await locked.createWallet({ seed, password: "password1" });
     await ready();
     const macaroon = readFileSync(`${own.folder}/data/chain/bitcoin/regtest/admin.macaroon`, "hex");
-    const ln = connect({ cert, macaroon, rpcAddress: socket });
+    const ln = connect({ cert, macaroon, grpcHost: socket });
     assert.equal((await ln.getIdentity()).public_key, (await ln.getWalletInfo()).public_key);
     assert.equal((await ln.getWalletVersion()).is_invoicesrpc_enabled, true);
     await assertFails(locked.unlockWallet({ password: "password1" }), /already unlocked/);
