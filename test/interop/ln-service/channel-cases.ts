@@ -55,7 +55,7 @@ export function channelCases(): void {
     assert.deepEqual(column((await ln.getClosedChannels()).channels, "id"), [id]);
   });
 
-  test("subscribeToChannels fails at the first CHANNEL_UPDATE of 0.21, and keeps working on 0.20", async () => {
+  test("subscribeToChannels reports a close on 0.20, and after the CHANNEL_UPDATE events of 0.21", async () => {
     for (const version of ["0.20", "0.21"]) {
       await using lab = await startParties({ lndVersion: version });
       const { alice, bob } = lab;
@@ -65,8 +65,7 @@ export function channelCases(): void {
       const [channel] = (await alice.ln.getChannels()).channels;
       await alice.ln.closeChannel(pointOf(channel));
       lab.network.mine(6);
-      if (version === "0.20") assert.equal((await closed()).id, channel.id);
-      else await assert.rejects(closed(), /ExpectedEventTypeInChannelSubscription/);
+      assert.equal((await closed()).id, channel.id);
     }
   });
 
