@@ -7,7 +7,7 @@ const level = 4;
 
 // The package's own loader fetches this file, which works only in a browser.
 const wasm = "@jsquash/oxipng/codec/pkg/squoosh_oxipng_bg.wasm";
-initSync(readFileSync(createRequire(import.meta.url).resolve(wasm)));
+initSync({ module: readFileSync(createRequire(import.meta.url).resolve(wasm)) });
 
 /** Compresses a PNG file in place with oxipng, without changing any pixel. */
 export function compressPng(path: string): void {
