@@ -1,7 +1,7 @@
 import { getHeapStatistics } from "node:v8";
 
 /** Heap reserved for V8's young generation and for the program itself. */
-const youngGenerationBytes = 48 * 1024 ** 2;
+const youngGenerationBytes = 96 * 1024 ** 2;
 const programBytes = 16 * 1024 ** 2;
 /**
  * The share of the usable heap that stored data may take. The rest is for requests, responses and
