@@ -1,12 +1,12 @@
 /** The variables with which the snippets in the docs' tables run. */
 
 import { createRealClock } from "@leaderlab/clock/real";
-import { startLnd } from "@leaderlab/cluster-core/standalone";
 import { createEtcd3Client } from "@leaderlab/election-client/etcd3";
 import { Election, Mutex, observeLeader, openSession } from "@leaderlab/election-core";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { startLab } from "@leaderlab/lab-core";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
+import { startLnurlApp } from "../harness/lnurl-app.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 /** What the snippets of one row can use. */
@@ -40,13 +40,16 @@ export const createScopes: Readonly<Record<string, CreateScope>> = {
     return () => ({ use: (fault) => etcd.injectFault(fault as object).undo() });
   },
   async "docs/reference/counterparty.md#Operations"(defer) {
-    const node = await startLnd({ chain: true, directPayments: true });
-    const { counterparty, stop } = node;
-    defer(stop);
+    const node = await startLab({ acceptKeysend: true });
+    const { counterparty } = node;
+    defer(() => node.stop());
+    const app = await startLnurlApp(node);
+    defer(app[Symbol.dispose]);
     // `assertNoMissedEvents` needs a payment that the app has seen.
     await counterparty.pay(await addInvoice(node, 1000));
-    await callRest(node, "/v1/invoices");
     return async () => {
+      await callRest(node, "/v1/invoices");
+      await callRest(node, "/v1/payments");
       const create = async (options: object) =>
         (await counterparty.createInvoice({ satoshis: 1000, ...options })).invoice;
       // Each snippet gets a new invoice of the app, and each row one that holds a payment.
@@ -56,6 +59,8 @@ export const createScopes: Readonly<Record<string, CreateScope>> = {
       await counterparty.pay(held).catch(() => counterparty.pay(held));
       const variables = {
         held,
+        address: app.address,
+        lnurl: app.withdraw,
         get invoice() {
           return invoices.pop();
         },

@@ -192,7 +192,10 @@ test("the next failover waits for an app that subscribes again only slowly", asy
     run: () => addInvoice(lab, 1),
     check: nothing,
   });
-  assert.deepEqual(played, [`kill ${only}`, `stop ${only}`]);
+  assert.deepEqual(
+    played,
+    ["kill", "stop", "reboot", "outage"].map((kind) => `${kind} ${only}`),
+  );
 });
 
 test("an app that only polls its balance is swept, because the balance changes", async () => {
@@ -274,7 +277,10 @@ test("a crash is not survived if the app's own timeout has closed its connection
     const only = "crash before:AddInvoice";
     return lab.sweep({ ...quietAndPatient, only, run, check: nothing, crash, restart: nothing });
   };
-  assert.match((await sweep(nothing)).message, /^Nothing went wrong, but .*\n +Not confirmed/);
+  await assert.rejects(
+    sweep(nothing),
+    inconclusive(/saw none take effect.*still have been running/),
+  );
   const settings = { metadata: { macaroon: lab.macaroon } };
   const askAgain = () => void client.unary(lightning.methods.GetInfo, {}, settings).catch(nothing);
   await assert.rejects(sweep(askAgain), inconclusive(/still called GetInfo after crash/));
