@@ -27,15 +27,17 @@ export const allowsHttp = (url: URL) => isLocal(url) || url.hostname.endsWith(".
  */
 export function parseLnurl(text: unknown): Lnurl | undefined {
   if (typeof text !== "string") return undefined;
-  const compact = text.replace(/\s+/g, "").replace(/^lightning:(\/\/)?/i, "");
+  const bare = text.trim().replace(/^lightning:(\/\/)?/i, "");
+  // A long LNURL may have been wrapped. An address with a space is other text, and may hold a secret.
+  const compact = bare.replace(/\s+/g, "");
   const encoded = /(?:^|[?&]lightning=)(lnurl1[^&#]*)/i.exec(compact)?.[1];
   if (encoded !== undefined) return { url: toUrl(decode(encoded)), isAddress: false };
   if (/^https?:\/\//i.test(compact)) return { url: toUrl(compact), isAddress: false };
   const location = /^lnurl[pw]:\/\/(.*)/i.exec(compact)?.[1];
   if (location !== undefined) return { ...addScheme(location), isAddress: false };
-  const [, name, host] = /^([^@:/]*)@([^@/?#\\]*)$/.exec(compact.toLowerCase()) ?? [];
+  const [, name, host] = /^([^@:/]*)@([^@/?#\\]*)$/.exec(bare.toLowerCase()) ?? [];
   if (name === undefined) return undefined;
-  if (!/^[a-z\d_.+-]+$/.test(name) || /^\.\.?$/.test(name) || !host)
+  if (!/^[a-z\d_.+-]+$/.test(name) || /^\.\.?$/.test(name) || !host || /\s/.test(host))
     throw malformed("a Lightning address is NAME@HOST, and NAME has only a-z, 0-9 and -_.+");
   return { ...addScheme(`${host}/.well-known/lnurlp/${name}`), isAddress: true };
 }
