@@ -41,6 +41,8 @@ const layouts: readonly LabOptions[] = [{}, { db: "etcd" }, { etcdMembers: 3 }, 
 for (const layout of layouts) {
   test(`a calm cluster skips a day, and then fails over as usual (${JSON.stringify(layout)})`, async () => {
     await using lab = await startLab({ nodes: 2, clock: "virtual", mineEvery: "6h", ...layout });
+    // The lab is ready once its leader serves, which can be before the standby has joined the election.
+    await lab.advance(1000);
     const listEvents = recordEvents(lab);
     const invoices = [];
     for (const expiry of [86_000, 87_000]) {

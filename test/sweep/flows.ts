@@ -31,7 +31,11 @@ export const flows = {
     );
   },
   keysend: (wallet, lab) => wallet.keysend(lab.node("bob").pubkey, 300),
-  onChain: (wallet) => wallet.sendOnChain(address, 20_000),
+  async onChain(wallet, { counterparty }) {
+    // A sweep sends more often than the mempool allows in one unconfirmed chain.
+    await counterparty.mine();
+    await wallet.sendOnChain(address, 20_000);
+  },
   escrow: (wallet, lab) => wallet.escrow(700, lab.counterparty.pay),
 } satisfies Record<string, Flow>;
 
