@@ -195,7 +195,7 @@ test("a lab that cannot write stops with a message, and loses nothing that was a
   }
   // A file size limit fails a write halfway, as a full disk does. POSIX counts it in 512-byte blocks.
   const limitBlocks = Math.ceil(
-    (statSync(join(folder.path, "state", "lab.db")).size + 150_000) / 512,
+    (statSync(join(folder.path, "state", "lab.db")).size + 500_000) / 512,
   );
   const up = [
     process.execPath,
