@@ -27,6 +27,11 @@ for (const [bug, [flow, only, fix]] of Object.entries(plantedBugs)) {
   });
 }
 
+const faultsByPoint = {
+  unpaid: ["kill", "stop", "reboot", "stall", "outage"],
+  "in-flight": ["kill", "stop", "reboot", "abort", "stall", "outage"],
+  "lost:SendPaymentV2:SUCCEEDED": ["kill", "stop", "reboot", "outage"],
+};
 const otherLabs: readonly LabOptions[] = [
   { nodes: 1 },
   { nodes: 3, clock: "virtual", lag: 1 },
@@ -38,9 +43,12 @@ const otherLabs: readonly LabOptions[] = [
 for (const options of otherLabs) {
   test(`a sweep waits for no lease in a lab with ${JSON.stringify(options)}`, async () => {
     await using lab = await startLab({ ...labOptions, ttl: "1h", ...options });
-    for (const only of ["unpaid", "in-flight", "lost:SendPaymentV2:SUCCEEDED"]) {
+    for (const [only, kinds] of Object.entries(faultsByPoint)) {
       const { played } = await sweepWallet(lab, depositAndWithdrawal, { only });
-      assert.deepEqual(played.slice(0, 2), [`kill ${only}`, `stop ${only}`]);
+      assert.deepEqual(
+        played,
+        kinds.map((kind) => `${kind} ${only}`),
+      );
     }
     for (const only of ["disconnect", "reboot in-flight", "stall"]) {
       const { late } = await sweepWallet(lab, depositAndWithdrawal, {

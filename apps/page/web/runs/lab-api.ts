@@ -18,7 +18,7 @@ export class ApiError extends Error {
   override readonly name = "ApiError";
   reason: string | undefined;
   code: string | undefined;
-  /** Whether the lab may have carried out the request all the same. */
+  /** Whether the lab may still have carried out the request. */
   isInterrupted = false;
   /** Why no reply arrived, if none did. */
   noReply: "timeout" | "disconnected" | undefined;

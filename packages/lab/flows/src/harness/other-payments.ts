@@ -50,7 +50,7 @@ export class OtherPayments {
   /** What the node has gained through earlier users. */
   #retiredSats = 0;
   #pending: Pending[] = [];
-  /** The users who have been allowed to spend a reserve. */
+  /** The overdrafts that `#overspend` has found, by user. */
   readonly #overdrafts = new WeakMap<Accounts, Problem>();
   #ending: Promise<unknown> = Promise.resolve();
   /** The kind of fault that the payments were started for. */
@@ -240,7 +240,7 @@ export class OtherPayments {
     return indexes;
   }
 
-  /** Tries to spend what is reserved for a withdrawal that will succeed. A crash may have lost that reserve. */
+  /** Tries to spend funds that a pending withdrawal has reserved, in case a crash lost the reservation. */
   async #overspend(late: readonly Pending[]): Promise<void> {
     const accounts = this.#accounts[late[0]?.user ?? -1];
     const reserved = late.find(

@@ -5,7 +5,7 @@ import { AdapterError } from "../model/adapter.ts";
 /** The app runs in another process, so the flows wait in real time. */
 export const clock = createRealClock();
 
-/** Most apps catch up within this time, and a backoff would add half as much again to each wait. */
+/** How long to poll at a fixed interval before backing off. Most apps catch up within this time. */
 const steadyMs = 300;
 const intervalMs = 10;
 const maxIntervalMs = 500;

@@ -13,7 +13,7 @@ export class CounterpartyError extends Error {
   readonly kind: "invalid" | "notFound" | "conflict";
   /** One of the codes of `LabError`. A `PaymentError` has lnd's instead. */
   readonly code: string | null;
-  /** Set if the call timed out or lost its node midway, and so may have taken effect all the same. */
+  /** Set if the call timed out or lost its node midway. It may still have taken effect. */
   declare readonly isInterrupted?: true;
 
   constructor(
