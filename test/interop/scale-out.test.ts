@@ -42,14 +42,18 @@ test("docs/guides/scale-out.md: three real etcd members with TLS and users, and 
   await using postgres = await startRealPostgres(folder.path);
   await using etcd = await startRealEtcdCluster(folder.path);
   const ports = ["--port", "0", "--rest-port", "0", "--rpc-port", "0"];
-  await using up = leaderlab([
-    "up",
-    "--json",
-    ...ports,
-    ...etcd.members.flatMap(({ endpoint }) => ["--etcd", endpoint]),
-    ...["--etcd-user", etcd.user, "--etcd-insecure-skip-verify"],
-    ...["--postgres", postgres.dsn, "--ttl", longTtl],
-  ]);
+  const [user = "", password = ""] = etcd.user.split(":");
+  await using up = leaderlab(
+    [
+      "up",
+      "--json",
+      ...ports,
+      ...etcd.members.flatMap(({ endpoint }) => ["--etcd", endpoint]),
+      ...["--etcd-user", user, "--etcd-insecure-skip-verify"],
+      ...["--postgres", postgres.dsn, "--ttl", longTtl],
+    ],
+    { env: { ETCDCTL_PASSWORD: password } },
+  );
   const { nodes } = JSON.parse(await up.line(/"kind":"ready"/));
   const [first, second] = nodes as readonly ReadyNode[];
   assert.ok(first !== undefined && second !== undefined);

@@ -80,7 +80,6 @@ test("durations, addresses and lists are accepted up to their limits", async () 
     ["up --proxy-ports=0,0,", "65535", "65536"],
     ["up --proxy-ports=0,0,", "0", "1e3"],
     ["up --proxy-ports=0", ",0,0", ",0"],
-    ["up --etcd-user=", "a:", ":a"],
     ["up --speed=", "0", "1e2"],
     ["up --lightning-network=", "a", "a".repeat(200)],
     ["proxy ", backends(100), backends(101)],

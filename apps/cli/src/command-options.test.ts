@@ -48,15 +48,9 @@ const accepted = {
   "up --proxy-ports 0,1,65535": { proxy: { grpcPort: 0, restPort: 1, adminPort: 65_535 } },
   "up --db postgres --no-election": { postgres: { hasElection: false } },
   "up --postgres dsn": { postgres: { hasElection: true, dsn: "dsn" } },
-  "up --etcd https://a:1 --etcd-user u:p:q --etcd-insecure-skip-verify": {
-    etcd: [
-      {
-        address: "a:1",
-        isTls: true,
-        insecureSkipVerify: true,
-        user: { name: "u", password: "p:q" },
-      },
-    ],
+  "up --etcd https://a:1 --etcd-user u --etcd-insecure-skip-verify": {
+    etcd: [{ address: "a:1", isTls: true, insecureSkipVerify: true }],
+    etcdUserName: "u",
   },
   "up --ttl 1m30s": { ttlSeconds: 90 },
   "sim --ttl 20s --for 90m --timeout 2m --profile none -o x": {

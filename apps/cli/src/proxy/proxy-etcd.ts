@@ -1,17 +1,16 @@
 import { parseEtcdEndpoint } from "@leaderlab/lab-core/options";
 import { knownPrefixes } from "@leaderlab/leader-proxy";
 import { UsageError } from "@leaderlab/options";
-import { anyString, type FlagValues, flag, repeatedFlag, toggle } from "../command-line/flag.ts";
+import { etcdUrlsFlag, etcdUserFlag, readEtcdUser } from "../command-line/etcd-user.ts";
+import { anyString, type FlagValues, flag, toggle } from "../command-line/flag.ts";
 import { readPem } from "../files/read-pem.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
 /** The flags with which `leaderlab proxy` watches the election. */
 export const etcdFlags = {
-  etcd: repeatedFlag({
-    placeholder: "URL",
-    help: "Route only to the winner of the election in this etcd, and to no node until that election is found. Repeat for each member. Without it, traffic goes to the serving node that became ready last.",
-    read: anyString,
-  }),
+  etcd: etcdUrlsFlag(
+    "Route only to the winner of the election in this etcd, and to no node until that election is found. Repeat for each member. Without it, traffic goes to the serving node that became ready last.",
+  ),
   "etcd-prefix": flag({
     placeholder: "P",
     help: `lnd's --cluster.etcd-election-prefix. Default: whichever of ${knownPrefixes.join(", ")} has the nodes' keys.`,
@@ -22,11 +21,7 @@ export const etcdFlags = {
     help: "lnd's --db.etcd.namespace. Default: none.",
     read: anyString,
   }),
-  "etcd-user": flag({
-    placeholder: "NAME",
-    help: "The etcd user, whose password must be in the variable ETCDCTL_PASSWORD. Default: ETCDCTL_USER.",
-    read: anyString,
-  }),
+  "etcd-user": etcdUserFlag,
   "etcd-ca": flag({
     placeholder: "FILE",
     help: "etcd's CA certificate. Default: ETCDCTL_CACERT.",
@@ -78,11 +73,6 @@ export function readEtcdOptions(values: FlagValues<typeof etcdFlags>): ProxyEtcd
     if (given.length > 0) throw new UsageError(`--${given[0]} requires --etcd`);
     return undefined;
   }
-  if (values["etcd-user"]?.includes(":") || urls.some((url) => url.includes("@"))) {
-    throw new UsageError(
-      "a password in an argument shows in the process list. Pass only the name in --etcd-user, and put the password into the variable ETCDCTL_PASSWORD",
-    );
-  }
   const endpoints = urls.map(parseEtcdEndpoint);
   const isTls = endpoints.some((endpoint) => endpoint.isTls);
   if (isTls && !endpoints.every((endpoint) => endpoint.isTls)) {
@@ -106,7 +96,7 @@ export function readEtcdOptions(values: FlagValues<typeof etcdFlags>): ProxyEtcd
 
 /** Completes the flags with etcdctl's variables, as `watchdog.env` has them. Throws a UsageError. */
 export function readEtcdCredentials(etcd: ProxyEtcd, env: Terminal["env"]) {
-  return { tls: readTls(etcd, env), user: readUser(etcd, env) };
+  return { tls: readTls(etcd, env), user: readEtcdUser(etcd.userName, env) };
 }
 
 function readTls({ tls, isExplicitlyPlain }: ProxyEtcd, env: Terminal["env"]): EtcdTls | undefined {
@@ -125,22 +115,6 @@ function readTls({ tls, isExplicitlyPlain }: ProxyEtcd, env: Terminal["env"]): E
     );
   }
   return { ...tls, ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }) };
-}
-
-function readUser({ userName }: ProxyEtcd, env: Terminal["env"]) {
-  // etcdctl also accepts NAME:PASSWORD in this variable.
-  const [envName, ...inlinePassword] = (env["ETCDCTL_USER"] ?? "").split(":");
-  const name = userName ?? envName;
-  const password = env["ETCDCTL_PASSWORD"] || (name === envName ? inlinePassword.join(":") : "");
-  if (name && password) return { name, password };
-  if (name) {
-    const source = userName === undefined ? "ETCDCTL_USER" : "--etcd-user";
-    throw new UsageError(
-      `the etcd user "${name}" from ${source} has no password. Put it into ETCDCTL_PASSWORD`,
-    );
-  }
-  if (!password) return undefined;
-  throw new UsageError("the etcd password has no user. Set ETCDCTL_USER, or pass --etcd-user");
 }
 
 function needsHttps(setting: string): UsageError {

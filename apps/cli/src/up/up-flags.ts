@@ -11,6 +11,7 @@ import {
 import { defaultLndVersion } from "@leaderlab/lnd-node/release";
 import { UsageError } from "@leaderlab/options";
 import { quoteInput } from "@leaderlab/text";
+import { etcdUrlsFlag, etcdUserFlag } from "../command-line/etcd-user.ts";
 import {
   anyString,
   choice,
@@ -65,16 +66,8 @@ export const upFlags = {
     initial: "1",
     read: readSpeed,
   }),
-  etcd: repeatedFlag({
-    placeholder: "URL",
-    help: "Use an external etcd. Repeat to spread the nodes across members.",
-    read: anyString,
-  }),
-  "etcd-user": flag({
-    placeholder: "NAME:PASSWORD",
-    help: "The etcd login.",
-    read: anyString,
-  }),
+  etcd: etcdUrlsFlag("Use an external etcd. Repeat to spread the nodes across members."),
+  "etcd-user": etcdUserFlag,
   "etcd-insecure-skip-verify": toggle("Do not verify etcd's TLS certificate."),
   db: choice({
     placeholder: "BACKEND",

@@ -5,9 +5,12 @@ import {
   resolveSettings,
   toOptionName,
 } from "@leaderlab/lab-core/options";
+import { UsageError } from "@leaderlab/options";
 import type { CommandLine, GivenFlags } from "../command-line/command-line.ts";
+import { readEtcdUser } from "../command-line/etcd-user.ts";
 import type { FlagValues } from "../command-line/flag.ts";
 import { checkOutput } from "../files/check-output.ts";
+import type { Terminal } from "../terminal/terminal.ts";
 import { upFlags as flags } from "./up-flags.ts";
 
 /** The options of `leaderlab up`: those of the lab, and those of the terminal. */
@@ -15,6 +18,8 @@ export interface UpOptions extends LabSettings {
   readonly isDetached: boolean;
   /** The flags as they were typed, for the background process of `--detach`. */
   readonly givenFlags: GivenFlags;
+  /** The value of `--etcd-user`. `addEtcdLogin` adds its password. */
+  readonly etcdUserName: string | undefined;
   readonly isJson: boolean;
   readonly isVerbose: boolean;
   /** The file that the timeline is written to, as JSON lines. */
@@ -81,7 +86,9 @@ export const upCommandLine: CommandLine<typeof flags, UpOptions> = {
     "--etcd http://127.0.0.1:2379 --namespace lab-",
   ],
   read(values, _positionals, givenFlags) {
-    const { dir, timeline, network } = values;
+    const { dir, timeline, network, "etcd-user": etcdUserName } = values;
+    if (etcdUserName !== undefined && values.etcd.length === 0)
+      throw new UsageError("--etcd-user requires --etcd");
     if (timeline !== undefined && network !== undefined)
       checkOutput("--timeline", timeline, [network]);
     const defaults = dir === undefined ? labDefaults.temporary : labDefaults.stored;
@@ -89,6 +96,7 @@ export const upCommandLine: CommandLine<typeof flags, UpOptions> = {
       ...resolveSettings(toLabOptions(values, givenFlags), defaults),
       isDetached: values.detach,
       givenFlags,
+      etcdUserName,
       isJson: values.json,
       isVerbose: values.verbose,
       timelinePath: timeline,
@@ -96,8 +104,18 @@ export const upCommandLine: CommandLine<typeof flags, UpOptions> = {
   },
 };
 
+/** Adds the login of an external etcd, from etcdctl's variables. Throws a UsageError. */
+export function addEtcdLogin(options: UpOptions, env: Terminal["env"]): UpOptions {
+  if (options.etcd.length === 0) return options;
+  const user = readEtcdUser(options.etcdUserName, env);
+  return user ? { ...options, etcd: options.etcd.map((member) => ({ ...member, user })) } : options;
+}
+
 /** Converts only the flags that were typed, because a stored lab has its own values for the rest. */
-function toLabOptions(values: FlagValues<typeof flags>, givenFlags: GivenFlags): LabOptions {
+function toLabOptions(
+  { "etcd-user": _name, ...values }: FlagValues<typeof flags>,
+  givenFlags: GivenFlags,
+): LabOptions {
   const plainValues = { ...values, "lnd-version": values["lnd-version"]?.text };
   const entries = Object.entries(plainValues).flatMap(([flag, value]) => {
     const name = givenFlags.has(flag) ? toOptionName(flag) : undefined;
