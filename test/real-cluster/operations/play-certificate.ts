@@ -36,7 +36,7 @@ export async function playCertificate(isExpired: boolean, environment: Environme
     await cluster.restartAll(async ({ lndDir }) => {
       await awaitClients();
       const values = { "-o lnd": `-o ${userInfo().uid}`, "/home/lnd/.lnd": lndDir };
-      await runBlock(readBlock("operations", "sudo install", values), { cwd });
+      await runBlock(readBlock("operations", "sudo install -o", values), { cwd });
     });
     await clients.awaitServed();
     await trust("new.cert");
