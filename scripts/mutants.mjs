@@ -1,6 +1,6 @@
 // `npm run mutants` runs mutation testing: it measures how many random one-line changes the tests
 // catch. Each change is applied in memory while the tests are compiled, so source files are never
-// modified. See docs/decisions/0019-mutants-in-memory.md.
+// modified. See contributing/decisions/0019-mutants-in-memory.md.
 //
 // V8's coverage of a first, unchanged run selects the tests that execute each line. Tests get a
 // temporary folder of their own, since a mutant can make clean-up code delete too much.

@@ -47,7 +47,7 @@ test("every link leads to a file, and to a heading in it", () => {
 });
 
 test("the table of contents, which is the site's sidebar, lists every page of the manual once", () => {
-  const isManual = (path: string) => /^docs\/(?!decisions\/)/.test(path) && path !== contentsPath;
+  const isManual = (path: string) => path.startsWith("docs/") && path !== contentsPath;
   const listed = readContents(read).flatMap((section) => section.pages);
   const manual = pages.map(({ path }) => path).filter(isManual);
   assert.ok(manual.includes("docs/guides/start.md"));

@@ -60,9 +60,7 @@ test("a workspace whose quick tests read test/data or examples declares those fi
 
 test("test/README.md or a page of docs/ documents every LEADERLAB_ variable", () => {
   const names = (text: string) => text.match(/\bLEADERLAB_[A-Z0-9_]+/g) ?? [];
-  const docs = files
-    .filter(({ path }) => /^docs\/(?!decisions\/).+\.md$/.test(path))
-    .map(({ text }) => text);
+  const docs = files.filter(({ path }) => /^docs\/.+\.md$/.test(path)).map(({ text }) => text);
   const documented = new Set(
     names([readFileSync(`${root}/test/README.md`, "utf8"), ...docs].join("\n")),
   );
