@@ -1,4 +1,4 @@
-// The counterparty pays a node without an invoice.
+// The counterparty pays a node without an invoice, or with one that can be paid many times.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startLab } from "@leaderlab/lab-core";
@@ -30,6 +30,20 @@ test("a keysend that the node holds is settled or canceled by its hash", async (
   assert.equal((await callRest(lab, `/v1/invoice/${refused.paymentHash}`)).state, "CANCELED");
   await assert.rejects(cancelInvoice(kept.paymentHash), /cannot cancel the keysend: it is settled/);
   await assert.rejects(settleInvoice("00".repeat(32)), { code: "LAB_NOT_FOUND" });
+});
+
+test("an AMP invoice can be paid more than once, until it expires", async () => {
+  await using lab = await startLab({ clock: "virtual" });
+  const { pay, failNextPayment } = lab.counterparty;
+  const invoice = await callRest(lab, "/v1/invoices", { value: 100, is_amp: true, expiry: 60 });
+  const request = invoice.payment_request;
+  assert.equal((await pay(request)).status, "settled");
+  assert.equal((await pay(request)).status, "settled");
+  assert.equal(lab.status().gainedMsat, 200_000);
+  await failNextPayment("timeout");
+  await assert.rejects(pay(request), { reason: "injected" });
+  await lab.advance("2m");
+  await assert.rejects(pay(request), { reason: "expired" });
 });
 
 test("a keysend that cannot be sent says why", async () => {

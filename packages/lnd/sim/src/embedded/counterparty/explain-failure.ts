@@ -2,7 +2,7 @@
 import type { Channel, Ledger } from "@leaderlab/ledger";
 import { PaymentError } from "./errors.ts";
 import { type CounterpartyNode, describeOffline, type NodeDirectory } from "./node-directory.ts";
-import { type FoundInvoice, isPastExpiry, type ParsedInvoice } from "./read-invoice.ts";
+import { type FoundInvoice, isAmp, isPastExpiry, type ParsedInvoice } from "./read-invoice.ts";
 
 /** What lnd reports whenever the payee rejects a payment. */
 export const rejectedCode = "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS";
@@ -34,7 +34,7 @@ export async function explainInvoice(
   directory: NodeDirectory,
 ): Promise<PaymentError | undefined> {
   const { state, payee, payeeKey } = invoice;
-  if (state === "settled") {
+  if (state === "settled" && !isAmp(invoice.decoded)) {
     const message = "payment refused: the invoice is already paid; create a new one";
     return new PaymentError("already_paid", message, rejectedCode);
   }

@@ -13,6 +13,9 @@ import { PaymentError } from "./errors.ts";
 import { parseLnurl } from "./lnurl/parse-lnurl.ts";
 import type { CounterpartyNode, NodeDirectory } from "./node-directory.ts";
 
+/** The feature bit of AMP invoices. */
+const ampFeature = 30;
+
 /** A decoded invoice. */
 export interface ParsedInvoice {
   /** The payment request, in lower case and without a URI scheme. Empty for a keysend. */
@@ -58,6 +61,11 @@ export function parseInvoice(text: unknown, network: Network): ParsedInvoice {
       `this is not a valid ${name} invoice (${(error as Error).message}); pass the whole payment request, which starts with ln${prefix}`,
     );
   }
+}
+
+/** Returns whether an invoice is an AMP invoice, which can be paid many times. */
+export function isAmp({ features }: DecodedRequest): boolean {
+  return features.includes(ampFeature);
 }
 
 /** Returns whether the expiry time that is written in an invoice has passed. */

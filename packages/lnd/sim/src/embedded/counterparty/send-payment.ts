@@ -11,7 +11,7 @@ import {
   rejectedCode,
 } from "./explain-failure.ts";
 import { type CounterpartyNode, describeOffline, type NodeDirectory } from "./node-directory.ts";
-import { findInvoice, type ParsedInvoice } from "./read-invoice.ts";
+import { findInvoice, isAmp, type ParsedInvoice } from "./read-invoice.ts";
 
 /** A payment to send. */
 export interface PaymentOrder {
@@ -27,8 +27,6 @@ export interface Settlement {
   readonly feeMsat: number;
 }
 
-/** The feature bit of AMP invoices. */
-const ampFeature = 30;
 const routingCodes = ["FAILURE_REASON_NO_ROUTE", "FAILURE_REASON_INSUFFICIENT_BALANCE"];
 const keysendHint = "; lnd takes a keysend only with --accept-keysend (acceptKeysend: true)";
 
@@ -184,7 +182,7 @@ function toRequest({ invoice: { request, decoded, keysendRecords }, amountMsat }
   const limits = {
     timeout_seconds: 20,
     fee_limit_msat: String(amountMsat + BigInt(1_000_000 + hintedFeeMsat)),
-    amp: decoded.features.includes(ampFeature),
+    amp: isAmp(decoded),
   };
   if (decoded.amountMsat === amountMsat) return { ...limits, payment_request: request };
   const amount = { ...limits, amt_msat: String(amountMsat) };
