@@ -63,11 +63,11 @@ install_conda() {
   echo "$*" > "$folder/specs"
 }
 
-# Unpacks the HAProxy of Debian unstable with its libraries, because conda-forge has none. The system's packages and
-# lists stay as they are. That suite keeps only its newest version, so remove the folder to upgrade.
-install_current_haproxy() {
-  local folder="$PWD/.cache/current-haproxy" keyring=/usr/share/keyrings/debian-archive-keyring.gpg deb loader
-  [ -x "$folder/bin/haproxy" ] && return 0
+# unpack_unstable FOLDER PACKAGE ...: Unpacks packages of Debian unstable, with their libraries, into FOLDER/root. The
+# system's packages and lists stay as they are. That suite keeps only its newest versions, so remove the folder to upgrade.
+unpack_unstable() {
+  local folder=$1 keyring=/usr/share/keyrings/debian-archive-keyring.gpg deb
+  shift
   [ -f "$keyring" ] || apt_install debian-archive-keyring
   rm -rf "$folder"
   mkdir -p "$folder"/{bin,root,apt/lists/partial,apt/archives/partial}
@@ -76,13 +76,42 @@ install_current_haproxy() {
   local apt=(apt-get -qq -o "Dir::Etc::sourcelist=$folder/apt/sources.list" -o Dir::Etc::sourceparts=-
     -o "Dir::State=$folder/apt" -o "Dir::State::status=$folder/apt/status" -o "Dir::Cache=$folder/apt")
   "${apt[@]}" update
-  "${apt[@]}" install -y --download-only --no-install-recommends haproxy
+  "${apt[@]}" install -y --download-only --no-install-recommends "$@"
   for deb in "$folder"/apt/archives/*.deb; do dpkg-deb -x "$deb" "$folder/root"; done
   rm -rf "$folder/apt"
-  loader=$(find "$folder/root/usr/lib" -type f -name 'ld-linux*.so.*' -print -quit)
+}
+
+# Prints the dynamic loader that `unpack_unstable` has put into a folder.
+find_loader() {
+  find "$1/root/usr/lib" -type f -name 'ld-linux*.so.*' -print -quit
+}
+
+# conda-forge has no HAProxy.
+install_current_haproxy() {
+  local folder="$PWD/.cache/current-haproxy" loader
+  [ -x "$folder/bin/haproxy" ] && return 0
+  unpack_unstable "$folder" haproxy
+  loader=$(find_loader "$folder")
   printf '#!/bin/sh\nexec "%s" --library-path "%s" "%s" "$@"\n' \
     "$loader" "${loader%/*}" "$folder/root/usr/sbin/haproxy" > "$folder/bin/haproxy"
   chmod +x "$folder/bin/haproxy"
+}
+
+# Node 26 for Windows crashes as it starts under the Wine 8 of Debian 12.
+install_current_wine() {
+  local folder="$PWD/.cache/wine" loader wine
+  [ -x "$folder/bin/wine" ] && return 0
+  unpack_unstable "$folder" wine64
+  loader=$(find_loader "$folder")
+  wine="${loader%/*}/wine"
+  # Wine starts these programs itself, so a wrapper cannot choose their libraries.
+  patchelf --set-interpreter "$loader" --force-rpath --set-rpath "${loader%/*}" "$wine/wine" "$wine/wineserver"
+  # Outside /usr, wineserver looks for its data in share/wine/wine.
+  ln -s . "$folder/root/usr/share/wine/wine"
+  # The package's installation adds zlib. Wine accepts it as a DLL of its own only with this mark.
+  cp "$folder/root/usr/x86_64-w64-mingw32/lib/zlib1.dll" "$wine/x86_64-windows"
+  printf 'Wine builtin DLL\0' | dd of="$wine/x86_64-windows/zlib1.dll" bs=1 seek=64 conv=notrunc status=none
+  ln -s "$wine/wineserver" "$wine/wine" "$folder/bin"
 }
 
 # Unpacks Prometheus and its blackbox exporter, because installing them would start their services.
@@ -127,7 +156,7 @@ declare -A packages=(
   [redis]="redis-server=redis-server"
   [shells]="dash=dash busybox=busybox curl=curl jq=jq nc=netcat-openbsd"
   [strace]="strace=strace"
-  [wine]="wine=wine"
+  [wine]="patchelf=patchelf"
 )
 
 missing=()
@@ -160,7 +189,10 @@ for tool in "$@"; do
     jest-29 | manual | package-checks | package-managers | test-environments | test-runners) scripts/install-beside.sh "$tool" ;;
     prometheus) install_prometheus ;;
     python) install_python_packages ;;
-    wine) install_windows_node ;;
+    wine)
+      install_current_wine
+      install_windows_node
+      ;;
     *) [ -n "${packages[$tool]:-}" ] || { echo "There is no tool called $tool." >&2; exit 2; } ;;
   esac
 done

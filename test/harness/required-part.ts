@@ -162,7 +162,10 @@ export const parts = {
     program: fileURLToPath(new URL("ln-service", installedBeside)),
     install: "scripts/install-beside.sh test-runners",
   },
-  wine: { program: "wine", install: "apt-get install wine wine64" },
+  wine: {
+    program: fileURLToPath(new URL("../../.cache/wine/bin/wine", import.meta.url)),
+    install: "scripts/install-tools.sh wine",
+  },
   windowsNode: {
     program: join(
       fileURLToPath(new URL("../../.cache/windows-node", import.meta.url)),

@@ -4,7 +4,6 @@ import { once } from "node:events";
 import { closeSync, openSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
@@ -13,15 +12,15 @@ import { Project, type RunNode, testUserJourney } from "./user-journey.ts";
 const needed = needs(parts.wine, parts.windowsNode, parts.lndClients);
 const options = { ...needed, timeout: 600_000 };
 const machine = temporaryFolder();
-const quirks = fileURLToPath(new URL("wine-quirks.cjs", import.meta.url));
 const env = {
   ...process.env,
   WINEPREFIX: join(machine.path, "prefix"),
-  // About one start of Wine 8 in a few thousand fails to map its memory. Only this channel says so.
+  // Debian's Wine aborts if this is set.
+  TMPDIR: undefined,
+  // About one start of Wine in a few thousand fails to map its memory. Only this channel says so.
   WINEDEBUG: "-all,err+virtual",
-  // Otherwise Wine offers to download its .NET runtime and its browser engine.
-  WINEDLLOVERRIDES: "mscoree,mshtml=",
-  NODE_OPTIONS: `--require ${JSON.stringify(`Z:${quirks}`)}`,
+  // Otherwise Wine offers to download its .NET runtime and its browser engine, and Wayland prints an error.
+  WINEDLLOVERRIDES: "mscoree,mshtml,winewayland.drv=",
 };
 
 before(() => {
@@ -33,8 +32,8 @@ before(() => {
   assert.equal(status, 0);
 });
 after(() => {
-  spawnSync("wineserver", ["--kill"], { env, stdio: "ignore" });
-  spawnSync("wineserver", ["--wait"], { env, stdio: "ignore" });
+  for (const flag of ["--kill", "--wait"])
+    spawnSync(`${parts.wine.program}server`, [flag], { env, stdio: "ignore" });
   machine[Symbol.dispose]();
 });
 
