@@ -1,5 +1,5 @@
 # An image with the command `leaderlab`. Without arguments it runs a simulated lnd on regtest:
-#   docker build --tag leaderlab . && docker run --rm --publish 10009:10009 --publish 8080:8080 leaderlab
+#   docker build --tag leaderlab . && docker run --rm --publish 127.0.0.1:10009:10009 --publish 127.0.0.1:8080:8080 leaderlab
 FROM node:26.15.1-alpine AS build
 WORKDIR /source
 COPY . .

@@ -1,6 +1,7 @@
 # Runs the randomized tests with new seeds, and every area of `.ci/run --full`. Each log ends with a command that
 # reproduces each failure. It also fails when lnd or etcd has a newer release than the one that we recommend,
 # or when one of our dependencies has a security advisory.
+# GitHub stops the schedule in a public repository after 60 days without activity. Enable it again in the Actions tab.
 name: Nightly
 
 on:
@@ -47,6 +48,16 @@ jobs:
           package-manager-cache: false
       - run: npm audit --package-lock-only --omit=dev
 
+  image:
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - run: docker build --tag leaderlab .
+      - run: docker run --rm leaderlab scenario killed-leader
+
   seeds:
     runs-on: ubuntu-latest
     timeout-minutes: 240
@@ -72,7 +83,7 @@ jobs:
   full:
     # This release of Ubuntu has etcd 3.4.
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:

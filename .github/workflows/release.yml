@@ -1,4 +1,4 @@
-# Attaches the package's tarball to a draft release when a version tag is pushed. Nothing goes to a registry.
+# Attaches the package's tarball to a draft release when a version tag is pushed. publish.yml takes it from there.
 name: Release
 
 on:
@@ -31,6 +31,8 @@ jobs:
           fi
       - run: npm ci
       - run: .ci/run
+      # npm accepts a package from a workflow only if the package names that workflow's repository.
+      - run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
       - run: npm pack
       - uses: actions/upload-artifact@v7
         with:

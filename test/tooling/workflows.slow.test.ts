@@ -59,3 +59,18 @@ test("pull requests and tags run the gate, and the schedule runs every other lis
   const scheduled = listSuitesRun((on) => "schedule" in on);
   assert.deepEqual([...onPullRequests, ...scheduled], Object.keys(suiteLists));
 });
+
+test("nothing is published until the owner has set a variable that release.md lists", () => {
+  const guide = readFileSync(join(root, "contributing/release.md"), "utf8");
+  const publishing = paths
+    .flatMap((path) => Object.values<Job>(readYaml(path).jobs))
+    .filter(({ steps }) =>
+      steps.some(({ run = "" }) => /npm publish|--push|docker push/.test(run)),
+    );
+  assert.equal(publishing.length, 2);
+  for (const job of publishing) {
+    assert.match(job.if ?? "", /^vars\.\w+ (== 'true'|!= '')( && [^|]*)?$/);
+    for (const [, name] of JSON.stringify(job).matchAll(/\b(?:vars|secrets)\.(\w+)/g))
+      assert.ok(guide.includes(`\`${name}\``), `release.md does not list ${name}`);
+  }
+});
