@@ -57,7 +57,7 @@ export function testReadme(getCopy: () => InstalledCopy, options: TestOptions): 
       assertShows(maskPorts(output), maskPorts(blocks[index + 1]?.text ?? ""));
     }
     // Only the check of the faulty probe fails.
-    assert.deepEqual(exitCodes, [0, 0, 0, 0, 0, 0, 0, 1, 0]);
+    assert.deepEqual(exitCodes, [0, 0, 0, 0, 1, 0]);
     assert.match((await run(find(readme, /`(npx [^`]* down)`/))).output, /\.lab has stopped/);
     if (!hasDefaultPort) return t.diagnostic("Another program had the default port.");
     const course = await fetch(find(readme, /<(http:[^>]*\/learn\/)>/));

@@ -1,11 +1,25 @@
 import { program } from "@leaderlab/text";
 import { type commands, findCommand, listCommands, topics } from "./command-table.ts";
 
+type CommandName = keyof typeof commands;
+
+/** The commands that an app developer needs. The help and the manual list them first. */
+export const appCommands: readonly CommandName[] = [
+  "up",
+  "status",
+  "lncli",
+  "pay",
+  "create-invoice",
+  "mine",
+  "kill",
+  "down",
+];
+
 /** The commands that a new user needs first, for each of the three uses. */
-const commonCommands: { readonly [heading: string]: readonly (keyof typeof commands)[] } = {
-  "Develop an app": ["up", "pay", "create-invoice", "status", "down"],
-  "Learn how a cluster fails": ["kill", "fault", "scenario", "timing"],
-  "Check probes and proxies": ["check", "generate", "drill"],
+const commonCommands: { readonly [heading: string]: readonly CommandName[] } = {
+  "Develop an app": appCommands,
+  "Learn how a cluster fails": ["scenario", "fault"],
+  "Check probes and proxies": ["check", "generate"],
 };
 
 const usage = "Usage: leaderlab <command> [flags]";

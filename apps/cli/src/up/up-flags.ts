@@ -85,7 +85,7 @@ export const upFlags = {
   ),
   postgres: repeatedFlag({
     placeholder: "DSN",
-    help: "Use an external Postgres, not the in-memory one; implies --db postgres. Repeat to give each node its own login to the same database.",
+    help: "Use an external Postgres, not the in-memory one; implies --db postgres. Repeat to give each node its own login to the same database. Put the password into PGPASSWORD or ~/.pgpass, because the process list shows a DSN.",
     read: anyString,
   }),
   "no-election": toggle("With postgres: no election, so all nodes write to one database at once."),
