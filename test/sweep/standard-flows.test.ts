@@ -16,11 +16,12 @@ import {
 } from "./copy-example.ts";
 
 const guide = readFileSync(join(root, "docs/guides/standard-flows.md"), "utf8");
-const flowTable = guide.match(/^\| flow \|.*?\n\n/gms)?.join("") ?? "";
+const readme = readFileSync(join(root, "packages/lab/flows/README.md"), "utf8");
+const flowTable = readme.match(/^\| flow \|.*?\n\n/gms)?.join("") ?? "";
 const listNames = (text: string) => [...text.matchAll(/`(.+?)`/g)].map(([, name = ""]) => name);
 const documented = listNames(flowTable);
 const flows = flowContract().cases.map(({ name }) => name);
-/** The guide gives these names as a pattern, and not one by one. */
+/** The README gives these names as a pattern, and not one by one. */
 const basicName =
   /^(deposit|withdrawal|transfer)( of the whole balance| of a tiny amount| without an amount| of a negative amount)?( to a funded account| from an empty account)?$/;
 const outcomeLine = /const \{ status, fee_msat \} = .*/;
@@ -38,7 +39,7 @@ const giveUpBy = (body: string): Edit => [
 const impatient = (only: string) => sweepWith(`patience: "4s", only: "${only}"`);
 
 describe("the standard flows", { concurrency: 3 }, () => {
-  test("are all in the guide, and can each be left out, but not all", async () => {
+  test("are all in their README, and can each be left out, but not all", async () => {
     const skip: Edit = ["skip: []", `skip: ${JSON.stringify(flows)}`];
     const { code, output } = await runExample(["flows.test.mjs"], { adapter: [skip] });
     assert.equal(code, 1, output);

@@ -32,9 +32,23 @@ export interface FlowUser {
 
 /** What the flows need to know about your app. */
 export interface FlowSettings {
-  /** Failures to accept for now. Each failure prints the entry to add. Its flow still runs. */
+  /**
+   * Failures to accept for now. Each failure prints the entry to add. Its flow still runs. An entry
+   * names a fault, or one of these codes:
+   *
+   * - `APP_LOSES`, `USERS_LOSE`: the users together have that many satoshis too much, or too little.
+   * - `WRONG_USER`, `OVERDRAWN`: one user has another's money, or a negative balance.
+   * - `UNPAID_REPORTED_PAID`: `withdraw` returned, although the payee was not paid.
+   * - `NOT_CREDITED`: a paid deposit did not change the balance.
+   * - `DEPOSIT_CANCELED`: your app canceled a deposit's invoice that nobody had paid.
+   * - `CHANGED_LATER`: a balance was right after its flow, and has changed since.
+   * - `STEP_FAILED`: the step that follows the code, such as `withdraw`, threw an error.
+   *
+   * In place of a code, an entry may have the words with which the failure begins, or for
+   * `STEP_FAILED` your app's error message.
+   */
   readonly knownFailures?: readonly string[];
-  /** The names of the flows to leave out. */
+  /** The names of the flows to leave out. Each flow is a test of that name. */
   readonly skip?: readonly string[];
   /**
    * Returns exactly what your app charges for an operation. A number is only an upper limit, for two
