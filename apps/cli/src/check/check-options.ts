@@ -179,7 +179,7 @@ export const checkCommandLine: CommandLine<typeof flags, CheckOptions> = {
   name: "check",
   forms: [
     "[flags] FILE|FOLDER ...",
-    "[flags] --command 'timeout 1 lncli state | grep -q SERVER_ACTIVE'",
+    "[flags] --command TEXT",
     "[flags] --url https://localhost:8080/v1/state",
   ],
   about: [
@@ -193,18 +193,18 @@ export const checkCommandLine: CommandLine<typeof flags, CheckOptions> = {
   ].join("\n"),
   flags,
   groups: {
-    Everyday: ["command", "url", "strict", "verbose", "ignore", "format", "output"],
+    Everyday: ["command", "url", "verbose", "ignore", "format", "output"],
     "Files and charts": ["kind", "values", "set", "as-cluster"],
     Probes: ["role", "contract", "timeout", "rest-port", "rpc-port"],
-    "A running proxy": ["node", "grpc"],
+    Proxies: ["node", "grpc", "strict"],
     "What runs on this machine": ["lint-only", "shell", "run-anything"],
     Scenarios: ["no-scenarios", "kubernetes", "etcd-latency", "seed"],
   },
   examples: [
     "deploy",
     "--as-cluster 3 --values prod.yaml charts/lnd",
-    "--lint-only docker-compose.yml haproxy.cfg",
-    "--command 'timeout 1 lncli state | grep -q SERVER_ACTIVE'",
+    "docker-compose.yml haproxy.cfg",
+    "--timeout 5s --command 'timeout 4 lncli state | grep -q SERVER_ACTIVE'",
   ],
   notes:
     "Exit code 0: no known mistake found; 1: lasting harm; 2: inconclusive, because a part was not judged or the check could not run.",

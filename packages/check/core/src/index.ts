@@ -2,8 +2,9 @@
  * Checks of files, folders, commands and URLs, and the same as contracts for a test runner.
  *
  * @example
- * const probe = { command: "timeout 1 lncli state | grep -q SERVER_ACTIVE" };
- * for (const { name, run } of probeContract({ lncli }).cases) test(name, (t) => run(probe, t));
+ * const probe = { command: "timeout 4 lncli state | grep -q SERVER_ACTIVE" };
+ * const { cases } = probeContract({ lncli, timeoutMs: 5000 });
+ * for (const { name, run } of cases) test(name, (t) => run(probe, t));
  *
  * @module
  */

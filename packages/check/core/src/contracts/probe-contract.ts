@@ -45,8 +45,9 @@ const validateSubject = is.matching(
  * trust.**
  *
  * @example
- * const probe = { command: "timeout 1 lncli state | grep -q SERVER_ACTIVE" };
- * for (const { name, run } of probeContract({ lncli }).cases) test(name, (t) => run(probe, t));
+ * const probe = { command: "timeout 4 lncli state | grep -q SERVER_ACTIVE" };
+ * const { cases } = probeContract({ lncli, timeoutMs: 5000 });
+ * for (const { name, run } of cases) test(name, (t) => run(probe, t));
  */
 export function probeContract(
   rawOptions: WithDurations<ProbeContractOptions> = {},

@@ -12,7 +12,8 @@ export const commandFile = "command";
  * `runsAnything` is set, and then in the current folder. Rejects with the signal's reason when it aborts.
  *
  * @example
- * const report = await checkCommand("timeout 1 lncli state | grep -q SERVER_ACTIVE");
+ * const command = "timeout 4 lncli state | grep -q SERVER_ACTIVE";
+ * const report = await checkCommand(command, { timeoutMs: 5000 });
  */
 export async function checkCommand(
   command: string,
