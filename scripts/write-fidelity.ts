@@ -1,11 +1,12 @@
 /**
- * Generates docs/fidelity.md, which lists where leaderlab differs from the real programs. Methods,
- * flags and versions come from the code, and the rest from fidelity/*-differences.ts. `npm run gen`
- * runs this script, and test/fidelity.test.ts fails if the page is stale.
+ * Generates the two pages that list where leaderlab differs from the real programs: docs/fidelity.md
+ * has what can change a test's outcome, and a page in test/conformance has the rest. Methods, flags
+ * and versions come from the code, and the rest from fidelity/*-differences.ts. `npm run gen` runs
+ * this script, and test/fidelity.test.ts fails if a page is stale.
  */
 
 import { writeFileSync } from "node:fs";
-import { recommendedReleases } from "@leaderlab/lnd-timing";
+import { lndCosts, recommendedReleases } from "@leaderlab/lnd-timing";
 import { flagTable } from "../packages/etcd/server/src/command/config/flag-table.ts";
 import { renderComparisons, renderRecordedDifferences } from "./fidelity/comparisons.ts";
 import { renderDifferences, renderRankedDifferences } from "./fidelity/differences.ts";
@@ -17,16 +18,23 @@ import {
   lndDifferences,
   paymentDifferences,
 } from "./fidelity/lnd-differences.ts";
-import { renderLndMethods } from "./fidelity/lnd-methods.ts";
+import { renderIgnoredFields, renderLndMethods } from "./fidelity/lnd-methods.ts";
 import { renderLndVersions } from "./fidelity/lnd-versions.ts";
 import { mainDifferences } from "./fidelity/main-differences.ts";
+import { minorDifferences } from "./fidelity/minor-differences.ts";
 import { kubernetesModel, scenarioDifferences } from "./fidelity/scenario-differences.ts";
+import { mapLinks } from "./manual/markdown.ts";
 import { codeList, generatedBy } from "./reference/markdown.ts";
 
-const page = new URL("../docs/fidelity.md", import.meta.url);
+const minorPage = "test/conformance/minor-differences.md";
 
-/** Renders the page as Markdown. */
-export async function renderFidelity(): Promise<string> {
+/** Each generated page, with the function that returns its text. */
+export const fidelityPages = {
+  "docs/fidelity.md": renderFidelity,
+  [minorPage]: renderMinorDifferences,
+};
+
+async function renderFidelity(): Promise<string> {
   const refusedMethods = await findRefusedEtcdMethods();
   const exceptions = refusedMethods.length === 0 ? "" : `, except ${codeList(refusedMethods)}`;
   const refusedFlags = flagTable
@@ -36,9 +44,9 @@ export async function renderFidelity(): Promise<string> {
 
 ${generatedBy("write-fidelity.ts")}
 
-leaderlab imitates etcd 3.6.16, lnd ${recommendedReleases.lnd} (you can choose [another version](#lnd-versions)) and Bitcoin Core 30. This page lists the known
-differences, and there will be others. Some errors are worded differently, and errors and logs [mask passwords](reference/troubleshooting.md#secrets-in-errors). Our lnd only models the
-Lightning protocol and the chain: **test against a real lnd before you move real funds.**
+leaderlab imitates etcd 3.6.16, lnd ${recommendedReleases.lnd} (you can choose [another version](#lnd-versions)) and Bitcoin Core 30. Our lnd only models the Lightning protocol and the chain: **test against a real lnd before you move real funds.**
+
+This page lists what is refused, and the known differences that can change a test's outcome. There will be others. In the repository, \`${minorPage}\` has the minor ones, such as framing, wording and exact fees.
 
 ## The differences that matter most
 
@@ -46,30 +54,24 @@ In each of these, the lab is more forgiving than reality. Those that can cost mo
 
 ${renderRankedDifferences(mainDifferences)}
 
-The rest of this page is for reference:
-
-- Developing an app: [lnd](#lnd), [payments](#payments), [channels](#channels), [bitcoind](#bitcoind), [methods](#lnd-methods), [flags](#flags), [versions](#lnd-versions)
-- Testing a cluster: [etcd](#etcd), [the election library](#election-library), [scenarios](#scenarios), [Kubernetes](#kubernetes)
-- [Comparisons with the real programs](#comparisons-with-the-real-programs)
-
 ## lnd
 
 ${renderDifferences(lndDifferences)}
 
 ### Startup costs
 
-A simulated node that starts as slowly as lnd makes as many database calls as lnd 0.21.99 does without channels, apart from its background calls. That holds on etcd and Postgres, and in every version.
+Nodes in labs and tests start much faster than lnd. To slow one to lnd's speed, give it the flag \`--sim.kdf-time=2.4s\`. Nodes are already that slow in \`timing\`, \`check\`, \`sim\`, version 2 scenarios, and \`leaderlab lnd\` with leader election.
 
-| | calls in a row | key derivation |
+Such a node calls its database as often as lnd does, one call after the other. We counted those calls with a proxy between etcd and lnd 0.21.99 without channels, and left out background calls:
+
+| | calls | key derivation |
 |---|---|---|
-| a takeover, from the election to SERVER_ACTIVE | 537 | 2.4 s |
+| a takeover, from the election to SERVER_ACTIVE | ${lndCosts.takeoverRoundTrips} | 2.4 s |
 | the first start, which creates the wallet | about 900 | 7.2 s |
-| a shutdown, from SIGTERM to the resignation | 17 | none |
+| a shutdown, from SIGTERM to the resignation | ${lndCosts.stopRoundTrips} | none |
 
-A takeover writes, so it fails under NOSPACE. A node that starts quickly, as in a lab or with \`--sim.kdf-time=0s\`, skips most of the reads if its database answers within 5 ms.
-
-Version 2 scenarios make every call. \`sim\`, \`check\`, \`timing\` and the view ["Your cluster"](reference/worst-cases.md#your-cluster) replace most reads with a delay, which leaves out the time that etcd needs to reach a quorum.
-\`rpcError\` and \`rpcDelay\` can miss those reads, and in \`sim\` and \`check\` a starting node notices a fault only after the delay.
+Real lnd also makes calls in the background, and its takeover grows with its history. We let etcd count all calls from the leader's death until its successor served, in one run each of lnd 0.21.99 with its data in etcd.
+It counted 637 on a new node, 2,595 with 10 channels, and 8,756 after we added 300 open invoices and 200 payments.
 
 ### How streams end
 
@@ -88,12 +90,6 @@ ${renderDifferences(paymentDifferences)}
 ### Channels
 
 ${renderDifferences(channelDifferences)}
-
-### Other recorded differences
-
-We found these by replaying calls that we had recorded on real lnd.
-
-${renderRecordedDifferences()}
 
 ### lnd methods
 
@@ -140,4 +136,34 @@ ${renderComparisons()}
 `;
 }
 
-if (import.meta.main) writeFileSync(page, await renderFidelity());
+async function renderMinorDifferences(): Promise<string> {
+  const sections = Object.entries(minorDifferences).map(
+    ([heading, differences]) => `## ${heading}\n\n${renderDifferences(differences)}`,
+  );
+  const text = `# Minor differences
+
+${generatedBy("write-fidelity.ts")}
+
+These known differences from the real programs are unlikely to change a test's outcome. They add to those in [Fidelity](fidelity.md).
+Some errors are also worded differently, and errors and logs mask passwords.
+
+${sections.join("\n\n")}
+
+## Ignored fields of lnd
+
+${renderIgnoredFields()}
+
+## Other recorded differences of lnd
+
+We found these by replaying calls that we had recorded on real lnd.
+
+${renderRecordedDifferences()}
+`;
+  return mapLinks(text, (file) => `../../docs/${file}`);
+}
+
+if (import.meta.main) {
+  for (const [page, render] of Object.entries(fidelityPages)) {
+    writeFileSync(new URL(`../${page}`, import.meta.url), await render());
+  }
+}

@@ -1,9 +1,11 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { renderFidelity } from "../scripts/write-fidelity.ts";
+import { fidelityPages } from "../scripts/write-fidelity.ts";
 
-test("docs/fidelity.md matches the code", async () => {
-  const page = readFileSync(new URL("../docs/fidelity.md", import.meta.url), "utf8");
-  assert.equal(page, await renderFidelity(), "docs/fidelity.md is stale: run npm run gen");
-});
+for (const [page, render] of Object.entries(fidelityPages)) {
+  test(`${page} matches the code`, async () => {
+    const text = readFileSync(new URL(`../${page}`, import.meta.url), "utf8");
+    assert.equal(text, await render(), `${page} is stale: run npm run gen`);
+  });
+}

@@ -7,34 +7,40 @@ import { codeList, table } from "../reference/markdown.ts";
 /** Matches the reasons of the fields that lnd ignores too, which are no difference. */
 const ignoredByLnd = /^(output only|(fails )?as in lnd[,;]|lnd (ignores|does not read))/;
 
+const inactive = inactiveServices.map(({ service }) => service);
 const listFormat = new Intl.ListFormat("en-GB");
 const shortService = (service: string) => service.replace(/^\w+\./, "");
 const fullName = ({ service, method }: Endpoint) => `${shortService(service)}.${method.name}`;
 const unique = (names: readonly string[]) => [...new Set(names)];
 
-/** Renders the methods and request fields that do not simply work. */
+/** Renders the methods and request fields that are refused. */
 export function renderLndMethods(): string {
-  const inactive = inactiveServices.map(({ service }) => service);
-  const endpoints = listEndpoints().filter(({ service }) => !inactive.includes(service));
+  const endpoints = listActiveEndpoints();
   const served = endpoints.filter(({ handler }) => handler !== undefined);
   const refused = endpoints.filter(({ handler }) => handler === undefined).map(fullName);
   const services = unique(endpoints.map(({ service }) => shortService(service)));
   return `${served.length} methods are served, in ${listFormat.format(services)}.
 ${listFormat.format(inactive.map(shortService))} fail as they do in lnd when they are disabled.
 
-The following methods are refused. They pass the usual state and macaroon checks, and then fail with UNIMPLEMENTED (501 over REST): ${codeList(refused)}.
+These methods fail with UNIMPLEMENTED, or 501 over REST: ${codeList(refused)}.
 
-A served method can still refuse a rare
-combination of fields, or a call that needs a chain if the node has none; the error then ends in "is not simulated". WalletKit.SubmitPackage,
+A served method can still refuse a rare combination of fields. A node without a chain also refuses calls that need one. Both errors end in "is not simulated".
+WalletKit.SubmitPackage,
 WalletKit.XCreateAccount and the lease fields of 0.21's patch releases are unknown in every version.
 
 A request that sets one of these fields fails with UNIMPLEMENTED:
 
-${table(["methods", "refused fields"], listRefusedFields(served))}
+${table(["methods", "refused fields"], listRefusedFields(served))}`;
+}
 
-These fields are accepted, but ignored:
+/** Renders the request fields that lnd reads, but that a simulated node ignores. */
+export function renderIgnoredFields(): string {
+  const served = listActiveEndpoints().filter(({ handler }) => handler !== undefined);
+  return table(["methods", "ignored fields", "why"], listIgnoredFields(served));
+}
 
-${table(["methods", "ignored fields", "why"], listIgnoredFields(served))}`;
+function listActiveEndpoints(): readonly Endpoint[] {
+  return listEndpoints().filter(({ service }) => !inactive.includes(service));
 }
 
 function listRefusedFields(endpoints: readonly Endpoint[]): readonly (readonly string[])[] {

@@ -20,7 +20,7 @@ export const mainDifferences: Differences = {
   "Instant updates":
     "By default, balances, blocks and gossip are visible at once. Real nodes lag, and a new leader fails payments until its channels are active. Run your tests with [`--lag`](reference/payments.md#lag) too.",
   "Failover time":
-    "A lab fails over in seconds, because its TTL is 3 s and its nodes start quickly. lnd's default TTL is 90 s, and its takeover [grows with the graph, its channels and its history](reference/worst-cases.md#a-takeover-grows-with-history). `timing`, `check` and scenarios do not model that growth either. [Estimate your takeover](guides/native-sql.md#estimate-your-takeover), but never by starting a copy of a live node. Pass it to `timing --takeover`, and test your app's timeouts with your real `--ttl`.",
+    "A lab fails over in seconds, because its TTL is 3 s and its nodes start quickly. lnd's default TTL is 90 s, and its takeover [grows with the graph, its channels and its history](#startup-costs). `timing`, `check` and scenarios do not model that growth. [Estimate your takeover](guides/native-sql.md#estimate-your-takeover), but never by starting a copy of a live node. Pass it to `timing --takeover`, and test your app's timeouts with your real `--ttl`.",
   Certificates:
     "The nodes of a lab's cluster share one TLS certificate. Real nodes each generate their own, so clients reject the new leader. [Share a certificate](guides/proxies.md#share-a-certificate) in your deployment.",
 };

@@ -15,7 +15,7 @@ const skip = version === "3.6" ? false : `the metrics are those of 3.6, this is 
 const ownNumbers =
   /^(go|process|os|promhttp|etcd_disk|etcd_snap|etcd_debugging_(disk|snap))_|^etcd_mvcc_db_|_(bucket|sum)(\{|$)|compaction_last|^etcd_server_slow_/;
 
-/** The etcd series that ours omits. See docs/fidelity.md for the reasons. */
+/** The etcd series that ours omits. See minor-differences.md for the reasons. */
 const leftOut = /^go_|^etcd_debugging_store_(reads|writes)_total$/;
 
 /** A gateway request, and the metric changes that it should cause. */

@@ -37,7 +37,7 @@ interface CaseFacts {
   readonly given?: readonly Step[];
   /** The etcd versions that behave differently, each with an explanation. */
   readonly differs?: Readonly<Record<`${number}.${number}`, string>>;
-  /** The reason that our etcd deliberately differs, as listed in docs/fidelity.md. */
+  /** The reason that our etcd deliberately differs, as listed in docs/fidelity.md or minor-differences.md. */
   readonly deviates?: string;
   /** Field names to mask with `#` at any depth, so that their values are not compared. */
   readonly masked?: readonly string[];

@@ -4,7 +4,7 @@ export interface KnownDifference {
   readonly steps: readonly string[];
 }
 
-/** The steps of each story that differ from the real network. docs/fidelity.md lists them. */
+/** The steps of each story that differ from the real network. minor-differences.md lists them. */
 export const knownDifferences: Readonly<Record<string, readonly KnownDifference[]>> = {
   main: [],
   network: [

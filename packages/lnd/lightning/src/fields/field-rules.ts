@@ -25,7 +25,7 @@ export type FieldPath<Message> = {
 export interface FieldRule<Path extends string = string> {
   /** Fields that are not simulated. A request that sets one fails with UNIMPLEMENTED. */
   readonly refused?: readonly Path[];
-  /** Fields that are ignored, each with its reason. docs/fidelity.md lists those that lnd reads. */
+  /** Fields that are ignored, each with its reason. test/conformance/minor-differences.md lists those that lnd reads. */
   readonly noEffect?: { readonly [P in Path]?: string };
 }
 
