@@ -13,6 +13,6 @@ export const referencePages = {
 
 if (import.meta.main) {
   for (const [page, render] of Object.entries(referencePages)) {
-    writeFileSync(new URL(`../${page}`, import.meta.url), await render());
+    writeFileSync(new URL(`../${page}`, import.meta.url), render());
   }
 }

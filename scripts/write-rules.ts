@@ -3,10 +3,9 @@
  * and test/rules.test.ts fails if the page is stale.
  */
 import { writeFileSync } from "node:fs";
-import { ruleTable } from "@leaderlab/check-lint";
+import { ruleLines, ruleTable } from "@leaderlab/check-lint";
 import { policy, type RuleFamily, type RuleId, ruleIds } from "@leaderlab/check-model";
-import { slugify } from "./manual/markdown.ts";
-import { generatedBy, toMarkdown } from "./reference/markdown.ts";
+import { bulletList, codeBlock, generatedBy, toMarkdown } from "./reference/markdown.ts";
 
 const page = new URL("../docs/reference/rules.md", import.meta.url);
 
@@ -19,23 +18,17 @@ const families: readonly (readonly [RuleFamily, string])[] = [
   ["route", "The route from clients to the leader"],
 ];
 
-/** Every remedy that uses `timeout` ends with this sentence. The page prints it once. */
-const reaperAdvice = "In a container, `timeout` needs a PID 1 that reaps orphans (PROBE025).";
-
-/** Renders the page as Markdown. */
-export function renderRules(): string {
+/** Renders the page as Markdown. `renderFamily` decides how much it says about each rule. */
+export function renderRules(renderFamily = listRules): string {
   const parts = families.map(([family, heading]) => {
     const rules = ruleIds.filter((id) => ruleTable[id].family === family);
-    return `## ${heading}\n\n${rules.map(section).join("\n")}`;
+    return `## ${heading}\n\n${renderFamily(rules)}\n`;
   });
   return `# Rules
 
 ${generatedBy("write-rules.ts")}
 
-These are the rules of [\`leaderlab check\`](../guides/check.md), each with its remedy. A rule's id is never reused.
-Many remedies use \`timeout\`. ${reaperAdvice}
-
-\`leaderlab explain PROBE001\` says why a rule matters, with examples. You can also [silence a finding](../guides/check.md#silence-a-finding).
+These are the mistakes that [\`leaderlab check\`](../guides/check.md) finds. \`leaderlab explain PROBE001\` says why a rule matters and how to follow it, with examples. A rule's id is never reused.
 
 ## Severity
 
@@ -49,30 +42,23 @@ ${parts.join("\n")}`;
 }
 
 const weightNames = {
-  unjudged: "not judged. The report says how to supply the missing input",
+  unjudged: "not judged",
   note: "a note",
   warning: "a warning",
   error: "an error",
 };
 
-const severityNames = { error: "Error", warning: "Warning", note: "Note" };
-
-/** Renders a rule. A remedy that several rules share is printed only for the first. */
-function section(id: RuleId): string {
-  const { severity, reason, advice } = ruleTable[id];
-  const first = ruleIds.find((other) => advice && ruleTable[other].advice === advice) ?? id;
-  const heading = `### ${formatHeading(id)}\n\n${severityNames[severity]}.`;
-  if (first !== id)
-    return `${heading} The remedy is that of [${first}](#${slugify(formatHeading(first))}).\n`;
-  // The terminal prints the advice as plain text, so its lncli commands have no backticks.
-  const text = (advice || reason)
-    .replace(` ${reaperAdvice}`, "")
-    .replace(/(?:timeout \d+ )?lncli (?:state|getinfo) .*?(?=\)|\.(?: |$))/g, "`$&`");
-  return `${heading} ${toMarkdown(text)}\n`;
+function listRules(ids: readonly RuleId[]): string {
+  return bulletList(
+    ids.map((id) => `${id} (${ruleTable[id].severity}): ${toMarkdown(ruleTable[id].title)}`),
+  );
 }
 
-function formatHeading(id: RuleId): string {
-  return `${id}: ${ruleTable[id].title}`;
+/** Renders each rule as `leaderlab explain` prints it. The site shows this instead of the list. */
+export function explainRules(ids: readonly RuleId[]): string {
+  return ids
+    .map((id) => `### ${id}: ${ruleTable[id].title}\n\n${codeBlock(ruleLines(id, 80))}`)
+    .join("\n\n");
 }
 
 if (import.meta.main) writeFileSync(page, renderRules());

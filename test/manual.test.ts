@@ -3,6 +3,7 @@ import { test } from "node:test";
 import type { ApiExport } from "../scripts/manual/api-model.ts";
 import { renderApi } from "../scripts/manual/api-pages.ts";
 import { findDeadLinks } from "../scripts/manual/dead-links.ts";
+import { renderFullPages } from "../scripts/manual/full-pages.ts";
 import { renderGuides } from "../scripts/manual/guide-pages.ts";
 
 function render(files: Readonly<Record<string, string>>) {
@@ -56,6 +57,14 @@ test("two pages with one file name fail the build", () => {
     () => render({ "docs/guides/a.md": "", "docs/reference/a.md": "" }),
     /Rename docs\/reference\/a\.md/,
   );
+});
+
+test("the site has the flags and the remedies that the package leaves to the command", async () => {
+  const pages = await renderFullPages();
+  const commands = pages.get("docs/reference/commands.md") ?? "";
+  assert.match(commands, /^## Conventions$.*^### leaderlab check$.*^ {2}--lint-only /ms);
+  const rules = pages.get("docs/reference/rules.md") ?? "";
+  assert.match(rules, /^## Severity$.*^### PROBE001: .*Write the key in lower case/ms);
 });
 
 test("a link is dead if its page or its anchor is missing, or if it ignores the base path", () => {

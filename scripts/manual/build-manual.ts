@@ -15,6 +15,7 @@ import type { ApiModule } from "./api-model.ts";
 import { renderApi, toPageName } from "./api-pages.ts";
 import { isGuide, readContents, type Section } from "./contents.ts";
 import { findDeadLinks } from "./dead-links.ts";
+import { renderFullPages } from "./full-pages.ts";
 import { renderGuides, toSiteName } from "./guide-pages.ts";
 import { ensureTools, root, toolsFolder } from "./tools.ts";
 
@@ -23,7 +24,8 @@ const read = (path: string) => readFileSync(join(root, path), "utf8").replaceAll
 async function buildManual(output: string, base: string): Promise<void> {
   const sections = readContents(read);
   const paths = sections.flatMap(({ pages }) => pages.map(({ path }) => path));
-  const guides = renderGuides(paths, read);
+  const fullPages = await renderFullPages();
+  const guides = renderGuides(paths, (path) => fullPages.get(path) ?? read(path));
   ensureTools();
   // VitePress resolves Vue from its sources' folder, so they are staged next to the tools.
   const folder = realpathSync(mkdtempSync(join(toolsFolder, "build-")));

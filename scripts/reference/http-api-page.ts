@@ -1,37 +1,29 @@
 import { describeApi } from "../../packages/lab/core/src/api/openapi/describe-api.ts";
-import { generatedBy, splitSentences, table, toMarkdown } from "./markdown.ts";
-import { formatField, type Schema } from "./schema-table.ts";
+import { bulletList, codeList, generatedBy } from "./markdown.ts";
 
-type Schemas = Readonly<Record<string, Schema>>;
+/** Groups the routes by the first part of their path after `/api/`. */
+const groups: Readonly<Record<string, readonly string[]>> = {
+  "The lab": ["snapshot", "connections", "network", "lab", "time", "timeline", "events"],
+  "[Invoices and payments](counterparty.md)": ["invoices", "payments"],
+  "Your app's calls": ["calls", "missed-events"],
+  "Nodes and peers": ["nodes", "peers"],
+  "The chain and channels": ["chain", "channels"],
+  "[Faults](scenario-format.md#faults)": ["faults", "invariants"],
+  "[Sweeps](sweep.md)": ["points", "sweeps"],
+  "etcd and its clients": ["etcd", "programs"],
+};
 
-interface Operation {
-  readonly summary: string;
-  readonly parameters?: readonly {
-    name: string;
-    in: string;
-    description: string;
-    required?: boolean;
-  }[];
-  readonly requestBody?: {
-    readonly content?: Readonly<Record<string, { readonly schema?: Schema }>>;
-  };
-}
-
-/** Renders docs/reference/http-api.md, an index of the OpenAPI document that a playground serves. */
+/** Renders docs/reference/http-api.md, an index of the OpenAPI document that a lab serves. */
 export function renderHttpApi(): string {
-  const { paths, components } = describeApi();
-  const routes = Object.entries(paths).flatMap(([path, operations]) =>
-    Object.entries(operations).map(([method, operation]) => [
-      `\`${method.toUpperCase()} ${path}\``,
-      describeRoute(operation as Operation, components.schemas as Schemas),
-    ]),
+  const routes = Map.groupBy(Object.keys(describeApi().paths), findGroup);
+  const items = [...Object.keys(groups), "Others"].map(
+    (group) => `${group}: ${codeList(routes.get(group) ?? [])}`,
   );
   return `# HTTP API
 
 ${generatedBy("write-reference.ts")}
 
-\`leaderlab up\` serves this API at \`http://127.0.0.1:5170\`. \`leaderlab etcd --control PORT\` serves only the routes for etcd, its members, programs, faults and time.
-This page lists the routes. The running lab describes them in full, with their parameters and responses, at \`/openapi.json\`.
+\`leaderlab up\` serves this API at \`http://127.0.0.1:5170\`. \`leaderlab etcd --control PORT\` serves only the routes for etcd, faults and time.
 
 \`\`\`
 curl -X POST http://127.0.0.1:5170/api/nodes/lnd-1/kill
@@ -41,46 +33,31 @@ curl -N http://127.0.0.1:5170/api/events
 
 There is no authentication, and \`/api/connections\` returns the nodes' macaroons, so keep the API on loopback.
 
-An error is \`{"error": "…"}\`, usually with status 400 (invalid request, or etcd is down), 403 (the page or host name of another site), 404 (unknown route or name),
-409 (not possible in the current state), 413 (body too large), 421 ([the URL has another lab's ID](lab.md#how-commands-find-a-lab)) or 503 (too many event streams).
-It has \`"isInterrupted": true\` if a payment or another call of the counterparty timed out or lost its node midway, and so may have taken effect.
-
 ## Request bodies
 
-A body is empty or a JSON object, whatever its \`Content-Type\`. Only \`PUT /api/etcd/dump\` takes JSON lines, up to 256 MiB.
-A route answers 400 to any other kind, such as \`blocks=6\`, and to an unknown field or query parameter. It also answers 400 to a field that is in the query string instead of the body.
+A body is empty or a JSON object, whatever its \`Content-Type\`. Only \`PUT /api/etcd/dump\` takes JSON lines, up to 256 MiB. An unknown field or query parameter is an error.
+
+## Errors
+
+An error's body is \`{"error": "…"}\`. It also has \`"isInterrupted": true\` if a call of the counterparty, such as a payment, was interrupted and may have taken effect.
+
+- 400: The request is invalid, or etcd is down.
+- 403: The request came from another site's page, or named another host.
+- 404: The route or the name is unknown.
+- 409: The action is not possible in the current state.
+- 413: The body is too large.
+- 421: [The URL has another lab's ID](lab.md#how-commands-find-a-lab).
+- 503: There are too many event streams.
 
 ## Routes
 
-Fields in bold are required. The name \`lnd\` means [the leader](lab.md).
+A running lab describes each route's methods, parameters and responses at \`/openapi.json\`. As a node's name, \`lnd\` means the leader.
 
-${table(["route", "purpose"], routes)}
+${bulletList(items)}
 `;
 }
 
-function describeRoute({ summary, parameters = [], requestBody }: Operation, schemas: Schemas) {
-  const list = (label: string, items: readonly string[]) =>
-    items.length === 0 ? [] : [`${label}: ${items.join(", ")}`];
-  const actions = parameters.filter(({ name }) => name === "action");
-  const query = parameters.filter((parameter) => parameter.in === "query");
-  const body = Object.values(requestBody?.content ?? {}).flatMap(({ schema = {} }) =>
-    listFields(schema, schemas),
-  );
-  return [
-    toMarkdown(splitSentences(summary)[0] ?? ""),
-    ...actions.map(({ description }) => `Action: ${toMarkdown(description)}`),
-    ...list(
-      "Query",
-      query.map(({ name, required }) => formatField(name, { required: required ? [name] : [] })),
-    ),
-    ...list("Body", body),
-  ].join("<br>");
-}
-
-function listFields(schema: Schema, schemas: Schemas): readonly string[] {
-  const name = schema.$ref?.split("/").at(-1);
-  if (name === "FaultSpec") return ["a [fault](scenario-format.md#faults)"];
-  if (name !== undefined) return listFields(schemas[name] ?? {}, schemas);
-  if (schema.allOf !== undefined) return schema.allOf.flatMap((part) => listFields(part, schemas));
-  return Object.keys(schema.properties ?? {}).map((field) => formatField(field, schema));
+function findGroup(path: string): string {
+  const [, , resource = ""] = path.split("/");
+  return Object.entries(groups).find(([, names]) => names.includes(resource))?.[0] ?? "Others";
 }

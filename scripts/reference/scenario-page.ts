@@ -17,8 +17,7 @@ export function renderScenarioFormat(): string {
 
 ${generatedBy("write-reference.ts")}
 
-To write your first scenario, see [the guide](../guides/scenarios.md). For completion in your editor, run \`leaderlab scenario schema > scenario.schema.json\`,
-and start the file with \`# yaml-language-server: $schema=./scenario.schema.json\`.
+To write your first scenario, see [the guide](../guides/scenarios.md). \`leaderlab scenario schema\` prints a JSON Schema for your editor.
 
 Fields in bold are required. Durations are strings such as \`500ms\`, \`5s\` or \`2m\`, but a field whose name ends in \`Ms\` takes a number of milliseconds.
 
@@ -28,7 +27,7 @@ ${fieldTable({ ...file, properties: settings })}
 
 For a cluster in the middle of an upgrade, write \`lndVersion: { lnd-1: 0.21.2, "*": 0.20.3 }\`. The older node [may refuse the database](../fidelity.md#the-database-across-releases).
 
-Two lists are required as well: **\`steps\`** (below) and **\`expect\`** ([expectations](scenario-results.md#expectations)).
+The lists **\`steps\`** and **\`expect\`** are required as well.
 
 ## Steps
 
@@ -46,8 +45,6 @@ An \`etcd\` step sends its request as the client that \`by\` names, to the membe
 - A \`put\` with \`expects\` writes only if the key still has that value. Otherwise, \`found\` in the \`etcdAnswered\` event has the actual value.
 - A \`put\` with \`fencedBy\` writes only if the client still holds that lock. Otherwise, the event has \`isFencedOff: true\`.
 
-Most built-in scenarios named \`etcd-…\` show what such clients see when a member dies, hangs or is partitioned.
-
 <details><summary>A paused worker whose write is fenced off</summary>
 
 [examples/scenarios/etcd-clients.yaml](../../examples/scenarios/etcd-clients.yaml)
@@ -63,23 +60,13 @@ Most built-in scenarios named \`etcd-…\` show what such clients see when a mem
 | \`etcd-2\` | The same, and a leader first transfers its leadership. | its disk, after which it [cannot rejoin](etcd-server.md#a-member-that-lost-its-disk) |
 | \`postgres\` | A fast shutdown (SIGINT) ends every session. | all tables |
 
-A step that does not apply, such as \`resume\` without a pause, fails on a node, and is [inconclusive](scenario-results.md#inconclusive-runs) on etcd or Postgres.
 A wiped process stays down until a \`start\`. After you wipe the database, the lab does not create a new wallet.
 
 ## Admin actions
 
 ${table(["action", "effect", "fields"], adminRows(steps?.items?.properties?.["admin"]))}
 
-To enable authentication before lnd connects, start the nodes yourself:
-
-\`\`\`yaml
-lnd: { "*": [--db.etcd.user=lnd, --db.etcd.pass=first] }
-startsNodes: false
-steps:
-  - admin: { action: addUser, user: lnd, password: first }
-  - admin: { action: enableAuth }
-  - start: lnd-1
-\`\`\`
+To enable authentication before lnd connects, set \`startsNodes: false\`, and start the nodes after \`addUser\` and \`enableAuth\`.
 
 ## Faults
 
@@ -93,21 +80,46 @@ The same objects work in \`inject\`, \`cluster.fault()\` and \`POST /api/faults\
 
 ${table(["kind", "effect", "fields"], faultRows())}
 
-## Events
+## Expectations
 
-A pattern in \`await\` or in an [expectation](scenario-results.md#expectations) is a \`kind\` with any of its fields, such as \`{ kind: exited, node: lnd-1, code: 0 }\`.
+A PATTERN is the \`kind\` of an [event](#events) with any of its fields, such as \`{ kind: exited, node: lnd-1, code: 0 }\`. \`await\` takes one too.
+
+| expectation | holds if |
+|---|---|
+| \`event: PATTERN\` | It happened. \`times: 2\` sets the exact count. \`within: [1s, 5s]\` bounds the time to the first match, from the start or from \`since: PATTERN\`. |
+| \`never: PATTERN\` | It did not happen. |
+| \`order: [PATTERN, …]\` | They happened in this order, possibly with other events in between. |
+| \`{ window: overlap, lasts: [1s, 40s] }\` | At least one split brain lasted from 1 to 40 s. Add \`nodes\` to count only the windows of those nodes. |
+| \`{ window: overlap, lasts: [0s, 5s] }\` | No split brain lasted over 5 s. A run without one passes too. |
+| \`{ window: noInvoice, lasts: [0s, 25s] }\` | The longest downtime was in that range. It needs \`invoices\`, or \`--phases\`. |
+| \`state: { lnd-1: down, lnd-2: SERVER_ACTIVE }\` | The nodes end in these states. |
+
+A *window* is a period of degraded service: \`overlap\` (split brain), \`noLeader\` (no node serves), \`noInvoice\` (no invoice gets through) or \`leaderWithoutKey\` (a leader whose election key is gone).
+
+## Inconclusive runs
+
+A run is [inconclusive](troubleshooting.md#verdicts) in these cases:
+
+- It has no expectations, or one that could not have failed, such as a \`never\` with a misspelled node.
+- A fault or a step had no effect, such as a partition of a link without traffic.
+- The run ended while an expected window was still open.
+- An older lnd served from [a newer release's database](../fidelity.md#the-database-across-releases). To accept that, expect \`event: { kind: notSimulated }\`.
+
+With \`--json\`, the last object has the verdict in \`status\`, and these reasons in \`missing\`. Its \`evidence\` counts what was exercised. Times are in milliseconds.
+With \`--phases\`, it has \`worst\` and \`splitBrainRuns\`, and a figure of \`null\` means that the cluster never recovered.
+With \`--real --compare\`, it has \`firstDifference\`, the compared outcomes in \`facts\`, and the compared times in \`moments\`.
+
+## Events
 
 ${table(["kind", "fields"], eventRows())}
 
-- \`callEnded\` has the result of a \`call\` or \`unlock\` step, and \`etcdAnswered\` that of an \`etcd\` step. Their \`code\` is gRPC's, such as \`OK\` or \`UNAVAILABLE\`. With \`repeatFor\`, each change of the result is an event.
-- In \`killed\`, \`killedBy\` is \`watchdog\` if the node's watchdog did it, and \`reason\` then says why. Otherwise \`handover\` is \`true\` if the watchdog will try to revoke the lease.
-- \`campaigning\` means that a node has a lease and has begun its campaign, and \`queued\` that its election key has appeared in etcd.
+- \`callEnded\` has the result of a \`call\` or \`unlock\` step, and \`etcdAnswered\` that of an \`etcd\` step. Their \`code\` is gRPC's, such as \`UNAVAILABLE\`.
+- \`killedBy\` is \`watchdog\` if the node's watchdog killed it.
+- \`campaigning\` means that a node has begun its campaign, and \`queued\` that its election key has appeared in etcd.
 - \`deposedWrite\` means that a node wrote to the database after it lost its election key.
-- \`notSimulated\` means that a node opened [a newer release's database](../fidelity.md#the-database-across-releases), and \`message\` says what real lnd would do.
-- \`changeSeen\` is an update from the \`watch\` of an \`etcd\` step. \`proxyTurned\` means that the proxy switched nodes, and \`knobsTurned\` that a node's \`--sim.*\` settings changed.
-- When a step or a client of the built-in etcd removes an election key, the event is \`leaseExpired\`, and \`removedBy\` is \`revokeLease\`, \`deleteKey\` or \`wipe\`. After a handover it is \`watchdog\`. With several etcd members, a key that an outside client deletes has no \`removedBy\`. Passwords never appear in events.
+- \`changeSeen\` is an update from a \`watch\`. \`proxyTurned\` means that the proxy switched nodes, and \`knobsTurned\` that a node's \`--sim.*\` settings changed.
+- \`leaseExpired\` also reports a key that was removed. \`removedBy\` is then \`revokeLease\`, \`deleteKey\`, \`wipe\` or \`watchdog\`.
 - A \`failover\` counts from when the leader was killed, began to stop or lost its lease. After a pause or a partition, clients can be down for longer than that.
-- \`isDryRun\` marks the web UI's own [dry runs](lab.md#downtime), and \`invoicesPaused\` means that they have paused.
 `;
 }
 

@@ -95,7 +95,7 @@ export const policy: readonly PolicyRow[] = [
   },
   {
     weight: "error",
-    text: `${describeConsequences("breach")}, with \`--command\`, \`--url\`, \`probeContract\` or a contract other than \`serving\`, whenever a proxy is run, and if a pattern matches RPC_ACTIVE by accident. The exception is a script that stops waiting for lnd a little early, which gets a note`,
+    text: `${describeConsequences("breach")} that you test directly: with \`--command\`, \`--url\`, \`probeContract\`, a contract other than \`serving\`, or a run of the proxy. A pattern that matches RPC_ACTIVE by accident counts too. A script that stops waiting for lnd a little early gets only a note`,
     applies: (impact) => isKind("breach", impact),
   },
 ];
