@@ -1,8 +1,5 @@
 /** The variables with which the snippets in the docs' tables run. */
 
-import { createRealClock } from "@leaderlab/clock/real";
-import { createEtcd3Client } from "@leaderlab/election-client/etcd3";
-import { Election, Mutex, observeLeader, openSession } from "@leaderlab/election-core";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { startLab } from "@leaderlab/lab-core";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
@@ -66,27 +63,6 @@ export const createScopes: Readonly<Record<string, CreateScope>> = {
         },
       };
       return { variables, subject: counterparty };
-    };
-  },
-  async "docs/reference/election.md#The election library"(defer) {
-    const etcd = await startEtcd();
-    defer(() => etcd.stop());
-    const clock = createRealClock();
-    const client = createEtcd3Client({ endpoints: etcd.endpoints, clock });
-    defer(() => client.close());
-    const open: typeof openSession = async (...args) => {
-      const session = await openSession(...args);
-      defer(() => session.orphan());
-      return session;
-    };
-    let rowCount = 0;
-    return async () => {
-      const session = await open(client, { clock });
-      const [name, { signal }] = [`row-${++rowCount}`, session];
-      const election = new Election(session, name);
-      await election.campaign("first", { signal });
-      const values = { client, clock, session, election, name, signal, value: "a", ttlSeconds: 60 };
-      return { variables: { ...values, openSession: open, observeLeader, Election, Mutex } };
     };
   },
 };

@@ -11,7 +11,6 @@ const pages = [
   "docs/guides/lnd-in-tests.md",
   "docs/guides/race.md",
   "docs/reference/counterparty.md",
-  "docs/reference/election.md",
   "docs/reference/etcd-server.md",
   "docs/reference/test-library.md",
 ];

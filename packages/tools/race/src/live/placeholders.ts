@@ -12,7 +12,7 @@ const names = [
   "template",
 ] as const;
 
-/** One copy's value for each placeholder, by name. docs/reference/race-programs.md explains them. */
+/** One copy's value for each placeholder, by name. docs/guides/race.md explains them. */
 export type PlaceholderValues = ReadonlyMap<string, string>;
 
 /**

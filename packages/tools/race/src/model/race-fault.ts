@@ -5,7 +5,7 @@ import { getServerNames } from "./server-names.ts";
 export type RaceFaultKind = (typeof raceFaultKinds)[number];
 
 /**
- * All kinds of fault, as results and recordings name them. docs/reference/race-verdicts.md describes each one.
+ * All kinds of fault, as results and recordings name them. docs/guides/race.md describes each one.
  */
 export const raceFaultKinds = [
   "cut",
