@@ -75,6 +75,23 @@ test("settings are remembered until they are given again", async (context) => {
   assert.deepEqual(await reopen(), [["--sim.version=0.19"], undefined]);
 });
 
+test("accepting keysend or AMP keeps a stored lab's other lnd flags, until all are cleared", async (context) => {
+  const { complete } = createFolder(context);
+  const start = async (given: LabOptions) => (await complete(given)).options.lndFlags.join(" ");
+  await start({ lndFlags: ["--minchansize=50000"] });
+  await start({ acceptKeysend: true });
+  assert.equal(
+    await start({ acceptAmp: true }),
+    "--accept-keysend --accept-amp --minchansize=50000",
+  );
+  assert.equal(
+    await start({ lndFlags: ["--alias=shop"] }),
+    "--accept-keysend --accept-amp --alias=shop",
+  );
+  assert.equal(await start({ acceptAmp: false }), "--accept-keysend --alias=shop");
+  assert.equal(await start({ lndFlags: [""] }), "");
+});
+
 test("a new lab requires channels, until directPayments is passed once", async (context) => {
   const { complete } = createFolder(context);
   const seen = [];

@@ -23,21 +23,23 @@ import {
 import { checkHandover } from "../options/watchdog-options.ts";
 import type { PortRange } from "./lab-ports.ts";
 
-/** The options that later starts inherit. Passing any option of a group replaces the whole group. */
+/** The options that later starts inherit, until they are given again. */
 const inheritedOptions = [
-  ["lndFlags", "acceptKeysend", "acceptAmp"],
-  ["lndVersion"],
-  ["lag"],
-  ["mineEvery"],
-  ["ttl"],
-  ["etcdMembers"],
-  ["proxy"],
-  ["db"],
-  ["fence"],
-  ["watchdog"],
-  ["handover"],
-  ["bitcoindAuth"],
-  ["seed"],
+  "lndFlags",
+  "acceptKeysend",
+  "acceptAmp",
+  "lndVersion",
+  "lag",
+  "mineEvery",
+  "ttl",
+  "etcdMembers",
+  "proxy",
+  "db",
+  "fence",
+  "watchdog",
+  "handover",
+  "bitcoindAuth",
+  "seed",
 ] as const;
 
 /** The options of a lab in a folder, and the part of them that is stored. */
@@ -126,12 +128,13 @@ function mergeInheritedFlags(
   given: LabOptions,
   stored: LabManifest["flags"],
 ): LabManifest["flags"] {
-  const entries = inheritedOptions.flatMap((group) => {
-    const isReplaced = group.some((name) => given[name] !== undefined);
-    return group.map((name) => {
-      const flag = toFlagName(name);
-      return [flag, isReplaced ? formatFlag(given, name) : (stored[flag] ?? [])] as const;
-    });
+  // A switch has no flag that turns it off, so clearing lnd's flags clears these two with them.
+  const isCleared = given.lndFlags?.length === 0 || given.lndFlags?.includes("");
+  const options = { ...(isCleared && { acceptKeysend: false, acceptAmp: false }), ...given };
+  const entries = inheritedOptions.map((name) => {
+    const flag = toFlagName(name);
+    const values = options[name] === undefined ? (stored[flag] ?? []) : formatFlag(options, name);
+    return [flag, values] as const;
   });
   return Object.fromEntries(entries.filter(([, values]) => values.length > 0));
 }
