@@ -36,9 +36,8 @@ type SweepOptions struct {
 	Patience  time.Duration // How long your app may take to catch up. The default is 10 seconds.
 	Outage    time.Duration // The least time for which a fault lasts. The default is 100 ms, and 3.5 s for the fault "outage".
 	Only      string        // Plays only one kind of fault, one point, or both, as in "kill unpaid".
-
-	// Deprecated: Every sweep plays the faults "reboot" and "abort".
-	Reboot, Abort bool
+	NoReboot  bool          // Leaves out the fault "reboot", in which lnd answers with the errors of a restart.
+	NoAbort   bool          // Leaves out the fault "abort", in which only the payment call ends with an error.
 }
 
 // SweepGain is what your node has gained in its channels and on chain, after fees. A loss is negative.
@@ -78,12 +77,14 @@ func (lab *LightningLab) Sweep(options SweepOptions) SweepReport {
 		StallMs    int64  `json:"stallMs,omitempty"`
 		KeepGoing  bool   `json:"keepGoing,omitempty"`
 		Only       string `json:"only,omitempty"`
+		Reboot     bool   `json:"reboot"`
+		Abort      bool   `json:"abort"`
 		CanSetUp   bool   `json:"canSetUp,omitempty"`
 		CanCrash   bool   `json:"canCrash,omitempty"`
 		CanRestart bool   `json:"canRestart,omitempty"`
 	}{
 		options.Patience.Milliseconds(), options.Outage.Milliseconds(), options.Stall.Milliseconds(),
-		options.KeepGoing, options.Only,
+		options.KeepGoing, options.Only, !options.NoReboot, !options.NoAbort,
 		options.Setup != nil, options.Crash != nil, options.Restart != nil,
 	})
 

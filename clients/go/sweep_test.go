@@ -120,6 +120,17 @@ func TestASweepPlaysTheOptionalFaults(t *testing.T) {
 	}
 }
 
+func TestASweepCanLeaveOutAFault(t *testing.T) {
+	lab, app := StartLightning(t), newShop()
+	report := lab.Sweep(SweepOptions{
+		Run: app.sellWithoutRetry, Check: app.checkBooks, Restart: app.reconcile,
+		Only: "unpaid", Stall: 200 * time.Millisecond, Outage: 100 * time.Millisecond, NoReboot: true,
+	})
+	if !slices.Contains(report.Played, "kill unpaid") || slices.Contains(report.Played, "reboot unpaid") {
+		t.Errorf("got %+v", report)
+	}
+}
+
 func TestAnAbandonedRunMayOutliveItsTest(t *testing.T) {
 	released, ended := make(chan struct{}), make(chan struct{})
 	passed := t.Run("sweep", func(t *testing.T) {
