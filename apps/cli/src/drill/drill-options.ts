@@ -65,7 +65,7 @@ const flags = {
   }),
   restore: flag({
     placeholder: "COMMAND",
-    help: "A shell command that brings $LEADER back, if nothing else does. It also runs after a failure or Ctrl-C. If you have the fence, resume a frozen node to test it. If not, kill and restart the node, because resuming it can corrupt its channels.",
+    help: "A shell command that brings $LEADER back, if nothing else does. It also runs after a failure or Ctrl-C. Kill and restart a frozen node, because resuming it can close a channel, even with the fence. To test the fence, follow docs/guides/drill.md#prove-the-fence.",
     read: readCommand,
   }),
   timeout: flag({

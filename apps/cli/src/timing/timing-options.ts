@@ -157,7 +157,9 @@ const flags = {
   }),
   "save-worst": saveWorstFlag(),
   verbose: toggle("Also show each time's range, formula and simulated values."),
-  json: toggle("Print a JSON array with one report per node; an unbounded time is null."),
+  json: toggle(
+    "Print a JSON array with one report per node; an unbounded time is null. toleratedOutageMs is the shortest etcd outage that can do harm, and splitBrainOutageMs the shortest that can cause split brain without the watchdog.",
+  ),
 };
 
 type Values = FlagValues<typeof flags>;
@@ -167,7 +169,7 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
   name: "timing",
   forms: ["[flags] [lnd.conf|MANIFEST ...]"],
   about:
-    "Calculates how long a failover and a split brain can last. With --verbose, --json or --save-worst, it also searches simulations for both worst cases. Reads settings from flags, lnd.conf files, or the lnd and readiness probe of a manifest, chart, compose file or systemd unit. Recommends the settings that were tested on real lnd, and calculates others only if those miss --max-outage or --max-overlap. Each suggestion lists its trade-offs and passes `leaderlab check`. One that resolves a conflict or meets a target is also simulated, unless that would take too long. Flags override files; missing settings have lnd's defaults.",
+    "Calculates how long a failover and a split brain can last, and recommends the settings that were tested on real lnd. It calculates others only if those miss --max-outage or --max-overlap. It reads your settings from lnd.conf, a manifest, a chart, a compose file or a systemd unit. Flags override files, and missing settings have lnd's defaults.",
   flags,
   groups: {
     Everyday: ["ttl", "max-outage", "max-overlap", "verbose"],
