@@ -6,7 +6,7 @@ about: >
   All settings are lnd's defaults. The standbys' reconnect backoff outlasts their sessions, so they stop sending
   keep-alives but keep campaigning. When their keys expire, both act as leader without a key, and the restarted old
   leader is elected with its new key. The backoff is random: about 4 seeds in 10 end this way, including the
-  default one. docs/three-leaders.md has the same incident on real lnd.
+  default one. docs/split-brain.md#three-leaders explains the incident.
 nodes: 3
 ttl: 90s
 supervised: true
