@@ -108,7 +108,9 @@ export const upCommandLine: CommandLine<typeof flags, UpOptions> = {
 export function addEtcdLogin(options: UpOptions, env: Terminal["env"]): UpOptions {
   if (options.etcd.length === 0) return options;
   const user = readEtcdUser(options.etcdUserName, env);
-  return user ? { ...options, etcd: options.etcd.map((member) => ({ ...member, user })) } : options;
+  if (user === undefined) return options;
+  const given = { ...options.given, etcdUser: `${user.name}:${user.password}` };
+  return { ...options, ...resolveSettings(given, options.defaults) };
 }
 
 /** Converts only the flags that were typed, because a stored lab has its own values for the rest. */
