@@ -4,14 +4,15 @@ name: Publish
 
 on:
   release:
-    types: [published]
+    # This leaves out pre-releases.
+    types: [released]
 
 permissions: {}
 
 jobs:
   # npm trusts this workflow by its file name, so it needs no token. The job runs none of the project's code.
   package:
-    if: vars.PUBLISH_PACKAGE == 'true' && !github.event.release.prerelease
+    if: vars.PUBLISH_PACKAGE == 'true'
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:
@@ -30,7 +31,7 @@ jobs:
       - run: npm publish "./leaderlab-${GITHUB_REF_NAME#v}.tgz"
 
   image:
-    if: vars.IMAGE_NAME != '' && !github.event.release.prerelease
+    if: vars.IMAGE_NAME != ''
     runs-on: ubuntu-latest
     timeout-minutes: 45
     permissions:

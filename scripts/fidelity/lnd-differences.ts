@@ -67,7 +67,7 @@ export const channelDifferences: Differences = {
   "Cooperative closes":
     "If the two sides cannot agree on a fee, and the funder cannot pay the estimate either, the close is refused. By its source, lnd retries until someone force closes the channel.",
   "Force closes":
-    "A node that has settled an HTLC waits for its offline peer even past the expiry. Real lnd force closes shortly before.",
+    "A node that has settled an HTLC waits for its offline peer even past the expiry. Real lnd force closes shortly before. Without anchors, a node that force closes and then settles an incoming HTLC stops listing that HTLC in `PendingChannels` at once. Real lnd lists it, and the close, for at least the channel's delay.",
   "On-chain sweeps":
     "They confirm in the next block, so their fee rate never rises. A real node can need one more block.",
   Backups:

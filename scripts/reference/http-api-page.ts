@@ -42,7 +42,7 @@ A body is empty or a JSON object, whatever its \`Content-Type\`. Only \`PUT /api
 An error's body is \`{"error": "…"}\`. It also has \`"isInterrupted": true\` if a call of the counterparty, such as a payment, was interrupted and may have taken effect.
 
 - 400: The request is invalid, or etcd is down.
-- 403: The request came from another site's page, or named another host.
+- 403: The request came from another site's page, or used a public DNS name. Use an IP address, this machine's name, a name without a dot, or one under \`.localhost\`, \`.local\`, \`.internal\` or \`.home.arpa\`.
 - 404: The route or the name is unknown.
 - 409: The action is not possible in the current state.
 - 413: The body is too large.

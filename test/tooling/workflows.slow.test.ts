@@ -69,7 +69,7 @@ test("nothing is published until the owner has set a variable that release.md li
     );
   assert.equal(publishing.length, 2);
   for (const job of publishing) {
-    assert.match(job.if ?? "", /^vars\.\w+ (== 'true'|!= '')( && [^|]*)?$/);
+    assert.match(job.if ?? "", /^vars\.\w+ (== 'true'|!= '')$/);
     for (const [, name] of JSON.stringify(job).matchAll(/\b(?:vars|secrets)\.(\w+)/g))
       assert.ok(guide.includes(`\`${name}\``), `release.md does not list ${name}`);
   }

@@ -7,6 +7,6 @@ test("an etcd whose certificate is not trusted is refused with the option that a
   await using server = await startLab({ peers: [] });
   await assert.rejects(
     startLab({ etcd: [`https://${server.grpcHost}`] }),
-    /certificate without a check, pass `etcdInsecureSkipVerify: true`\.$/,
+    /GRPC_DEFAULT_SSL_ROOTS_FILE_PATH\. To accept any certificate, pass `etcdInsecureSkipVerify: true`\.$/,
   );
 });

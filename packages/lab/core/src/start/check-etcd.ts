@@ -43,7 +43,9 @@ function suggestRemedy(reason: string, spell: Spelling): string {
   }
   const skip = `pass ${spell("etcdInsecureSkipVerify", true)}`;
   if (/altnames/i.test(reason)) return `Use a host that its certificate names, or ${skip}.`;
-  if (/certificate/i.test(reason)) return `To accept its certificate without a check, ${skip}.`;
-  if (/authenticat|user name|permission/i.test(reason)) return `Check ${spell("etcdUser")}.`;
+  if (/certificate/i.test(reason))
+    return `To trust its CA, name that file in the variable GRPC_DEFAULT_SSL_ROOTS_FILE_PATH. To accept any certificate, ${skip}.`;
+  if (/authenticat|user name|permission/i.test(reason))
+    return `Check ${spell("etcdUser")} and its password.`;
   return `Check that it runs, and that ${spell("etcd")} has its address and scheme.`;
 }
