@@ -41,6 +41,7 @@ apt_install() {
 }
 
 # build_etcd VERSION FOLDER PROGRAM ...: Builds etcd's programs from the modules that test/parts/etcd-VERSION pins.
+# etcd's releases are built with Go 1.26, so this turns off the JSON decoder of Go 1.27, whose errors differ.
 build_etcd() {
   local version=$1 folder="$PWD/$2" program
   shift 2
@@ -48,7 +49,7 @@ build_etcd() {
   mkdir -p "$folder"
   for program in "$@"; do
     [ -x "$folder/$program" ] ||
-      go build -C "test/parts/etcd-$version" -o "$folder/$program" "go.etcd.io/etcd/${program/%etcd/server}/v3"
+      GOEXPERIMENT=nojsonv2 go build -C "test/parts/etcd-$version" -o "$folder/$program" "go.etcd.io/etcd/${program/%etcd/server}/v3"
   done
 }
 

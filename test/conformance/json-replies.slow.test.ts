@@ -77,9 +77,12 @@ function masked(text: string): string {
   return text.replace(/"(cluster_id|member_id|raft_term)":"\d+"/g, '"$1":"#"');
 }
 
-/** Normalizes JSON whitespace and server-chosen lease IDs, which vary between runs. */
+/** Normalizes whitespace, which varies between builds of etcd, and server-chosen lease IDs. */
 function withoutSpace(text: string): string {
-  const lines = text.split("\n").filter((line) => line !== "");
+  const lines = text
+    .replaceAll("proto:\u00a0", "proto: ")
+    .split("\n")
+    .filter((line) => line !== "");
   return lines
     .map((line) => JSON.stringify(JSON.parse(line)).replace(/"ID":"(\d{16,}|#)"/, '"ID":"#"'))
     .join("\n");

@@ -68,8 +68,9 @@ function compareBodies(actual: string, { headers, reply, path }: RecordedHttp): 
     assert.equal(sorted(actual), sorted(reply), path);
     return;
   }
-  const recordedLines = reply.trim().split("\n");
-  const actualLines = actual.trim().split("\n");
+  // Go's protobuf library chooses a space or a no-break space for each build.
+  const toLines = (text: string) => text.replaceAll("proto:\u00a0", "proto: ").trim().split("\n");
+  const [recordedLines, actualLines] = [toLines(reply), toLines(actual)];
   const parsed = recordedLines.map((line) => JSON.parse(line.replaceAll(":#", ':"#"')));
   const masked = actualLines.map((line, index) => withMasks(JSON.parse(line), parsed[index]));
   assert.deepEqual(masked, parsed);

@@ -26,7 +26,7 @@ interface Facts {
   readonly largestTxn: number;
   readonly largestDelete: number;
   readonly refusals: readonly string[];
-  readonly gateway: readonly [status: number, text: string];
+  readonly gateway: readonly [status: number, body: unknown];
   readonly maxConcurrentStreams: number | undefined;
   readonly txnOps: readonly string[];
 }
@@ -70,7 +70,7 @@ async function factsOf({ rpc, url }: Limited): Promise<Facts> {
       said(rpc.unary(Range, { key: huge })),
       said(rpc.unary(Txn, { compare: [{ key: Buffer.alloc(limit * 2) }] })),
     ]),
-    gateway: [response.status, await response.text()],
+    gateway: [response.status, await response.json()],
     maxConcurrentStreams: await announcedStreams(url),
     txnOps: await Promise.all([said(reads(3)), said(reads(4))]),
   };
