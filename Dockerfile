@@ -1,7 +1,6 @@
 # An image with the command `leaderlab`. Without arguments it runs a simulated lnd on regtest:
 #   docker build --tag leaderlab . && docker run --rm --publish 127.0.0.1:10009:10009 --publish 127.0.0.1:8080:8080 leaderlab
-# The tarball is the same for every architecture, so it is built without emulation.
-FROM --platform=$BUILDPLATFORM node:26.15.1-alpine AS build
+FROM node:26.15.1-alpine AS build
 WORKDIR /source
 COPY . .
 RUN mkdir /package && npm ci --ignore-scripts && node scripts/build.mjs && \

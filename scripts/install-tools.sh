@@ -42,6 +42,7 @@ apt_install() {
 
 # build_etcd VERSION FOLDER PROGRAM ...: Builds etcd's programs from the modules that test/parts/etcd-VERSION pins.
 # etcd's releases are built with Go 1.26, so this turns off the JSON decoder of Go 1.27, whose errors differ.
+# An existing program is not rebuilt, so delete the folder after a change here.
 build_etcd() {
   local version=$1 folder="$PWD/$2" program
   shift 2

@@ -45,7 +45,9 @@ export const lndDifferences: Differences = {
 
 /** Where payments differ from those between real nodes. */
 export const paymentDifferences: Differences = {
-  "Blinded paths": "Only simulated nodes can pay them, and they have at most 5 hops.",
+  "Blinded paths":
+    "Only simulated nodes can pay them, and they have at most 5 hops. A payment over a path that states too low a fee fails at once, whereas on real lnd it stayed in flight.",
+  Onions: "There are none, so an interceptor's `onion_blob` is all zeros.",
   "Offline nodes":
     "An HTLC is resolved only while its payer and payee run, or on chain. A channel to an offline peer is never disabled in the graph, whereas lnd disables it after 20 minutes.",
   "Repeated forwards":
@@ -67,11 +69,11 @@ export const channelDifferences: Differences = {
   "Cooperative closes":
     "If the two sides cannot agree on a fee, and the funder cannot pay the estimate either, the close is refused. By its source, lnd retries until someone force closes the channel.",
   "Force closes":
-    "A node that has settled an HTLC waits for its offline peer even past the expiry. Real lnd force closes shortly before. Without anchors, a node that force closes and then settles an incoming HTLC stops listing that HTLC in `PendingChannels` at once. Real lnd lists it, and the close, for at least the channel's delay.",
+    "A node that has settled an HTLC waits for its offline peer even past the expiry. Real lnd force closes shortly before. Without anchors, a node that force closes and then settles an incoming HTLC stops listing that HTLC in `PendingChannels` at once. Real lnd lists it for several more blocks, and keeps the close pending until then.",
   "On-chain sweeps":
     "They confirm in the next block, so their fee rate never rises. A real node can need one more block.",
   Backups:
-    "They contain no keys, so they restore only channels of the same lab, and a real lnd cannot use them.",
+    "They contain no keys, so they restore only channels of the same lab, and a real lnd cannot use them. They also restore a channel that the node has abandoned, whereas real lnd restores only into a database that has never had the channel.",
 };
 
 /** Where the lab's chain and its JSON-RPC differ from Bitcoin Core 30 on regtest. */
@@ -82,7 +84,7 @@ export const bitcoindDifferences: Differences = {
   Network: "There are no peers and no ZMQ. A real lnd cannot use the chain as a backend.",
   Fees: "The estimate for every target is the lab's fee rate, whereas bitcoind has none on regtest.",
   Wallets:
-    'The wallet `""` owns the blocks that the lab mines, and serves every request until you create another. Watch-only, blank and encrypted wallets and `avoid_reuse` are refused.',
+    'The wallet `""` owns the blocks that the lab mines, and serves every request until you create another. Watch-only, blank and encrypted wallets and `avoid_reuse` are refused. The change of a payment is always its last output, whereas bitcoind puts it anywhere.',
   Faucet:
     "If there are too few mature coins, `leaderlab fund` and the default wallet spend immature ones, which software that validates blocks rejects. Mine 100 blocks before you take 50 BTC or more.",
   "Raw transactions":

@@ -64,9 +64,9 @@ export const minorDifferences: Readonly<Record<string, Differences>> = {
       'A takeover writes, so it fails under NOSPACE. A node that starts quickly skips most of a takeover\'s reads if its database answers within 5 ms. Version 2 scenarios make every call. `sim`, `check`, `timing` and "Your cluster" replace most reads with a delay, which leaves out the time that etcd needs to reach a quorum. `rpcError` and `rpcDelay` can miss those reads, and in `sim` and `check` a starting node notices a fault only after the delay.',
   },
   Payments: {
-    Onions: "There are none. `onion_blob` and the signatures of channel updates are zeros.",
+    "Channel updates": "Their signatures are zeros.",
     "Blinded paths":
-      "They are masked, not encrypted, and the shortest are offered instead of the most probable. A payment over a path that [states too low a fee](reference/payments.md#send-a-payment) fails at once; on lnd it stayed in flight.",
+      "They are masked, not encrypted, and the shortest are offered instead of the most probable.",
     "Repeated forwards":
       "Without an interceptor, a reconnect never fails an HTLC that is close to its expiry. If the interceptor fails or settles a repeat and the payer then restarts, the outgoing HTLC stays pending, whatever the payee does.",
     "After a restart":
@@ -91,7 +91,7 @@ export const minorDifferences: Readonly<Record<string, Differences>> = {
       "`addnode` has no effect. The cookie file works beside the password; bitcoind writes none if it has `-rpcpassword`. Core Lightning is untested.",
     Fees: "The minimum relay fee is 1 sat/vbyte, not 0.1. A block takes up to 2,000 transactions, oldest first.",
     Wallets:
-      'The wallet `""` has at first 5,000 BTC or more. `listwallets` omits it, so that a set-up script goes on to create its own. With `--empty`, calls that name no wallet fail with `No wallet is loaded` until this wallet has coins, or an address from `getnewaddress` or `-generate`. A payment takes the largest coins first, and its change is the last output; bitcoind puts it anywhere.',
+      'The wallet `""` has at first 5,000 BTC or more. `listwallets` omits it, so that a set-up script goes on to create its own. With `--empty`, calls that name no wallet fail with `No wallet is loaded` until this wallet has coins, or an address from `getnewaddress` or `-generate`. A payment takes the largest coins first.',
     Faucet:
       "On an empty chain, `leaderlab fund` first mines 100 blocks. The faucet's own change does not count towards [the limit on unconfirmed chains](reference/bitcoind.md#unconfirmed-chains), and no closing transaction is refused because of that limit.",
     "Raw transactions":
