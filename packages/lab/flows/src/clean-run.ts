@@ -35,7 +35,8 @@ export async function runWithoutFaults(
     return explainFailure(error, harness, flow, lastCallId);
   };
   // A delay on a virtual clock would last until something moves that clock.
-  const endDelay = settings.lab.clock === "virtual" ? undefined : await slowLookups(lab);
+  const endDelay =
+    settings.lab.clock === "virtual" ? undefined : await slowLookups(lab, flow.isRace);
   try {
     const isCutShort = await takeSteps(harness, flow, options).catch(async (error) => {
       throw await explain(error);

@@ -19,6 +19,8 @@ const lookups = [
   "CancelInvoice",
 ];
 const lookupMs = 10;
+/** On a busy machine, requests that were sent together can reach lnd more than `lookupMs` apart. */
+const raceLookupMs = 60;
 
 /** The lab of the flows, and the watchdog that cleans up after it if this process dies. */
 export interface FlowLab {
@@ -79,9 +81,10 @@ export async function callBob<Reply>(lab: Lab, path: string, body?: object): Pro
  * Lets the leader's lookups take a moment, as they do on a real node, so that requests which the app
  * gets together also overlap. Returns a function that ends this.
  */
-export async function slowLookups(lab: Lab): Promise<() => void> {
+export async function slowLookups(lab: Lab, isRace = false): Promise<() => void> {
+  const delayMs = isRace ? raceLookupMs : lookupMs;
   const leader = await lab.waitForLeader();
-  leader.override({ callDelayMs: Object.fromEntries(lookups.map((name) => [name, lookupMs])) });
+  leader.override({ callDelayMs: Object.fromEntries(lookups.map((name) => [name, delayMs])) });
   return () => leader.override({ callDelayMs: {} });
 }
 

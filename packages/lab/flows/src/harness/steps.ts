@@ -55,6 +55,8 @@ export interface StandardFlow extends Flow<Steps> {
    * counts only if the app accepts that one, and then even if it is refused.
    */
   readonly control?: string;
+  /** Whether the flow finds its bug only if two requests overlap, so that lnd has to answer more slowly. */
+  readonly isRace?: boolean;
   /** Returns the mistake that a failure of the flow's run without faults points to, if it can tell. */
   explain?(lab: Lab): Promise<{ readonly facts?: string; readonly fix?: string }>;
 }

@@ -29,6 +29,7 @@ export const ownInvoiceFlows: Readonly<Record<string, StandardFlow>> = {
   },
   "own invoice, paid from both sides at once": {
     control: "transfer",
+    isRace: true,
     async run({ user, other, send, race }) {
       const invoice = await other.deposit(3000);
       await race([user.withdraw(invoice), send(invoice)]);

@@ -36,7 +36,7 @@ function toFlow(control: string, ...operations: Operation[]): StandardFlow {
       await steps.race(starts.map((start) => start()));
     }
   };
-  return { run, control, sweep: false };
+  return { run, control, isRace: true, sweep: false };
 }
 
 export const raceFlows: Readonly<Record<string, StandardFlow>> = {
@@ -48,6 +48,7 @@ export const raceFlows: Readonly<Record<string, StandardFlow>> = {
   "same invoice twice at once": {
     control: "withdrawal",
     funded: 2,
+    isRace: true,
     sweep: false,
     async run({ user, other, createInvoice, race }) {
       const invoice = await createInvoice(3000);
@@ -56,6 +57,7 @@ export const raceFlows: Readonly<Record<string, StandardFlow>> = {
   },
   "own invoice twice at once": {
     control: "transfer",
+    isRace: true,
     sweep: false,
     async run({ user, other, race }) {
       const invoice = await other.deposit(3000);
