@@ -46,6 +46,8 @@ describe("one gesture acts once in Develop", options, () => {
   ] as const) {
     test(`a double click on ${verb} leaves the next payment alone`, async () => {
       await lab.page.mouse.move(0, 0);
+      // For a moment after a click, the list puts new rows last. This test needs the newest one first.
+      await lab.page.reload();
       await hold(first, second);
       await doubleClick(lab.button(verb).first(), () => row(`${second}${result}`).waitFor());
       assert.deepEqual(await takeChanges(), [`invoices/${verb.toLowerCase()}`]);

@@ -18,8 +18,8 @@ import { useElementSize } from "../ui/use-size.ts";
 
 /** Below this width the steps' captions are listed under the lanes. */
 const minWideWidth = 950;
-/** The room of the note in the top left corner, and of the links in the top right one. */
-const noteWidth = 430;
+/** The room of the note in the top left corner, in a wide font, and of the links in the top right one. */
+const noteWidth = 500;
 const linksWidth = 200;
 const laneGap = 28;
 
