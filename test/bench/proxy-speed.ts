@@ -45,7 +45,7 @@ ${fileRow}
 ${urlRow}
 
 The figures are medians of ${rounds} rounds of \`npm run bench -- --proxy\`, on ${cpus().length} cores with ${measuredWith}.
-With \`--url\`, the idle streams add 65 s.
+The time with \`--url\` includes 65 s in which it holds idle streams.
 `;
 }
 
