@@ -107,7 +107,8 @@ const mistakes: Record<string, Mistake> = {
       ["  db.withdrawals[hash] = {", "  await readInvoice(hash);\n  db.withdrawals[hash] = {"],
       // As on a busy machine, the second of two requests falls behind.
       ["const routes =", "let requests = 0;\nconst routes ="],
-      inWithdraw("if (requests++ % 2) await setTimeout(25);"),
+      ["const routes =", 'import { createRealClock } from "leaderlab/clock";\nconst routes ='],
+      inWithdraw("if (requests++ % 2) await createRealClock().sleep(25);"),
     ],
     verdict: /overdrawn: the first user has -2000 sat/,
   },
