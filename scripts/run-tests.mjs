@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { compileTests } from "./tests/compile-tests.mjs";
 import { failUnexpectedSkips, readExpectedSkips } from "./tests/expected-skips.mjs";
 import { defaultLimits, runJobs } from "./tests/job-queue.mjs";
+import { openPassCache } from "./tests/pass-cache.mjs";
 import { describeFailures, hasFailed, printRun, printSlowest } from "./tests/print-run.mjs";
 import { groupIntoBatches, runBatch } from "./tests/run-batch.mjs";
 import { createEmptyRun, runFile } from "./tests/run-file.mjs";
@@ -16,8 +17,8 @@ import { createSourceMapper } from "./tests/source-positions.mjs";
 /** @import { FileRun } from "./tests/run-file.mjs" */
 /** @import { Suite } from "./tests/suites.mjs" */
 
-const { suites, concurrency, getTimeoutMs, namePatterns, expectedSkipsFile, listOnly } =
-  parseRunnerOptions();
+const options = parseRunnerOptions();
+const { suites, concurrency, getTimeoutMs, namePatterns, expectedSkipsFile, listOnly } = options;
 const files = [...new Set(suites.flatMap((suite) => suite.files))];
 if (listOnly) {
   await new Promise((resolve) => process.stdout.write(`${files.join("\n")}\n`, resolve));
@@ -28,10 +29,15 @@ for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.once(signal, () =>
 process.env["TMPDIR"] = realpathSync(tmpdir());
 const expectedSkips = readExpectedSkips(expectedSkipsFile);
 const refusesSkips = process.env["LEADERLAB_REQUIRE_PARTS"] === "1";
+// The cache opens first, so that it notices an edit during the compilation.
+const cache =
+  options.cacheFolder === undefined ? undefined : await openPassCache(options.cacheFolder, files);
 const { folder, problems } = await compileTests(files);
 const toSources = createSourceMapper(folder);
 /** @type {FileRun[]} */
 const runs = [];
+/** @type {FileRun[]} */
+const reusedRuns = [];
 
 await runSuites(
   suites.filter(({ needsQuietMachine }) => !needsQuietMachine),
@@ -42,7 +48,7 @@ await runSuites(
   { min: 1, max: 1 },
 );
 
-const results = runs.flatMap((run) => run.results);
+const results = [...reusedRuns, ...runs].flatMap((run) => run.results);
 const tests = results.filter(({ isSuite }) => !isSuite);
 const passed = tests.filter(({ isPassed, isSkipped }) => isPassed && !isSkipped).length;
 // A skipped suite does not report its tests, so it counts as one.
@@ -50,6 +56,12 @@ const skipped = results.filter(({ isPassed, isSkipped }) => isPassed && isSkippe
 const failed = runs.filter(hasFailed).reduce((sum, run) => sum + countFailures(run), 0);
 if (suites.length > 1) printSlowest(runs, 20);
 console.log(describeFailures(runs));
+if (cache !== undefined) {
+  const total = reusedRuns.length + runs.length;
+  console.log(
+    `Reused the passes of ${reusedRuns.length} of ${total} files. --force runs them all.`,
+  );
+}
 if (passed + failed === 0) console.log("No test ran, so the run counts as failed.");
 // Waits until a pipe has taken all output, because exiting would drop the rest.
 process.stdout.write(`${passed} passed, ${failed} failed, ${skipped} skipped\n`, () =>
@@ -69,10 +81,22 @@ function runSuites(queued, limits) {
     const rest = await runFiles(batch, suite);
     if (rest.length > 0) jobs.unshift(toJob(rest, suite));
   };
-  const jobs = queued.flatMap((suite) =>
-    groupIntoBatches(suite.files, mustRunAlone).map((batch) => toJob(batch, suite)),
-  );
+  const jobs = queued.flatMap((suite) => {
+    const pending = suite.files.filter((file) => !reusePass(file, suite));
+    return groupIntoBatches(pending, mustRunAlone).map((batch) => toJob(batch, suite));
+  });
   return runJobs(jobs, concurrency === undefined ? limits : { min: concurrency, max: concurrency });
+}
+
+/**
+ * Counts a file's stored pass, and returns whether it has one.
+ * @param {string} file
+ * @param {Suite} suite
+ */
+function reusePass(file, suite) {
+  const results = options.isForced ? undefined : cache?.read(file, suite);
+  if (results !== undefined) reusedRuns.push({ ...createEmptyRun(file), results });
+  return results !== undefined;
 }
 
 /**
@@ -126,6 +150,7 @@ function record(run, suite) {
   for (const result of run.results) if (result.error) result.error = toSources(result.error);
   printRun(run, files.length === 1 || namePatterns.length > 0);
   runs.push(run);
+  cache?.write(run, suite);
 }
 
 /**

@@ -21,6 +21,8 @@ const usage = `Usage: node scripts/run-tests.mjs [flags] FOLDER|FILE ...
                      Default: ${defaultTimeoutSeconds.quick} for a quick file, and ${defaultTimeoutSeconds.slow} for a slow one.
   --skips FILE       The skips that LEADERLAB_REQUIRE_PARTS=1 accepts; any other then fails.
                      Default: test/expected-skips.json.
+  --cache FOLDER     Store each file's pass there, and reuse it until an input of the file changes.
+  --force            With --cache, run every file, and replace what is stored.
   --list             Print the selected files instead of running them.
 
 A single file is shown with each of its tests, and with what it logs.
@@ -35,6 +37,8 @@ const flags = /** @type {const} */ ({
   timeout: { type: "string" },
   "test-name-pattern": { type: "string", multiple: true },
   skips: { type: "string" },
+  cache: { type: "string" },
+  force: { type: "boolean" },
   list: { type: "boolean" },
   help: { type: "boolean", short: "h" },
 });
@@ -52,6 +56,8 @@ export function parseRunnerOptions(args = process.argv.slice(2)) {
       ? Number(values[name])
       : exitWithUsage(`--${name} must be an integer from 1 to 99999`);
   const timeoutSeconds = values.timeout === undefined ? undefined : positive("timeout");
+  if (values.cache !== undefined && values["test-name-pattern"] !== undefined)
+    exitWithUsage("--cache stores the passes of whole files, so remove --test-name-pattern");
   return {
     suites:
       values.suites === undefined ? [selectSuite(paths, values)] : getSuites(values.suites, paths),
@@ -61,6 +67,8 @@ export function parseRunnerOptions(args = process.argv.slice(2)) {
       1000 * (timeoutSeconds ?? defaultTimeoutSeconds[files.some(isSlow) ? "slow" : "quick"]),
     namePatterns: values["test-name-pattern"] ?? [],
     expectedSkipsFile: values.skips,
+    cacheFolder: values.cache,
+    isForced: values.force === true,
     listOnly: values.list === true,
   };
 }
