@@ -126,9 +126,9 @@ install_prometheus() {
   for deb in "$folder"/*.deb; do dpkg-deb -x "$deb" "$folder" && rm "$deb"; done
 }
 
-# The packages that Python's clients need.
+# install_python_packages NAME REQUIREMENTS: Creates the virtual environment .cache/NAME.
 install_python_packages() {
-  local folder="$PWD/.cache/python" list=test/interop/python/requirements.txt
+  local folder="$PWD/.cache/$1" list=$2
   cmp -s "$list" "$folder/installed.txt" && return 0
   rm -rf "$folder"
   python3 -m venv "$folder" || {
@@ -187,10 +187,15 @@ for tool in "$@"; do
     go) require go https://go.dev/dl ;;
     jetcd) scripts/install-jetcd.sh ;;
     kubernetes) install_conda kubernetes kubernetes-server=1.34.3 kubernetes-client=1.34.3 ;;
+    linters)
+      require go https://go.dev/dl
+      install_python_packages python-linters test/parts/python-linters/requirements.txt
+      install_conda shellcheck shellcheck=0.11.0
+      ;;
     loaders) install_conda loaders kubernetes-helm=4.2.0 kustomize=5.8.1 docker-compose=5.5.1 ;;
     jest-29 | manual | package-checks | package-managers | test-environments | test-runners) scripts/install-beside.sh "$tool" ;;
     prometheus) install_prometheus ;;
-    python) install_python_packages ;;
+    python) install_python_packages python test/interop/python/requirements.txt ;;
     wine)
       install_current_wine
       install_windows_node

@@ -125,6 +125,11 @@ export const parts = {
     program: fileURLToPath(new URL("bin/hadolint", pythonFolder)),
     install: ".cache/python/bin/pip install -r test/interop/python/requirements.txt",
   },
+  /** Installed together with mypy and shellcheck. */
+  ruff: {
+    program: fileURLToPath(new URL("../../.cache/python-linters/bin/ruff", import.meta.url)),
+    install: "scripts/install-tools.sh linters",
+  },
   /** Installed together with the other package managers. */
   packageManagers: {
     program: fileURLToPath(
