@@ -81,25 +81,4 @@ jobs:
           DURATION: ${{ inputs.duration || '1h' }}
 
   full:
-    # This release of Ubuntu has etcd 3.4.
-    runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    strategy:
-      fail-fast: false
-      matrix:
-        area: [etcd, cluster, check, race, page, install]
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@v7
-        with:
-          node-version: 26
-          cache: npm
-      - uses: actions/setup-go@v7
-        with:
-          go-version-file: test/parts/etcd-3.6/go.mod
-          cache-dependency-path: "**/go.sum"
-      - uses: mamba-org/setup-micromamba@v3
-        if: matrix.area == 'check' || matrix.area == 'install'
-      - run: .ci/run --full ${{ matrix.area }}
+    uses: ./.github/workflows/areas.yml

@@ -22,6 +22,14 @@ jobs:
         with:
           node-version: 26
           package-manager-cache: false
+      - uses: actions/setup-go@v7
+        with:
+          go-version-file: test/parts/etcd-3.6/go.mod
+          cache: false
+      - uses: actions/setup-python@v7
+        with:
+          python-version-file: clients/python/pyproject.toml
+      - uses: mamba-org/setup-micromamba@v3
       - name: Check that the tag names the package's version
         run: |
           expected="v$(node --print 'require("./package.json").version')"
@@ -40,9 +48,14 @@ jobs:
           path: leaderlab-*.tgz
           if-no-files-found: error
 
+  full:
+    uses: ./.github/workflows/areas.yml
+    permissions:
+      contents: read
+
   # Only this job may write, and it runs none of the project's code or dependencies.
   release:
-    needs: pack
+    needs: [pack, full]
     runs-on: ubuntu-latest
     timeout-minutes: 5
     permissions:

@@ -25,7 +25,20 @@ jobs:
         with:
           node-version: 26
           cache: npm
+      - uses: actions/setup-go@v7
+        with:
+          go-version-file: test/parts/etcd-3.6/go.mod
+          cache-dependency-path: "**/go.sum"
+      - uses: actions/setup-python@v7
+        with:
+          python-version-file: clients/python/pyproject.toml
+      - uses: mamba-org/setup-micromamba@v3
       - run: .ci/run
+
+  cluster:
+    uses: ./.github/workflows/areas.yml
+    with:
+      areas: '["cluster"]'
 
   test:
     name: npm test on ${{ matrix.os }}

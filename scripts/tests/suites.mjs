@@ -52,6 +52,7 @@ const on36 = { LEADERLAB_TEST_ETCD: tools36.LEADERLAB_ETCD36 };
 const on34 = { LEADERLAB_TEST_ETCD: "etcd" };
 
 const checkCommand = named("test/e2e", "check");
+const nodeCrashes = named("test/interop", "lnd-crash");
 const labCrashes = named("test/e2e", "lab-crash");
 const labSequences = named("test/embedding", "lab-sequences");
 const sweep = named("test/simulation", "sweep.slow");
@@ -104,9 +105,14 @@ function listGate() {
   const leftOut = [...costlyOrInRealTime, ...needRealEtcd, ...costlyConformance];
   return [
     suite("", named("test/installation", "examples"), forNpm),
-    // These are the first labs of the covering array. The cluster area runs all of them.
+    // These are the first labs of the covering array. The cluster-soak area runs all of them.
     seeds(5, labSequences),
-    suite("", named("test/interop", "watchdog watchdog-handover fence fence-setup wallet-scripts")),
+    suite("etcd 3.6", named("test/interop", "watchdog"), { ...tools36, ...on36 }),
+    suite(
+      "etcdctl 3.6",
+      named("test/interop", "watchdog-handover fence fence-setup wallet-scripts"),
+      tools36,
+    ),
     suite("", named("test/browser", "course")),
     suite("", select(["packages", "apps"], leftOut).filter(isSlow)),
     suite("", select(["test/conformance", "test/compatibility"], leftOut).filter(isSlow)),
@@ -127,11 +133,31 @@ function listGate() {
     kills(1, labCrashes),
     suite("etcd 3.4", named("test/e2e", "external-etcd"), on34),
     suite("", named("test", "interop/etcdctl interop/postgres proxies/haproxy")),
+    suite("", named("test", "interop/clients-smoke tooling/lint-new-files.slow")),
     seeds(24, memberSweep),
     seeds(16, sweep),
     seeds(2, ["test/linearizability"]),
   ];
 }
+
+/** @param {Suite[]} suites */
+const listRunOnOurs = (suites) =>
+  suites.flatMap(({ files, env }) => (env["LEADERLAB_TEST_ETCD"] ? [] : files));
+const hasMoreInputs = mentions(/LEADERLAB_THOROUGH|"fast-check"/);
+const thorough = { LEADERLAB_THOROUGH: "1" };
+
+/**
+ * Returns the files that neither `npm test` nor the rest of the gate runs.
+ * @param {string[]} files
+ */
+function exceptGate(files) {
+  const inGate = new Set(listRunOnOurs(listGate()));
+  return files.filter((file) => isSlow(file) && !inGate.has(file));
+}
+
+/** @type {(env: NodeJS.ProcessEnv, suites: Suite[]) => Suite[]} */
+const withDefaultEnv = (env, suites) =>
+  suites.map((one) => ({ ...one, env: { ...env, ...one.env } }));
 
 /**
  * Returns an area's suites: the special ones, and one with the rest of `paths`. Of the files in the
@@ -142,18 +168,10 @@ function listGate() {
  * @returns {Suite[]}
  */
 function listArea(paths, special, env = {}) {
-  /** @param {Suite[]} suites */
-  const listRunOnOurs = (suites) =>
-    suites.flatMap(({ files, env }) => (env["LEADERLAB_TEST_ETCD"] ? [] : files));
-  const inGate = new Set(listRunOnOurs(listGate()));
-  const hasMoreInputs = mentions(/LEADERLAB_THOROUGH|"fast-check"/);
-  const rest = select(paths, listRunOnOurs(special)).filter(
-    (file) => (isSlow(file) && !inGate.has(file)) || hasMoreInputs(file),
-  );
-  return [...special, suite("", rest)].map((one) => ({
-    ...one,
-    env: { LEADERLAB_THOROUGH: "1", ...env, ...one.env },
-  }));
+  const files = select(paths, listRunOnOurs(special));
+  const outsideGate = new Set(exceptGate(files));
+  const rest = files.filter((file) => outsideGate.has(file) || hasMoreInputs(file));
+  return withDefaultEnv({ ...thorough, ...env }, [...special, suite("", rest)]);
 }
 
 /** @param {string} names */
@@ -208,52 +226,78 @@ function listEtcdArea() {
   );
 }
 
-function listClusterArea() {
-  const watchdogMembers = named("test/interop", "watchdog-members");
-  const nodeCrashes = named("test/interop", "lnd-crash");
-  return listArea(
+/** The files of the three cluster areas that no suite of theirs names. */
+function selectClusterFiles() {
+  return select(
     [
+      "test/sweep",
       ...select(["test/e2e"], checkCommand),
       "test/embedding",
-      "test/sweep",
       "test/interop/alerts",
       ...named(
         "test/interop",
-        "clients ln-service/ln-service ready-file-examples real-data scale-out terminal-keys",
+        "clients etcd-guide ln-service/ln-service ready-file-examples real-data scale-out terminal-keys",
       ),
-      ...named("test/simulation", "determinism.slow timing.slow"),
       ...named("test", "lnd-flag-effects.slow"),
       ...packages("bitcoin cluster lab lnd tools/drill"),
       ...select(["packages/shared"], packages("shared/golang shared/proto shared/rpc")),
       ...select(["apps/cli"], ["apps/cli/src/race"]),
     ],
-    [
-      suite("etcd 3.6", [...named("test/e2e", "lnd-split-brain"), ...nodeCrashes], on36),
-      seeds(80, labSequences),
-      seeds(110, named("test/embedding", "lab-advice")),
-      // Our files deploy this etcdctl, whichever etcd the user has.
-      suite("etcd 3.6, etcdctl 3.7", named("test/interop", "watchdog"), {
-        ...on36,
-        LEADERLAB_ETCDCTL: fromRoot(".cache/parts/3.7/etcdctl"),
-      }),
-      seeds(500, sweep),
-      seeds(40, named("test/simulation", "planted-bugs.slow")),
-      kills(30, nodeCrashes),
-      kills(25, labCrashes),
-      // These measure how soon the watchdog kills.
-      quietSuite("etcd 3.6", watchdogMembers, on36),
-      quietSuite("etcd 3.4", watchdogMembers, { ...on34, LEADERLAB_ETCDCTL: "etcdctl" }),
-      // The nodes have the TTL that ships, so a member must restart in time.
-      quietSuite("", named("test/interop", "etcd-upgrade")),
-      suite("", named("test/interop", "etcd-guide")),
-      // These tests' clients and nodes share an event loop, so a busy machine stretches every takeover.
-      quietSuite("", named("packages/cluster/core/src/cluster", "proxy-failovers.slow")),
-      quietSuite("", named("test/e2e", "scenarios")),
-      // On a busy machine, the leader misses HAProxy's health checks.
-      quietSuite("", named("test/e2e", "drill")),
-    ],
-    tools36,
+    listRunOnOurs([...listLongRuns(), ...listClusterQuietArea()]),
   );
+}
+
+/** Each behaviour once, with the default number of inputs. Keep it within ten minutes on two cores. */
+function listClusterArea() {
+  return withDefaultEnv(tools36, [
+    suite("etcd 3.6", [...named("test/e2e", "lnd-split-brain"), ...nodeCrashes], on36),
+    suite("", exceptGate(selectClusterFiles())),
+  ]);
+}
+
+function listLongRuns() {
+  return [
+    seeds(80, labSequences),
+    seeds(110, named("test/embedding", "lab-advice")),
+    seeds(500, sweep),
+    seeds(40, named("test/simulation", "planted-bugs.slow")),
+    kills(30, nodeCrashes),
+    kills(25, labCrashes),
+    suite(
+      "",
+      named("test", "sweep/planted-bugs simulation/determinism.slow simulation/timing.slow"),
+    ),
+  ];
+}
+
+/** Many seeds and kills, and all the inputs of the tests that otherwise try a sample. */
+function listClusterSoakArea() {
+  return withDefaultEnv({ ...thorough, ...tools36 }, [
+    ...listLongRuns(),
+    suite("all inputs", selectClusterFiles().filter(hasMoreInputs)),
+  ]);
+}
+
+/** The tests that measure real time. */
+function listClusterQuietArea() {
+  const watchdogMembers = named("test/interop", "watchdog-members");
+  return withDefaultEnv({ ...thorough, ...tools36 }, [
+    // Our files deploy this etcdctl, whichever etcd the user has.
+    suite("etcd 3.6, etcdctl 3.7", named("test/interop", "watchdog"), {
+      ...on36,
+      LEADERLAB_ETCDCTL: fromRoot(".cache/parts/3.7/etcdctl"),
+    }),
+    // These measure how soon the watchdog kills.
+    quietSuite("etcd 3.6", watchdogMembers, on36),
+    quietSuite("etcd 3.4", watchdogMembers, { ...on34, LEADERLAB_ETCDCTL: "etcdctl" }),
+    // The nodes have the TTL that ships, so a member must restart in time.
+    quietSuite("", named("test/interop", "etcd-upgrade")),
+    // These tests' clients and nodes share an event loop, so a busy machine stretches every takeover.
+    quietSuite("", named("packages/cluster/core/src/cluster", "proxy-failovers.slow")),
+    quietSuite("", named("test/e2e", "scenarios")),
+    // On a busy machine, the leader misses HAProxy's health checks.
+    quietSuite("", named("test/e2e", "drill")),
+  ]);
 }
 
 function listCheckArea() {
@@ -297,20 +341,22 @@ function listInstallArea() {
   return listArea([...paths, ...named("test/interop", "fish-completion")], [installing]);
 }
 
+const clusterTools =
+  "etcd etcd-3.6 etcd-3.7 postgres haproxy prometheus shells strace python test-runners";
+
 /** The gate and the areas. `tools` are the arguments of scripts/install-tools.sh. */
 export const suiteLists = {
   gate: {
-    tools: "etcd postgres haproxy chromium shells test-runners",
+    tools: "etcd etcd-3.6 postgres haproxy chromium shells python linters test-runners",
     listSuites: listGate,
   },
   etcd: {
     tools: "etcd etcd-3.6 postgres python jetcd strace test-runners",
     listSuites: listEtcdArea,
   },
-  cluster: {
-    tools: "etcd etcd-3.6 etcd-3.7 postgres haproxy prometheus shells strace python test-runners",
-    listSuites: listClusterArea,
-  },
+  cluster: { tools: clusterTools, listSuites: listClusterArea },
+  "cluster-soak": { tools: clusterTools, listSuites: listClusterSoakArea },
+  "cluster-quiet": { tools: clusterTools, listSuites: listClusterQuietArea },
   check: {
     tools: "haproxy nginx caddy current-proxies shells loaders etcd kubernetes go",
     listSuites: listCheckArea,

@@ -25,15 +25,19 @@ test("every job has a timeout, and no workflow lets all of its jobs write", () =
     assert.equal(typeof permissions, "object", `${path} must list its permissions`);
     assert.ok(!Object.values(permissions).includes("write"), path);
     for (const [name, job] of Object.entries<object>(jobs))
-      assert.ok("timeout-minutes" in job, `${path}: ${name}`);
+      assert.ok("timeout-minutes" in job || "uses" in job, `${path}: ${name}`);
   }
 });
 
 interface Job {
   readonly if?: string;
-  readonly steps: readonly { readonly run?: string; readonly if?: string }[];
-  readonly strategy?: { readonly matrix: { readonly area?: readonly string[] } };
+  readonly steps?: readonly { readonly run?: string; readonly if?: string }[];
+  /** The workflow that the job calls instead of running steps. */
+  readonly uses?: string;
+  readonly with?: { readonly areas?: string };
 }
+
+const areasWorkflow = "./.github/workflows/areas.yml";
 
 /** Returns the lists of suites.mjs that always run in the workflows which a trigger starts. */
 function listSuitesRun(isTrigger: (on: Record<string, { tags?: unknown } | null>) => boolean) {
@@ -41,30 +45,41 @@ function listSuitesRun(isTrigger: (on: Record<string, { tags?: unknown } | null>
   return workflows
     .flatMap(({ jobs }) => Object.values<Job>(jobs))
     .filter((job) => job.if === undefined)
-    .flatMap(({ steps, strategy }) =>
-      steps.flatMap(({ run = "", if: condition }) => {
-        if (condition !== undefined) return [];
-        if (run === ".ci/run") return ["gate"];
-        return /^\.ci\/run --full \$\{\{ matrix\.area \}\}$/.test(run)
-          ? (strategy?.matrix.area ?? [])
+    .flatMap(({ steps = [], uses, with: inputs }): string[] => {
+      if (uses !== areasWorkflow)
+        return steps.some((step) => step.run === ".ci/run" && step.if === undefined)
+          ? ["gate"]
           : [];
-      }),
-    );
+      const { areas } = readYaml(join(root, uses)).on.workflow_call.inputs;
+      return JSON.parse(inputs?.areas ?? areas.default);
+    });
 }
 
-test("pull requests and tags run the gate, and the schedule runs every other list", () => {
+test("the workflow of the areas runs each area that it is given", () => {
+  const { strategy, steps } = readYaml(join(root, areasWorkflow)).jobs.area;
+  assert.match(strategy.matrix.area, /fromJSON\(inputs\.areas\)/);
+  assert.match(steps.at(-1).run, /^\.ci\/run --full \$\{\{ matrix\.area \}\}$/);
+});
+
+test("a pull request runs the gate and the cluster area, and the schedule runs every area", () => {
   const onPullRequests = listSuitesRun((on) => "pull_request" in on);
-  const onTags = listSuitesRun((on) => on["push"]?.tags !== undefined);
-  assert.deepEqual({ onPullRequests, onTags }, { onPullRequests: ["gate"], onTags: ["gate"] });
+  assert.deepEqual(onPullRequests, ["gate", "cluster"]);
   const scheduled = listSuitesRun((on) => "schedule" in on);
-  assert.deepEqual([...onPullRequests, ...scheduled], Object.keys(suiteLists));
+  assert.deepEqual(["gate", ...scheduled], Object.keys(suiteLists));
+});
+
+test("a release waits for the gate and every area to pass on its tag", () => {
+  const onTags = listSuitesRun((on) => on["push"]?.tags !== undefined);
+  assert.deepEqual(onTags, Object.keys(suiteLists));
+  const { release, ...others } = readYaml(join(folder, "release.yml")).jobs;
+  assert.deepEqual(release.needs, Object.keys(others));
 });
 
 test("nothing is published until the owner has set a variable that release.md lists", () => {
   const guide = readFileSync(join(root, "contributing/release.md"), "utf8");
   const publishing = paths
     .flatMap((path) => Object.values<Job>(readYaml(path).jobs))
-    .filter(({ steps }) =>
+    .filter(({ steps = [] }) =>
       steps.some(({ run = "" }) => /npm publish|--push|docker push/.test(run)),
     );
   assert.equal(publishing.length, 2);
