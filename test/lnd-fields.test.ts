@@ -3,9 +3,11 @@
  * name appears in the method's handler, or in a function that the handler reaches by name. So it can miss a field whose
  * name is used there for something else.
  */
+
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
+import { latestRelease } from "@leaderlab/lnd-node/release";
 import { schema } from "@leaderlab/proto";
 import { apiStatus } from "@leaderlab/proto/lnd-history";
 import { getFieldRules } from "../packages/lnd/lightning/src/fields/refuse-fields.ts";
@@ -62,7 +64,10 @@ function ignoredFields(
 ): string[] {
   return (schema.messages[type] ?? []).flatMap((field) => {
     const path = prefix + field.name;
-    if (listed.includes(path) || apiStatus(`field ${type}.${field.name}`, "master") === "absent")
+    if (
+      listed.includes(path) ||
+      apiStatus(`field ${type}.${field.name}`, latestRelease) === "absent"
+    )
       return [];
     const isKnown = words.has(field.name) || listed.some((one) => one.startsWith(`${path}.`));
     return isKnown ? ignoredFields(field.type, words, listed, `${path}.`) : [path];
@@ -71,7 +76,7 @@ function ignoredFields(
 
 test("each field of a served request is read by its handler, or listed in packages/lnd/lightning/src/fields", () => {
   const ignored = listEndpoints().flatMap(({ service, method, handler }) => {
-    if (handler === undefined || !hasMethod("master", method.path)) return [];
+    if (handler === undefined || !hasMethod(latestRelease, method.path)) return [];
     if (inactiveServices.some((one) => one.service === service)) return [];
     const listed = getFieldRules(method).flatMap(({ refused = [], noEffect = {} }) => [
       ...refused,

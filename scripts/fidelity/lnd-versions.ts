@@ -1,5 +1,8 @@
-import { recommendedReleases } from "@leaderlab/lnd-timing";
-import { parseLndRelease } from "../../packages/lnd/node/src/config/lnd-release.ts";
+import {
+  getRelease,
+  latestRelease,
+  lndReleases,
+} from "../../packages/lnd/node/src/config/lnd-release.ts";
 import {
   databaseChanges,
   getDatabaseFormat,
@@ -8,8 +11,8 @@ import { table } from "../reference/markdown.ts";
 
 /** Renders how to choose a release of lnd, and how releases treat each other's databases. */
 export function renderLndVersions(): string {
-  return `The default is ${recommendedReleases.lnd}, the release that [we recommend](guides/upgrade-a-cluster.md#choose-the-release). Choose any release from 0.17 to 0.21, or master of August 2026, with \`up --lnd-version\`, \`startLab({ lndVersion })\`, \`--sim.version\` or a scenario's \`lndVersion\`.
-A version without a patch number means 0.17.5, 0.18.5, 0.19.3, 0.20.1 or 0.21.0.
+  return `The default is ${latestRelease.version}, the newest release. Choose any release since ${lndReleases[0]?.version} with \`up --lnd-version\`, \`startLab({ lndVersion })\`, \`--sim.version\` or a scenario's \`lndVersion\`.
+A minor version means its latest patch, so 0.21 is ${getRelease("0.21").version}. A [stored lab](reference/lab.md) keeps its release until you choose another.
 
 A method that a version lacks fails with UNIMPLEMENTED, and newer fields are left out of its responses. An unknown flag stops the start.
 [\`leaderlab upgrade\`](guides/upgrade.md) lists the changes between two versions, and marks those that are not simulated.
@@ -22,7 +25,7 @@ Releases store their data differently:
 
 ${renderDatabaseFormats()}
 
-Like [real lnd](guides/upgrade-a-cluster.md#if-an-older-node-is-elected), a node exits if its database records a higher version than its own. To see that, let master, or 0.21.2 or later, lead first.
+Like [real lnd](guides/upgrade-a-cluster.md#if-an-older-node-is-elected), a node exits if its database records a higher version than its own. To see that, let 0.21.2 or later lead first.
 The node exits only if a node that has led since the lab started still runs the newer release. So you can give a whole lab any version, and a stored lab always starts.
 
 No data is migrated in the simulation. So if an older node does open a newer release's database, it serves with all the data, whereas a real one can lack some. The node reports that in its log, and in a \`notSimulated\` event.`;
@@ -36,7 +39,7 @@ function renderDatabaseFormats(): string {
   );
   const rows = ["0.17", ...changed].map((since) => {
     const first = since.split(".").length === 2 ? `${since}.0` : since;
-    const { channelDbVersion, addsVersion, sqlData } = getDatabaseFormat(parseLndRelease(first));
+    const { channelDbVersion, addsVersion, sqlData } = getDatabaseFormat(getRelease(first));
     return [first, `${channelDbVersion}`, whenRecorded[addsVersion], sqlData.join(", ") || "–"];
   });
   return table(["from", "database version", "adds a missing version", "data in native SQL"], rows);

@@ -40,7 +40,7 @@ ${sections.filter(Boolean).join("\n\n")}
 - Ctrl-C or SIGTERM ends a command within 2 s. \`race\` can wait 5 s for your program, and \`drill\` restores its node first.
 - Control characters in values from etcd, files and requests are printed as escapes, except in a piped or redirected patch.
 - A duration has a unit, as in \`250ms\` or \`1m30s\`. An amount is in satoshis, or in bitcoin as in \`0.5btc\`.
-- A version of lnd is ${versionChoices}. You can name a patch release, such as 0.18.2.
+- A version of lnd is ${versionChoices}. A minor version, such as 0.21, means its latest patch.
 `;
 }
 

@@ -59,8 +59,7 @@ export function listNames({ exports, commands, routes }: Surface): readonly stri
 }
 
 async function readCommand(name: string, { line }: Command): Promise<CommandSurface> {
-  // The flags of lnd depend on its version, and master has the newest.
-  const argv = name === "lnd" ? [name, "--sim.version=master", "--help"] : ["help", name];
+  const argv = name === "lnd" ? [name, "--help"] : ["help", name];
   const { seen: help } = await runAt(argv);
   // In a usage line, subcommands are the lowercase words before the first flag.
   const usageWords = line?.forms

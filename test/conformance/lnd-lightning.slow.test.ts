@@ -10,7 +10,7 @@ const leftOut = /\/subscribe/;
 test("every Lightning call matches the recording of lnd's master", async (t) => {
   // The recorded node was a test build, in which anchors are off by default.
   await using node = await startActiveNode({
-    flags: ["--sim.version=master", "--protocol.no-anchors"],
+    flags: ["--sim.version=0.21.8", "--protocol.no-anchors"],
   });
   const names = new Map<string, string>();
   for (const recorded of readExchanges("lnd-lightning-replies.txt")) {

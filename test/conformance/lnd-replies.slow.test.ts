@@ -84,7 +84,7 @@ function start(folder: string, flags: readonly string[]): Promise<LndNode> {
     `--lnddir=${folder}`,
     "--bitcoin.regtest",
     // The recorded node was a test build of master, in which anchors are off by default.
-    "--sim.version=master",
+    "--sim.version=0.21.8",
     "--protocol.no-anchors",
     ...(flags.includes("--bitcoin.node=neutrino") ? [] : ["--bitcoin.node=nochainbackend"]),
     "--rpclisten=127.0.0.1:0",

@@ -20,7 +20,7 @@ import {
 import { checkRealScenario, type RealRun, RealRunError } from "@leaderlab/experiments/real";
 import type { Scenario } from "@leaderlab/experiments/scenarios";
 import { writeOutput } from "@leaderlab/files";
-import { parseLndRelease } from "@leaderlab/lnd-node/release";
+import { latestRelease, parseLndRelease, versionChoices } from "@leaderlab/lnd-node/release";
 import { InputError } from "@leaderlab/options";
 import { formatCommand, wrapText } from "@leaderlab/text";
 import { createProgress } from "../check/progress.ts";
@@ -105,9 +105,14 @@ async function compare(
   const { lnd, etcd, postgres } = run.versions;
   const progress = createProgress(terminal);
   if (terminal.isStderrTty !== true) terminal.err(`Simulating ${predictionRuns} runs.\n`);
-  const prediction = await predict(withLndVersion(scenario, lnd), {
-    onRun: (seed) => progress.show(`Simulating run ${seed} of ${predictionRuns}`),
-  }).finally(progress.clear);
+  // The prediction is for the release that really ran.
+  const release = parseLndRelease(lnd);
+  const prediction = await predict(
+    { ...scenario, lndVersion: (release ?? latestRelease).version },
+    {
+      onRun: (seed) => progress.show(`Simulating run ${seed} of ${predictionRuns}`),
+    },
+  ).finally(progress.clear);
   const real = toFinishedRun(scenario, run);
   const comparison = compareRuns(prediction, real, listDoubts(run));
   return {
@@ -125,18 +130,11 @@ async function compare(
   };
 }
 
-/** Simulates the release that really ran. A development build (x.y.99) is simulated as master. */
-function withLndVersion(scenario: Scenario, version: string): Scenario {
-  const [release = ""] = /^\d+\.\d+\.(?!99)\d+/.exec(version) ?? [];
-  return parseLndRelease(release) === undefined ? scenario : { ...scenario, lndVersion: release };
-}
-
 /** Returns the reasons why the real run can neither confirm nor contradict a prediction. */
-function listDoubts({ cpu }: Pick<RealRun, "cpu">): readonly string[] {
-  if (!cpu.isStarved) return [];
-  return [
-    `the machine was too busy to judge times: a program waited ${formatSeconds(cpu.waitMs, 1)} for a CPU within 10 s; run it again on a quieter machine`,
-  ];
+function listDoubts({ cpu, versions }: RealRun): readonly string[] {
+  const busy = `the machine was too busy to judge times: a program waited ${formatSeconds(cpu.waitMs, 1)} for a CPU within 10 s; run it again on a quieter machine`;
+  const unknown = `leaderlab does not know lnd ${versions.lnd}, and simulated ${latestRelease.version} instead; pass ${versionChoices} with --lnd`;
+  return [...(cpu.isStarved ? [busy] : []), ...(parseLndRelease(versions.lnd) ? [] : [unknown])];
 }
 
 function toReportedRun(run: FinishedRun): ReportedRun {

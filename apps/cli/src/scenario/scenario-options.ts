@@ -151,7 +151,7 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
       throw new InputError(`${scenario.scenario}: ${unsupported}`);
     return {
       verb,
-      scenario: version ? { ...scenario, lndVersion: version.text } : scenario,
+      scenario: version ? { ...scenario, lndVersion: version.version } : scenario,
       runtime,
       etcd,
       real,

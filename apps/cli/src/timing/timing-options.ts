@@ -8,7 +8,12 @@ import {
   readConfSettings,
   readLeaderSettings,
 } from "@leaderlab/lnd-node/leader-settings";
-import { classifyTables, type LndRelease, parseLndRelease } from "@leaderlab/lnd-node/release";
+import {
+  classifyTables,
+  type LndRelease,
+  latestRelease,
+  parseLndRelease,
+} from "@leaderlab/lnd-node/release";
 import {
   defaultProbe,
   defaultTakeover,
@@ -238,7 +243,8 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
         hasProbe: false,
         usesNativeSql,
       };
-      if (problem === undefined) return completeNode(settings, { ...source, options }, values);
+      if (problem === undefined)
+        return completeNode(settings, { ...source, options, release: latestRelease }, values);
       throw new UsageError(problem);
     });
     const { "max-outage": maxOutageMs, "max-overlap": maxOverlapMs } = values;
@@ -277,7 +283,7 @@ function toTimedNode(
   fromFlags: Omit<TimingSettings, "ttlSeconds" | "leaderCheck" | "database">,
 ): TimedNode {
   const { name, options, usesNativeSql, probe, hasWatchdog, hasHandover } = node;
-  const release = parseLndRelease(node.version ?? "master");
+  const release = parseLndRelease(node.version ?? "") ?? latestRelease;
   const pick = (key: keyof typeof defaultProbe, flagName: keyof Values) =>
     probe === undefined || givenFlags.has(flagName) ? fromFlags.probe[key] : probe[key];
   try {
@@ -309,7 +315,7 @@ interface Source extends Pick<TimedNode, "name" | "isConf"> {
   readonly isFile: boolean;
   readonly hasProbe: boolean;
   readonly usesNativeSql: boolean | undefined;
-  readonly release?: LndRelease | undefined;
+  readonly release: LndRelease;
 }
 
 const enablesElection = (options: Source["options"]) =>
@@ -356,8 +362,10 @@ function leaderFlags(values: Values): Record<string, string> {
 function leaderSettings(path: string | undefined, values: Values) {
   try {
     const conf = path === undefined ? undefined : { path, text: readConf(path) };
-    const options = Object.fromEntries(conf === undefined ? [] : readConfSettings(conf));
-    return { ...readLeaderSettings(conf, leaderFlags(values)), options };
+    const options = Object.fromEntries(
+      conf === undefined ? [] : readConfSettings(conf, latestRelease),
+    );
+    return { ...readLeaderSettings(conf, leaderFlags(values), latestRelease), options };
   } catch (error) {
     if (error instanceof UsageError) throw error;
     const { message } = error as Error;

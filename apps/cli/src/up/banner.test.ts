@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { ClusterNode } from "@leaderlab/cluster-core";
 import { startMemoryCluster } from "@leaderlab/cluster-core/memory";
 import { createChainNetwork, createLightningNetwork } from "@leaderlab/lnd-lightning";
-import { defaultLndVersion } from "@leaderlab/lnd-node/release";
+import { latestRelease } from "@leaderlab/lnd-node/release";
 import { createStyle } from "../terminal/style.ts";
 import { type BannerInfo, renderBanner } from "./banner.ts";
 
@@ -21,7 +21,7 @@ test("the banner mentions a feature only when the lab has it", async () => {
     peers: [],
     nodes: ["lnd-1", "bob"].map((name) => ({
       name,
-      version: defaultLndVersion,
+      version: latestRelease.version,
       restUrl: "https://lnd:8080",
     })),
     envPath: "/tmp/lab/.env",

@@ -3,7 +3,7 @@ import { type ClusterNode, type ClusterSnapshot, walletPassword } from "@leaderl
 import type { NodeDetails } from "@leaderlab/lab-core";
 import { defaultWebPort, loopback } from "@leaderlab/lab-core/options";
 import { allowsDirectPayments, type LightningNetwork } from "@leaderlab/lnd-lightning";
-import { defaultLndVersion, masterRelease } from "@leaderlab/lnd-node/release";
+import { latestRelease } from "@leaderlab/lnd-node/release";
 import { grantedTtlMs } from "@leaderlab/lnd-timing";
 import { toGrpcHost } from "@leaderlab/rpc";
 import { formatTable, program, quoteForShell } from "@leaderlab/text";
@@ -122,7 +122,7 @@ function chosenRows(info: BannerInfo): Row[] {
   const { snapshot, nodes, peers, listen = loopback, isVerbose } = info;
   const { postgres, proxy, time } = snapshot;
   const rows: Row[] = [];
-  if (isVerbose || nodes.some(({ version }) => version !== defaultLndVersion))
+  if (isVerbose || nodes.some(({ version }) => version !== latestRelease.version))
     rows.push(...versionRows(info));
   const certificates = info.hasSeed
     ? "with --seed, the certificates include host.docker.internal, and an address only if you name it"
@@ -181,9 +181,7 @@ function versionRows({ nodes }: BannerInfo): Row[] {
   if (first === undefined) return [];
   const others = nodes.filter(({ version }) => version !== first.version);
   const exceptions = others.map(({ name, version }) => `${name} runs ${version}; `).join("");
-  const { minor, patch } = masterRelease;
-  const version = first.version === "master" ? `master (0.${minor}.${patch})` : first.version;
-  return [["lnd", version, `${exceptions}--lnd-version selects another`]];
+  return [["lnd", first.version, `${exceptions}--lnd-version selects another`]];
 }
 
 function describeStop(info: BannerInfo): string {

@@ -8,7 +8,7 @@ import {
   type ProxyPorts,
   usualPorts,
 } from "@leaderlab/lab-core/options";
-import { defaultLndVersion } from "@leaderlab/lnd-node/release";
+import { latestRelease } from "@leaderlab/lnd-node/release";
 import { UsageError } from "@leaderlab/options";
 import { quoteInput } from "@leaderlab/text";
 import { etcdUrlsFlag, etcdUserFlag } from "../command-line/etcd-user.ts";
@@ -192,7 +192,7 @@ export const upFlags = {
     read: integerBetween(0, maxSeed),
   }),
   "lnd-version": versionFlag(
-    `Every node's and peer's lnd version, by default ${defaultLndVersion}`,
+    `Every node's and peer's lnd version, by default ${latestRelease.version}`,
   ),
   "lnd-flag": repeatedFlag({
     placeholder: "FLAG",

@@ -118,7 +118,7 @@ function toLabOptions(
   { "etcd-user": _name, ...values }: FlagValues<typeof flags>,
   givenFlags: GivenFlags,
 ): LabOptions {
-  const plainValues = { ...values, "lnd-version": values["lnd-version"]?.text };
+  const plainValues = { ...values, "lnd-version": values["lnd-version"]?.version };
   const entries = Object.entries(plainValues).flatMap(([flag, value]) => {
     const name = givenFlags.has(flag) ? toOptionName(flag) : undefined;
     return name === undefined ? [] : [[name, flag.startsWith("no-") ? false : value]];

@@ -3,13 +3,12 @@ import { isSetByLab, launchLabWith } from "@leaderlab/lab-core";
 import { spellFlag } from "@leaderlab/lab-core/messages";
 import { labDefaults } from "@leaderlab/lab-core/options";
 import { readUsage, usageVariable } from "@leaderlab/lnd-lightning/usage-files";
-import { versionVariable } from "@leaderlab/lnd-node/release";
+import { type LndRelease, versionVariable } from "@leaderlab/lnd-node/release";
 import { createRunFolder, removeRunFolders } from "@leaderlab/lnd-node/run-folder";
 import { InputError } from "@leaderlab/options";
 import { killAllGroups, ProcessGroup, SpawnError } from "@leaderlab/processes";
 import { wrapText } from "@leaderlab/text";
 import { toCommandError } from "../command-line/usage-error.ts";
-import type { ChosenVersion } from "../lnd/version-flag.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import {
   type ExitStatus,
@@ -55,14 +54,13 @@ export async function testUpgrade(
     throw new InputError(`cannot start lnd: ${oldRun.startError}`);
   const newRun = await runOnVersion(options.to, context);
   if (signal !== undefined) return { signal };
-  const path = { from: options.from.release, to: options.to.release };
   const annotate = (run: VersionRun) => ({
     ...run,
-    nodes: run.nodes.map((usage) => withMethodChanges(usage, path)),
+    nodes: run.nodes.map((usage) => withMethodChanges(usage, options)),
   });
   const report = {
     ...compareRuns(annotate(oldRun), annotate(newRun)),
-    otherChanges: listOtherChanges(path),
+    otherChanges: listOtherChanges(options),
   };
   const status = statuses[report.verdict];
   terminal.out(
@@ -73,10 +71,7 @@ export async function testUpgrade(
   return { code: verdictCodes[status] };
 }
 
-async function runOnVersion(
-  { text: version, label }: ChosenVersion,
-  context: UpgradeContext,
-): Promise<VersionRun> {
+async function runOnVersion({ version }: LndRelease, context: UpgradeContext): Promise<VersionRun> {
   const { options, terminal } = context;
   const { clock, random } = terminal;
   const defaults = { ...labDefaults.test, alias: "lnd" };
@@ -93,7 +88,7 @@ async function runOnVersion(
     throw new InputError(`cannot start lnd: ${message}`);
   });
   if (typeof lab === "string") {
-    return { version: label, failure: "lnd did not start", nodes: [], startError: lab };
+    return { version, failure: "lnd did not start", nodes: [], startError: lab };
   }
   const folder = createRunFolder("upgrade");
   try {
@@ -115,10 +110,10 @@ async function runOnVersion(
       node.history.usage(),
     );
     try {
-      return { version: label, failure, nodes: [...providedNodeUsage, ...readUsage(folder)] };
+      return { version, failure, nodes: [...providedNodeUsage, ...readUsage(folder)] };
     } catch (error) {
       return {
-        version: label,
+        version,
         failure,
         nodes: providedNodeUsage,
         usageError: (error as Error).message,

@@ -1,7 +1,6 @@
 import type { ApiUsage, ApiUse } from "@leaderlab/lnd-lightning";
 import {
   describeRollback,
-  formatRelease,
   isSince,
   type LndRelease,
   type VersionChange,
@@ -33,11 +32,18 @@ function findRelease({ since }: VersionChange, { to }: UpgradePath): string {
 }
 
 /**
- * Adds the changes that may affect any call to a method that the program used. Changes that depend
- * on the request are already there, because the node reports them.
+ * Adds the changes that may affect any call to a method that the program used. The node reports
+ * those that depend on the request, of which only the ones on this path remain.
  */
 export function withMethodChanges(usage: ApiUsage, path: UpgradePath): ApiUsage {
-  const uses = listChanges(path).flatMap((change) => {
+  const changes = listChanges(path);
+  const reported = usage.uses.flatMap((use) => {
+    if (use.kind !== "behaviour") return use;
+    // A backported change has a different first release on each branch.
+    const change = changes.find(({ summary }) => summary === use.note);
+    return change ? { ...use, versions: { changed: findRelease(change, path) } } : [];
+  });
+  const uses = changes.flatMap((change) => {
     const { methods = [], when, summary: note, isSimulated } = change;
     if (when !== undefined) return [];
     const versions = { changed: findRelease(change, path) };
@@ -54,7 +60,7 @@ export function withMethodChanges(usage: ApiUsage, path: UpgradePath): ApiUsage 
         }),
       );
   });
-  return { ...usage, uses: [...usage.uses, ...uses] };
+  return { ...usage, uses: [...reported, ...uses] };
 }
 
 /** Lists the changes that no call reveals, such as those to the election and to operations. */
@@ -76,7 +82,7 @@ export function listOtherChanges(path: UpgradePath): readonly OtherChange[] {
 function warnOfRollback({ from, to }: UpgradePath): readonly OtherChange[] {
   const consequence = describeRollback({ older: from, newer: to });
   if (consequence === undefined) return [];
-  const since = formatRelease(to);
-  const note = `Assume that there is no rollback. Once ${since} has used the database, a node with ${formatRelease(from)} ${consequence}. For a cluster, follow docs/guides/upgrade-a-cluster.md.`;
+  const since = to.version;
+  const note = `Assume that there is no rollback. Once ${since} has used the database, a node with ${from.version} ${consequence}. For a cluster, follow docs/guides/upgrade-a-cluster.md.`;
   return [{ since, note, isSimulated: false }];
 }

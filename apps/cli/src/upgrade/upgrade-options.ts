@@ -1,4 +1,4 @@
-import { formatRelease, isSince } from "@leaderlab/lnd-node/release";
+import { isSince, type LndRelease } from "@leaderlab/lnd-node/release";
 import { UsageError } from "@leaderlab/options";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
@@ -9,13 +9,13 @@ import {
   repeatedFlag,
   toggle,
 } from "../command-line/flag.ts";
-import { type ChosenVersion, versionFlag } from "../lnd/version-flag.ts";
+import { versionFlag } from "../lnd/version-flag.ts";
 import { nodePlaceholders, unknownPlaceholder } from "./node-placeholders.ts";
 
 /** The options of `leaderlab upgrade`. */
 export interface UpgradeOptions {
-  readonly from: ChosenVersion;
-  readonly to: ChosenVersion;
+  readonly from: LndRelease;
+  readonly to: LndRelease;
   readonly command: readonly string[];
   readonly variables: readonly (readonly [name: string, text: string])[];
   readonly lndFlags: readonly string[];
@@ -60,17 +60,17 @@ export const upgradeCommandLine: CommandLine<typeof flags, UpgradeOptions> = {
   flags,
   allowPositionals: true,
   examples: [
-    "--from 0.20 --to 0.21 -- npm test",
-    "--from 0.18 --to 0.21 --env 'LND_SOCKET={grpc-host}' -- pytest",
+    "--from 0.21 --to 0.22 -- npm test",
+    "--from 0.18 --to 0.22 --env 'LND_SOCKET={grpc-host}' -- pytest",
   ],
   notes:
     "Exit code 0: the program works on the new version. 1: it fails only there, or uses something that was removed. 2: inconclusive, for example because it fails on both versions or a run made no successful calls.",
   read(values, command) {
     const { from, to, env: variables, timeout: timeoutMs } = values;
     if (from === undefined || to === undefined) {
-      throw new UsageError("both versions are required, such as --from 0.20 --to 0.21");
+      throw new UsageError("both versions are required, such as --from 0.21 --to 0.22");
     }
-    if (isSince(from.release, [formatRelease(to.release)]))
+    if (isSince(from, [to.version]))
       throw new UsageError("--to must be a later version than --from");
     if (!command[0]) throw new UsageError("a program is required after --, such as -- npm test");
     if (timeoutMs <= 0 || timeoutMs > maxTimeoutMs)

@@ -92,8 +92,7 @@ function countUses(run: VersionRun, use: Pick<ApiUse, "name" | "note">): number 
 }
 
 function summarize({ version, failure, nodes, usageError }: VersionRun): RunSummary {
-  const api = parseLndRelease(version)?.api;
-  const matchingNodes = nodes.filter((node) => (node.version ?? api) === api);
+  const matchingNodes = nodes.filter((node) => (node.version ?? version) === version);
   const methods = mergeMethods(matchingNodes.flatMap((node) => node.methods ?? []));
   const calls = sum(matchingNodes.map((node) => node.calls));
   return {

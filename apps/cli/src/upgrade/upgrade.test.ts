@@ -155,7 +155,7 @@ test("the report names the changes of patch releases that are known only from th
 });
 
 test("the report names the renumbered indexes and the lack of a rollback", () => {
-  for (const to of ["0.21", "0.21.8", "master"]) {
+  for (const to of ["0.21", "0.21.8", "0.22"]) {
     const [finding = "", others = ""] = describe("0.20.3", to, "lnrpc.Lightning.ListPayments");
     assert.match(finding, /renumbers `payment_index`/);
     assert.match(others, /no rollback.*cannot revert.*upgrade-a-cluster\.md/);

@@ -124,11 +124,6 @@ export function describeInstance({ state, role = "" }: NodeConnection): string {
   return state === null ? "down" : (shortRoles[role] ?? "starting");
 }
 
-/** Spells out `master`, which would otherwise read as a role. */
-export function describeVersion(version: string): string {
-  return version === "master" ? "master branch" : version;
-}
-
 /** Says how to get a lab back. `dir` is undefined if the lab has never responded. */
 export function describeRestart(dir: string | null | undefined): {
   readonly advice: string;

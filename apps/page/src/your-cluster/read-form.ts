@@ -1,5 +1,5 @@
 import { readLeaderSettings } from "@leaderlab/lnd-node";
-import { classifyTables } from "@leaderlab/lnd-node/release";
+import { classifyTables, latestRelease } from "@leaderlab/lnd-node/release";
 import {
   defaultProbe,
   explainBadCheck,
@@ -72,6 +72,7 @@ export async function readForm(form: ClusterForm): Promise<ReviewedCluster> {
     probe,
     notes: listAssumptions(options),
     tables: classifyTables({
+      release: latestRelease,
       backend: options.get("db.backend"),
       usesNativeSql: isOn(options.get("db.use-native-sql")),
     }),
@@ -112,7 +113,7 @@ function readElection(text: string, etcdLatencyMs: number) {
 
 function parseConf(text: string) {
   try {
-    return readLeaderSettings({ path: "lnd.conf", text }, {});
+    return readLeaderSettings({ path: "lnd.conf", text }, {}, latestRelease);
   } catch (error) {
     const { message } = error as Error;
     const [, line, reason] = /lnd\.conf:(\d+): (.*)/s.exec(message) ?? [];

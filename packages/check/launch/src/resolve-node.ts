@@ -268,7 +268,5 @@ function findRelease(version: ImageVersion | undefined): LndRelease | undefined 
 }
 
 function toVersionFlags(release: LndRelease | undefined): readonly string[] {
-  if (release === undefined) return [];
-  const version = release.api === "master" ? "master" : `0.${release.minor}.${release.patch}`;
-  return [`--sim.version=${version}`];
+  return release === undefined ? [] : [`--sim.version=${release.version}`];
 }

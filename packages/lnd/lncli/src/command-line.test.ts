@@ -7,7 +7,7 @@ const lncli = (argv: readonly string[], env = {}) => runAt([...argv], { env });
 test("--version prints the version, whatever command follows", async () => {
   for (const argv of [["--version"], ["-v", "state"]]) {
     const { stdout, stderr, ending } = await lncli(argv);
-    assert.equal(stdout, "lncli version 0.21.99-beta commit=\n");
+    assert.equal(stdout, "lncli version 0.22.0-beta commit=v0.22.0-beta\n");
     assert.deepEqual([stderr, ending], ["", { code: 0 }]);
   }
 });

@@ -1,4 +1,5 @@
-import { lndVersion } from "@leaderlab/lnd-node/lnd-version";
+import { versionText } from "@leaderlab/lnd-node/lnd-build";
+import { latestRelease } from "@leaderlab/lnd-node/release";
 import { commands } from "./commands/index.ts";
 import { unsupportedCommands } from "./commands/unsupported.ts";
 import type { Command } from "./core/command.ts";
@@ -21,7 +22,8 @@ const unknownCommandCode = 3;
  */
 export async function runLncli(argv: readonly string[], terminal: LncliTerminal): Promise<number> {
   const flags = globalFlags(terminal);
-  const help = () => terminal.out(appHelp({ version: lndVersion, commands, flags }));
+  const help = () =>
+    terminal.out(appHelp({ version: versionText(latestRelease), commands, flags }));
   let parsed: ParsedFlags;
   try {
     parsed = parseFlags(flags, argv, terminal.env);
@@ -34,7 +36,7 @@ export async function runLncli(argv: readonly string[], terminal: LncliTerminal)
   }
   const [name = "", ...args] = parsed.args;
   if (parsed.flags.boolean("version") && !parsed.flags.boolean("help")) {
-    terminal.out(`lncli version ${lndVersion}\n`);
+    terminal.out(`lncli version ${versionText(latestRelease)}\n`);
     return successCode;
   }
   if (parsed.flags.boolean("help") || name === "") {

@@ -26,14 +26,15 @@ export {
   formatAddress,
   parseListenAddress,
 } from "./config/listen-address.ts";
+export { versionText } from "./config/lnd-build.ts";
 export { isRemoteBackend, type LndConfig } from "./config/lnd-config.ts";
 export {
-  formatRelease,
+  getRelease,
   type LndRelease,
-  masterRelease,
+  latestRelease,
+  lndReleases,
   parseLndRelease,
   versionChoices,
-  versionText,
 } from "./config/lnd-release.ts";
 export { applyRefusals, loadLndConfig } from "./config/load-lnd-config.ts";
 export type { Network } from "./config/network.ts";
@@ -109,12 +110,10 @@ export { deriveAccountKey } from "./seed/node-key.ts";
 export { createStateHub, type StateHub } from "./state/state-hub.ts";
 export { checkRpcAllowed, type WalletState, walletStates } from "./state/wallet-state.ts";
 export {
-  apiStatusIn,
   featuresInRelease,
   finalCltvRejectDelta,
   hasChange,
   minCltvDelta,
-  patchApiHistory,
   type VersionChangeId,
   versionChanges,
 } from "./versions/version-changes.ts";

@@ -13,7 +13,7 @@ import { onChain } from "./wallet.ts";
  */
 export const bugReportsStory = defineStory<Shared>({
   flags: ["--accept-keysend", "--accept-amp"],
-  lndVersion: "master",
+  lndVersion: "0.21.8",
   chapters: {
     network,
     invoices,

@@ -1,11 +1,7 @@
 import { formatSatoshis } from "@leaderlab/cluster-core/state";
 import { pluralize } from "@leaderlab/text";
 import { useRef } from "preact/hooks";
-import {
-  describeVersion,
-  isServing,
-  type NodeConnection,
-} from "../../../src/develop/connection.ts";
+import { isServing, type NodeConnection } from "../../../src/develop/connection.ts";
 import { findSelection } from "../../../src/develop/network-selection.ts";
 import { abbreviate, type ChannelView, type NodeView } from "../../../src/develop/network-view.ts";
 import { clusterName } from "../../../src/view/money-view.ts";
@@ -58,7 +54,7 @@ function NodeDetails({ node, panel }: { node: NodeView; panel: Panel }) {
   const { name, status, details, instances } = node;
   if (details === undefined) return null;
   const { pubkey, onChain, canSend, canReceive, peers } = details;
-  const versions = new Set(instances.map(({ version }) => describeVersion(version)));
+  const versions = new Set(instances.map(({ version }) => version));
   const unknown = `Unknown while ${status === "locked" ? "locked" : "offline"}`;
   const balances = [onChain === null ? unknown : sat(onChain.confirmed)];
   if (onChain?.unconfirmed) balances.push(`${sat(onChain.unconfirmed)} unconfirmed`);

@@ -5,7 +5,7 @@ import {
   findLastEntry,
   hasWatchdog,
 } from "@leaderlab/check-model";
-import { hasChange, leaderSettingFlags } from "@leaderlab/lnd-node";
+import { hasChange, latestRelease, leaderSettingFlags } from "@leaderlab/lnd-node";
 import { readLeaderSettings } from "@leaderlab/lnd-node/leader-settings";
 import {
   computeTimings,
@@ -67,7 +67,11 @@ function parseElection(
 ): TimingSettings | undefined {
   try {
     const configured = Object.fromEntries(entries.map(({ name, value }) => [name, value]));
-    const { sessionTtlSeconds, leaderCheck } = readLeaderSettings(undefined, configured);
+    const { sessionTtlSeconds, leaderCheck } = readLeaderSettings(
+      undefined,
+      configured,
+      latestRelease,
+    );
     const rest = { probe: defaultProbe, takeover: defaultTakeover, etcdLatencyMs };
     return { ttlSeconds: sessionTtlSeconds, leaderCheck, ...rest };
   } catch {

@@ -8,7 +8,7 @@ import {
   type SubjectTree,
   type Survival,
 } from "@leaderlab/check-model";
-import { classifyTables } from "@leaderlab/lnd-node/release";
+import { classifyTables, latestRelease } from "@leaderlab/lnd-node/release";
 import { describeTables, type TableKind } from "@leaderlab/lnd-timing";
 import { isError } from "../rules/rule.ts";
 import { listLinkInputs } from "../rules/rule-inputs.ts";
@@ -60,7 +60,7 @@ export async function describeRoutes(facts: Facts, results: ScenarioResults) {
 function findSlowestTables({ nodes }: NodeGroup): TableKind {
   const kinds = nodes.map(({ effective }) =>
     effective?.database
-      ? classifyTables({ ...effective.database, release: effective.release })
+      ? classifyTables({ ...effective.database, release: effective.release ?? latestRelease })
       : "unknown",
   );
   const slow = kinds.filter((kind) => kind !== "native-sql");

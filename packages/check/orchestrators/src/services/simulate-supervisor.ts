@@ -1,5 +1,6 @@
 import type { Lane } from "@leaderlab/check-model";
 import { readLeaderSettings } from "@leaderlab/lnd-node/leader-settings";
+import { latestRelease } from "@leaderlab/lnd-node/release";
 import { noticeMs } from "@leaderlab/lnd-timing";
 import { LaneRecorder } from "../common/lane-recorder.ts";
 import { startIdleCluster } from "../common/start-idle-cluster.ts";
@@ -59,7 +60,7 @@ export async function simulateSupervisor(plan: SupervisorPlan): Promise<Supervis
 /** Returns the length of an outage that makes the leader's health check fail: at least two minutes. */
 function getOutageMs(lndFlags: readonly string[]): number {
   const options = Object.fromEntries(lndFlags.map((flag) => flag.slice(2).split("=")));
-  const untilExitMs = noticeMs(readLeaderSettings(undefined, options)) + minute / 2;
+  const untilExitMs = noticeMs(readLeaderSettings(undefined, options, latestRelease)) + minute / 2;
   // A leader without a health check never notices.
   return untilExitMs <= maxWaitMs ? Math.max(2 * minute, untilExitMs) : 2 * minute;
 }

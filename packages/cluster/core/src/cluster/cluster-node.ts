@@ -57,7 +57,7 @@ export class ClusterNode extends ConnectableNode {
     this.#overrides = this.config.knobs;
     const options = { node: flags.name, clock: deps.clock, limits: deps.history };
     const onCall = deps.monitor?.onCall;
-    this.recorder = createCallRecorder({ ...options, onCall, version: () => this.version });
+    this.recorder = createCallRecorder({ ...options, onCall, getRelease: () => this.lndRelease });
   }
 
   protected readFile(path: string): Buffer {

@@ -85,9 +85,9 @@ export abstract class ConnectableNode {
     return this.config.network;
   }
 
-  /** The lnd version that the node simulates, such as `0.20` or `master`. */
+  /** The lnd version that the node simulates, such as `0.20.8`. */
   get version(): string {
-    return this.lndRelease.api;
+    return this.lndRelease.version;
   }
 
   /** @internal The lnd release of the node's next start. */

@@ -98,7 +98,7 @@ export interface CommonClusterOptions {
    * calls with the default limits, and `startMemoryCluster` records none.
    */
   readonly history?: HistoryLimits | false;
-  /** The lnd version to simulate, such as "0.19". Default: $LEADERLAB_LND_VERSION, or 0.21.x. */
+  /** The lnd version to simulate, such as "0.19". Default: $LEADERLAB_LND_VERSION, or the newest. */
   readonly lndVersion?: string;
   /**
    * Extra lnd flags for every node, or a function that returns those of the node at `index`. They

@@ -10,7 +10,7 @@ import { NodeStateError } from "../cluster/node-state-error.ts";
 import type { TimeControl } from "../time/time-control.ts";
 
 export interface LndOptions {
-  /** The lnd version to simulate, such as "0.19". Default: $LEADERLAB_LND_VERSION, or 0.21.x. */
+  /** The lnd version to simulate, such as "0.19". Default: $LEADERLAB_LND_VERSION, or the newest. */
   readonly lndVersion?: string;
   /**
    * With "virtual", the clock starts paused and only `advance` moves it. Several labs can share a

@@ -12,6 +12,7 @@ import {
   usageVariable,
 } from "@leaderlab/lnd-lightning";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
+import { getRelease, latestRelease } from "@leaderlab/lnd-node/release";
 import { invoices, lightning, type RouteInput, router, versioner } from "@leaderlab/proto/lnd";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import { type Lnd, startLnd, startNetwork } from "./index.ts";
@@ -37,13 +38,10 @@ function connect(node: Lnd) {
   return { history: node.history, client, options, call, rest };
 }
 
-const [network, newest] = await Promise.all([
-  startNetwork({ lndVersion: "0.17" }),
-  startLnd({ lndVersion: "master" }),
-]);
+const [network, newest] = await Promise.all([startNetwork({ lndVersion: "0.17" }), startLnd()]);
 const alice = connect(network.node("alice"));
 const bob = connect(network.node("bob"));
-const master = connect(newest);
+const latest = connect(newest);
 const addInvoice = (value: number) => bob.call(methods.AddInvoice, { value });
 
 test("setting up a network uses nothing that differs between versions", () => {
@@ -53,7 +51,10 @@ test("setting up a network uses nothing that differs between versions", () => {
 test("a node reports its version, and an unknown version is refused", async () => {
   assert.equal((await alice.call(methods.GetInfo, {})).version, "0.17.5-beta commit=v0.17.5-beta");
   assert.equal((await alice.call(versioner.methods.GetVersion, {})).app_minor, 17);
-  await assert.rejects(startLnd({ lndVersion: "0.16" }), /expected 0\.17 to 0\.2\d, or master/);
+  await assert.rejects(
+    startLnd({ lndVersion: "0.16" }),
+    /expected a release from 0\.17\.0 to 0\.22\.0/,
+  );
 });
 
 test("a version has only its own methods, routes and permissions", async () => {
@@ -66,7 +67,7 @@ test("a version has only its own methods, routes and permissions", async () => {
     );
   };
   assert.deepEqual(await permitted(alice), [false, true]);
-  assert.deepEqual(await permitted(master), [true, false]);
+  assert.deepEqual(await permitted(latest), [true, false]);
 });
 
 test("a newer field is missing in responses, ignored over gRPC and in queries, and refused in JSON", async () => {
@@ -157,14 +158,14 @@ test("0.17 requires a timeout for payments, and deletes all of them without an o
 });
 
 test("the history counts what is deprecated or removed, even where the node no longer has it", async () => {
-  await assert.rejects(master.call(methods.SendPaymentSync, {}), /unknown method/);
-  await master.rest("POST", "/v1/channels/transactions", {});
-  await master.rest("POST", "/v2/router/send", { outgoingChanId: 1 });
-  await master.rest("POST", "/v2/router/send", { outgoing_chan_id: 1 });
-  await master.rest("GET", "/v1/invoice/00");
-  await assert.rejects(master.call(methods.SendCoins, { sat_per_byte: 1 }));
+  await assert.rejects(latest.call(methods.SendPaymentSync, {}), /unknown method/);
+  await latest.rest("POST", "/v1/channels/transactions", {});
+  await latest.rest("POST", "/v2/router/send", { outgoingChanId: 1 });
+  await latest.rest("POST", "/v2/router/send", { outgoing_chan_id: 1 });
+  await latest.rest("GET", "/v1/invoice/00");
+  await assert.rejects(latest.call(methods.SendCoins, { sat_per_byte: 1 }));
   assert.deepEqual(
-    master.history
+    latest.history
       .deprecated()
       .map((use) => `${use.count} ${use.name} ${use.versions.removed} ${use.replacement}`),
     [
@@ -178,9 +179,9 @@ test("the history counts what is deprecated or removed, even where the node no l
 
 test("a use has the version that added it only when the oldest one lacks it, and clearing forgets all", () => {
   const counter = new UsageCounter();
-  counter.onUnknown("method", methods.SendPaymentSync.path);
-  counter.onUnknown("method", "/lnrpc.Lightning/Nothing");
-  counter.onUnknown("field", "routerrpc.SendPaymentRequest.cancelable");
+  counter.onUnknown("method", methods.SendPaymentSync.path, latestRelease);
+  counter.onUnknown("method", "/lnrpc.Lightning/Nothing", latestRelease);
+  counter.onUnknown("field", "routerrpc.SendPaymentRequest.cancelable", latestRelease);
   const { calls, uses } = counter.usage;
   assert.deepEqual([calls, uses.map(({ versions }) => "added" in versions)], [1, [false, true]]);
   assert.equal(counter.usage.methods?.[0]?.replacement, "routerrpc.Router.SendPaymentV2");
@@ -192,8 +193,8 @@ test("a node reports each call to the folder of `leaderlab upgrade`, for as long
   const folder = mkdtempSync(join(tmpdir(), "usage-test-"));
   process.env[usageVariable] = folder;
   context.after(() => delete process.env[usageVariable]);
-  const [counter] = reportingCounters("0.20");
-  counter?.onUnknown("method", methods.GetInfo.path);
+  const [counter] = reportingCounters(getRelease("0.20"));
+  counter?.onUnknown("method", methods.GetInfo.path, latestRelease);
   const getInfo = {
     name: "lnrpc.Lightning.GetInfo",
     calls: 1,
@@ -202,9 +203,9 @@ test("a node reports each call to the folder of `leaderlab upgrade`, for as long
     notSimulated: 1,
   };
   assert.deepEqual(readUsage(folder), [
-    { calls: 1, uses: [], methods: [getInfo], version: "0.20" },
+    { calls: 1, uses: [], methods: [getInfo], version: "0.20.8" },
   ]);
   rmSync(folder, { recursive: true });
-  counter?.onUnknown("method", methods.GetInfo.path);
-  assert.deepEqual(reportingCounters(), []);
+  counter?.onUnknown("method", methods.GetInfo.path, latestRelease);
+  assert.deepEqual(reportingCounters(latestRelease), []);
 });

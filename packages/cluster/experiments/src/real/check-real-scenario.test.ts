@@ -98,7 +98,7 @@ test("a command's flags are checked too, except those of its interpreter", () =>
 
 test("lndVersion must be that of the binary", () => {
   const check = (lndVersion: unknown) => checkLndVersion(toScenario({ lndVersion }), "0.20.1-beta");
-  for (const version of [0.2, "0.20.1", "v0.20.1-beta", "master"]) check(version);
+  for (const version of [0.2, "0.20.1", "v0.20.1-beta"]) check(version);
   assert.throws(() => check("0.20.0"), /has lndVersion 0\.20\.0, but this lnd is 0\.20\.1-beta/);
   assert.throws(() => check({ "lnd-1": "0.20", "*": "0.19" }), /has lndVersion 0\.19/);
 });

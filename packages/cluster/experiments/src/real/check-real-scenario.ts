@@ -53,7 +53,7 @@ export function checkLndVersion({ scenario, lndVersion = {} }: Scenario, found: 
   const foundParts = found.split(/[.-]/);
   const wanted = versions.map(formatLndVersion).find((version) => {
     const parts = version.replace(/^v/, "").split(/[.-]/);
-    return version !== "master" && parts.some((part, index) => part !== foundParts[index]);
+    return parts.some((part, index) => part !== foundParts[index]);
   });
   if (wanted === undefined) return;
   throw new RealRunError(

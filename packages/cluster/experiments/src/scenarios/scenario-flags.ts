@@ -1,13 +1,18 @@
-import { hasChange, type LndRelease, parseLndRelease } from "@leaderlab/lnd-node/release";
+import {
+  hasChange,
+  type LndRelease,
+  latestRelease,
+  parseLndRelease,
+} from "@leaderlab/lnd-node/release";
 import { predictionFlags } from "@leaderlab/lnd-timing";
 import { formatLndVersion, type Scenario } from "./scenario.ts";
 
 const versionFlag = "--sim.version=";
 
-/** Returns the release that lnd flags select, or undefined if they select none. */
-function findRelease(flags: readonly string[]): LndRelease | undefined {
+/** Returns the release that lnd flags select. */
+export function findRelease(flags: readonly string[]): LndRelease {
   const flag = flags.findLast((candidate) => candidate.startsWith(versionFlag));
-  return flag === undefined ? undefined : parseLndRelease(flag.slice(versionFlag.length));
+  return parseLndRelease(flag?.slice(versionFlag.length) ?? "") ?? latestRelease;
 }
 
 /** Returns the lnd flags that a scenario sets for one of its nodes. */
@@ -20,7 +25,7 @@ export function scenarioFlags(scenario: Scenario, node: string): readonly string
     ...(version === undefined ? [] : [versionFlag + formatLndVersion(version)]),
     ...(lnd["*"] ?? []),
     ...(lnd[node] ?? []),
-  ];
+  ].map((flag) => flag.replace(/(?<=^--sim\.version=).+/, formatLndVersion));
   if (!hasChange(findRelease(flags), "leaderCheck")) return flags;
   const healthCheckFlags = Object.entries(healthCheck).map(
     ([field, value]) => `--healthcheck.leader.${field}=${value}`,

@@ -17,7 +17,7 @@ test("a scenario chooses a version for all nodes or for each, quoted or not", ()
   assert.deepEqual(scenarioFlags(mixed, "lnd-1"), ["--sim.version=0.18.2"]);
   assert.deepEqual(scenarioFlags(mixed, "lnd-2"), [
     "--healthcheck.leader.attempts=2",
-    "--sim.version=master",
+    "--sim.version=0.22.0",
   ]);
   assert.throws(() => read("lndVersion: 0.16"), /a.yaml:6:13: lndVersion: takes 0.17 to/);
 });

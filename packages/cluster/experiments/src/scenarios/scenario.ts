@@ -7,7 +7,7 @@ import {
 import { windowNames } from "@leaderlab/cluster-core/state";
 import { durationRangeSchema, periodSchema, spanSchema } from "@leaderlab/cluster-core/time";
 import { type FaultSpec, faultSchema } from "@leaderlab/cluster-faults";
-import { defaultLndVersion, parseLndRelease, versionChoices } from "@leaderlab/lnd-node/release";
+import { latestRelease, parseLndRelease, versionChoices } from "@leaderlab/lnd-node/release";
 import * as z from "zod";
 
 const node = z.string().min(1).describe("a node's name: lnd-1, lnd-2 …");
@@ -112,8 +112,12 @@ export const expectationSchema = z.union([
   z.strictObject({ state: z.record(node, z.string()).describe("a wallet state of lnd, or down") }),
 ]);
 
-/** Restores a version that YAML read as a number: an unquoted 0.20 is 0.2. */
+/**
+ * Restores a version that YAML read as a number: an unquoted 0.20 is 0.2. Files from leaderlab 1.0.0
+ * can name `master`, whose next release was 0.22.0.
+ */
 export function formatLndVersion(version: string | number): string {
+  if (version === "master") return "0.22.0";
   return typeof version === "number" && version === Number(version.toFixed(2))
     ? version.toFixed(2)
     : String(version);
@@ -181,7 +185,7 @@ export const scenarioSchema = z.strictObject({
   lndVersion: lndVersions
     .exactOptional()
     .describe(
-      `the lnd version, such as 0.18.2, or one per node with * for the rest; default ${defaultLndVersion}`,
+      `the lnd version, such as 0.18.2, or one per node with * for the rest; default ${latestRelease.version}`,
     ),
   ttl: spanSchema.default("3s").describe("the session's TTL, in whole seconds"),
   healthCheck: z

@@ -13,6 +13,7 @@ import {
 } from "@leaderlab/lnd-timing";
 import { scenarioCluster } from "../scenarios/run-scenario.ts";
 import type { Scenario } from "../scenarios/scenario.ts";
+import { findRelease } from "../scenarios/scenario-flags.ts";
 import type { CyclePoint, RunPlan } from "./run-plans.ts";
 
 /** When the cycles began in a run without the fault, in timeline milliseconds. */
@@ -49,10 +50,14 @@ export function readElectionSettings(scenario: Scenario): ElectionSettings {
   const flags = [`--cluster.leader-session-ttl=${ttl}`, ...(lndFlags?.(0) ?? [])];
   const flagValues = Object.fromEntries(flags.map((flag) => flag.slice(2).split("=")));
   try {
-    const { sessionTtlSeconds, leaderCheck } = readLeaderSettings(undefined, {
-      ...flagValues,
-      ...(scenario.handover && handoverOptions),
-    });
+    const { sessionTtlSeconds, leaderCheck } = readLeaderSettings(
+      undefined,
+      {
+        ...flagValues,
+        ...(scenario.handover && handoverOptions),
+      },
+      findRelease(flags),
+    );
     return { ttlSeconds: sessionTtlSeconds, leaderCheck, watchdog: scenario.watchdog ?? false };
   } catch (error) {
     throw new ScenarioError((error as Error).message);

@@ -21,7 +21,7 @@ export interface NodeInfo {
   /** Like the fields below, it is missing in the file of an earlier release. */
   readonly logPath?: string;
   readonly alias?: string;
-  /** The lnd version, such as `0.19.3` or `master`. */
+  /** The lnd version, such as `0.19.3`. */
   readonly version?: string;
   /** The node's own lnd flags, with passwords masked. */
   readonly flags?: readonly string[];

@@ -4,6 +4,7 @@ import type { ChannelOrder, LabStore } from "@leaderlab/lnd-sim";
 import { OptionError } from "../messages/lab-error.ts";
 import { hasSignature, isPresent, readStart, setAside } from "./inspect-file.ts";
 import { LabFolderError, type LabPaths } from "./lab-paths.ts";
+import { migrateReleases, pinReleases } from "./stored-releases.ts";
 
 /** The version of the folder's format. Raise it only if older releases must not open the folder. */
 const formatVersion = 1;
@@ -34,6 +35,11 @@ export interface LabManifest {
   readonly channels: readonly ChannelOrder[];
   /** The values of the flags that later starts inherit, by flag name. */
   readonly flags: Readonly<Record<string, readonly string[]>>;
+  /**
+   * The lnd release that was the default when the lab was created, and that stays its default.
+   * Labs of earlier releases get it when they are read.
+   */
+  readonly defaultVersion?: string;
   /** Whether a payment needs a channel. Missing in labs of earlier releases, which pay directly. */
   readonly requiresChannels?: boolean;
   /** Whether ConnectPeer accepts any port. Set in labs that were created with `--empty`. */
@@ -75,7 +81,7 @@ function parseManifest(
         `the lab in ${dir} has format version ${version}, and this leaderlab reads up to ${formatVersion}. Upgrade leaderlab, or pass ${spell("fresh", true)} to delete the lab and start over.`,
     );
   }
-  return version === formatVersion && isManifest(manifest) ? manifest : undefined;
+  return version === formatVersion && isManifest(manifest) ? migrateReleases(manifest) : undefined;
 }
 
 /** Whether a lab wrote `leaderlab.json`. It may be empty or cut off. */
@@ -110,7 +116,8 @@ function isMistyped({ manifest: path }: LabPaths): boolean {
   return /\n\}\s*$/.test(String(readStart(path))) && !isManifest(readJsonObject(path));
 }
 
-function formatManifest({ nodes, ...rest }: LabManifest): string {
+function formatManifest(manifest: LabManifest): string {
+  const { nodes, ...rest } = pinReleases(manifest);
   return `${JSON.stringify({ version: formatVersion, nodes, ...rest }, undefined, 2)}\n`;
 }
 

@@ -1,5 +1,4 @@
 import { toNodeName } from "@leaderlab/cluster-core";
-import { formatRelease } from "@leaderlab/lnd-node/release";
 import { tryListen } from "@leaderlab/rpc/ports";
 import { getPeerSlot, type LabManifest, type NodeSettings } from "../folder/lab-manifest.ts";
 import { OptionError } from "../messages/lab-error.ts";
@@ -130,7 +129,7 @@ export class LabLayout {
   #parse(lndFlags: readonly string[], isPeer: boolean): ResolvedSettings {
     const scope = isPeer ? "peer" : "node";
     const config = checkLndFlags({ ...this.#options, lndFlags }, this.#folder, scope);
-    return { alias: config.alias, version: formatRelease(config.release) };
+    return { alias: config.alias, version: config.release.version };
   }
 
   /** Returns the ports of the node at `index`, counting the peers' slots after the nodes. */

@@ -22,7 +22,7 @@ export interface NodeDetails {
   readonly pubkey: string | null;
   /** Empty if lnd derives the alias from the public key. */
   readonly alias: string;
-  /** The lnd version that it simulates, such as `0.19.3` or `master`. */
+  /** The lnd version that it simulates, such as `0.19.3`. */
   readonly version: string;
   /** Its own lnd flags, without those that every node gets. Passwords are masked. */
   readonly flags: readonly string[];

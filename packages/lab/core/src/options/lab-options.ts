@@ -55,7 +55,7 @@ export interface LabOptions {
    * network. Default: 0.
    */
   readonly lag?: number;
-  /** The version of every node and peer, such as "0.19". Default: $LEADERLAB_LND_VERSION, or 0.21.x. */
+  /** The version of every node and peer, such as "0.19". Default: $LEADERLAB_LND_VERSION, or the newest. */
   readonly lndVersion?: string;
   /** lnd flags for every node and peer, such as "--requireinterceptor". */
   readonly lndFlags?: readonly string[];

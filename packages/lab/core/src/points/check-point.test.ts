@@ -1,11 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { getRelease, latestRelease } from "@leaderlab/lnd-node";
 import { checkPoint } from "./check-point.ts";
 import { disconnect } from "./faults/disconnect.ts";
 import { kill } from "./faults/fail-over.ts";
 import { stall } from "./faults/stall.ts";
 
-const lab = { versions: ["master"], hasChannels: true };
+const lab = { releases: [latestRelease], hasChannels: true };
 const refusal = (message: RegExp) => ({ code: "LAB_INVALID_ARGUMENT", message });
 
 for (const [name, message] of [
@@ -39,7 +40,7 @@ test("a point that an app can reach is accepted", () => {
     "lost:AddInvoice#3",
   ])
     assert.doesNotThrow(() => checkPoint(name, kill, lab));
-  const old = { ...lab, versions: ["master", "0.18"] };
+  const old = { ...lab, releases: [latestRelease, getRelease("0.18")] };
   assert.doesNotThrow(() => checkPoint("before:SendPaymentSync", disconnect, old));
 });
 

@@ -1,4 +1,5 @@
 import { listSimulatedMethods, stateReaders } from "@leaderlab/lnd-lightning";
+import type { LndRelease } from "@leaderlab/lnd-node";
 import { getRequiredPermissions } from "@leaderlab/lnd-node";
 import type { MethodDefinition } from "@leaderlab/proto";
 import { nearest, quoteInput } from "@leaderlab/text";
@@ -9,8 +10,8 @@ import { maxPoints } from "./point-recording.ts";
 
 /** What decides which points a lab has. */
 export interface LabTraits {
-  /** The lnd versions of its nodes. */
-  readonly versions: readonly string[];
+  /** The lnd releases of its nodes. */
+  readonly releases: readonly LndRelease[];
   readonly hasChannels: boolean;
 }
 
@@ -24,13 +25,13 @@ export function checkPoint(name: string, kind: FaultKind | undefined, lab: LabTr
   if (problem) throw invalid(`${quoteInput(name)} can never be reached. ${problem}`);
 }
 
-function findProblem(point: Point, { versions, hasChannels }: LabTraits): string | undefined {
+function findProblem(point: Point, { releases, hasChannels }: LabTraits): string | undefined {
   const { kind, method, number } = point;
   if (number > maxPoints) return `The lab counts only the first ${maxPoints} points.`;
   if (kind === "in-flight" && !hasChannels)
     return "Payments arrive at once in a lab without channels. Open one first.";
   if (method === undefined) return undefined;
-  const methods = [...new Set(versions)]
+  const methods = [...new Set(releases)]
     .flatMap(listSimulatedMethods)
     .filter(({ path }) => getRequiredPermissions(path) !== undefined);
   const named = methods.filter(({ name }) => name === method);

@@ -63,6 +63,22 @@ test("the same options, in any order, or none reopen a lab; impossible ones are 
   }
 });
 
+test("a lab keeps the release that was the default when it was created", async (context) => {
+  const { complete } = createFolder(context);
+  const start = async (variable: string) => {
+    process.env["LEADERLAB_LND_VERSION"] = variable;
+    return (await complete()).options.lndFlags;
+  };
+  context.after(() => delete process.env["LEADERLAB_LND_VERSION"]);
+  await start("0.20");
+  assert.deepEqual(
+    await start("0.19"),
+    [],
+    "the nodes read the variable, and the lab is unchanged",
+  );
+  assert.deepEqual(await start(""), ["--sim.version=0.20.8"]);
+});
+
 test("settings are remembered until they are given again", async (context) => {
   const { complete } = createFolder(context);
   const reopen = async () => {

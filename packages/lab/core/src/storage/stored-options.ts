@@ -1,4 +1,5 @@
 import { toNodeName } from "@leaderlab/cluster-core";
+import { latestRelease, parseLndRelease, versionVariable } from "@leaderlab/lnd-node/release";
 import { checkOptions } from "@leaderlab/options";
 import { getPeerSlot, type LabManifest } from "../folder/lab-manifest.ts";
 import { OptionError } from "../messages/lab-error.ts";
@@ -47,7 +48,13 @@ export interface StoredOptions {
   readonly options: LabSettings;
   readonly settings: Pick<
     LabManifest,
-    "nodes" | "peers" | "channels" | "flags" | "requiresChannels" | "ignoresPeerPorts"
+    | "nodes"
+    | "peers"
+    | "channels"
+    | "flags"
+    | "defaultVersion"
+    | "requiresChannels"
+    | "ignoresPeerPorts"
   >;
 }
 
@@ -75,7 +82,15 @@ export function mergeStoredOptions(
     ...(requested.proxy !== undefined && { proxy: true }),
   };
   const flags = mergeInheritedFlags(current, stored?.flags ?? {});
-  const options = resolveSettings({ ...current, ...parseInheritedFlags(flags), nodes }, defaults);
+  // `leaderlab upgrade` sets the variable, to run a lab on other releases without changing it.
+  const variable = process.env[versionVariable];
+  const defaultVersion =
+    stored?.defaultVersion ?? (parseLndRelease(variable ?? "") ?? latestRelease).version;
+  const inherited = {
+    ...(!variable && { lndVersion: defaultVersion }),
+    ...parseInheritedFlags(flags),
+  };
+  const options = resolveSettings({ ...current, ...inherited, nodes }, defaults);
   if (nodes < 2) rejectClusterOptions(options);
   checkHandover(options.given);
   const ignoredLndFlags = stored
@@ -100,6 +115,7 @@ export function mergeStoredOptions(
       peers,
       channels,
       flags,
+      defaultVersion,
       requiresChannels: !directPayments,
       ...(stored === undefined && isEmpty && { ignoresPeerPorts: true }),
     },

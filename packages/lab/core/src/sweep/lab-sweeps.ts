@@ -93,8 +93,8 @@ export class LabSweeps {
 
   get #traits(): LabTraits {
     const { cluster, deps } = this.#nodes;
-    const versions = cluster.nodes.map(({ version }) => version);
-    return { versions, hasChannels: !allowsDirectPayments(deps.lightning) };
+    const releases = cluster.nodes.map(({ lndRelease }) => lndRelease);
+    return { releases, hasChannels: !allowsDirectPayments(deps.lightning) };
   }
 
   #requireIdle(description: string): void {

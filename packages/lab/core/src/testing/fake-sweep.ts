@@ -1,4 +1,5 @@
 import { createVirtualClock } from "@leaderlab/clock";
+import { latestRelease } from "@leaderlab/lnd-node";
 import type { ArmedFault } from "../points/faults/fault-kind.ts";
 import { Injection } from "../points/injection.ts";
 import type { OpenItems } from "../sweep/node-books.ts";
@@ -68,7 +69,7 @@ export class FakeSweepLab {
         log: (line) => this.lines.push(line),
         ...options,
       },
-      { versions: ["master"], hasChannels: true },
+      { releases: [latestRelease], hasChannels: true },
     );
     const { points, books, clock: realClock } = this;
     const [waits, { signal }] = [{ poll: async () => undefined }, new AbortController()];

@@ -45,8 +45,7 @@ export interface InvoiceDependencies {
   readonly ledger?: Ledger | undefined;
   /** @internal A process without peers adds no route hints. */
   readonly connections?: { readonly peers: readonly string[] } | undefined;
-  /** Default: master. */
-  readonly release?: LndRelease | undefined;
+  readonly release: LndRelease;
   /** `--bitcoin.timelockdelta`. Default: 80. */
   readonly defaultCltvDelta?: number;
   readonly routing?: RoutingConfig | undefined;

@@ -66,7 +66,7 @@ export function readExpiry(requested: string, isAmp: boolean): number {
 export function readCltvDelta(
   requested: string,
   defaultDelta = defaultCltvDelta,
-  release?: LndRelease,
+  release: LndRelease,
 ): number {
   const delta = BigInt(requested);
   if (delta > BigInt(invoiceLimits.cltvDelta)) {

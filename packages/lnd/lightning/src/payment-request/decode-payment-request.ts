@@ -42,7 +42,7 @@ export interface RequestNetwork {
 export function decodePaymentRequest(
   text: string,
   network: RequestNetwork,
-  release?: LndRelease,
+  release: LndRelease,
 ): DecodedRequest {
   if (text.length > maxRequestLength) throw new LndError("requestTooLarge");
   const { prefix, words } = decodeBech32(text);
@@ -82,7 +82,7 @@ export function decodePaymentRequest(
   };
 }
 
-function assumedCltvDelta(release: LndRelease | undefined): number {
+function assumedCltvDelta(release: LndRelease): number {
   if (hasChange(release, "assumedCltvDelta24")) return defaultFinalCltvDelta;
   return hasChange(release, "assumedCltvDelta18") ? 18 : 9;
 }

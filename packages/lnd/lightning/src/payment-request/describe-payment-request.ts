@@ -13,7 +13,7 @@ import { describeRouteHints } from "./route-hints.ts";
 export function describePaymentRequest(
   text: string,
   network: NetworkParams,
-  release?: LndRelease,
+  release: LndRelease,
 ): lnd.PayReqInput {
   const { name, requestPrefix: prefix } = network;
   const request = decodePaymentRequest(text, { name, prefix }, release);

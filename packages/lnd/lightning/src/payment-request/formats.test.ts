@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { createECDH } from "node:crypto";
 import { test } from "node:test";
-import { describeFeatures, signDigest } from "@leaderlab/lnd-node";
+import { describeFeatures, latestRelease, signDigest } from "@leaderlab/lnd-node";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import { assertHas } from "@leaderlab/lnd-node/testing";
 import * as lnd from "@leaderlab/proto/lnd";
@@ -60,7 +60,7 @@ function encode(prefix: string, fields: (readonly number[])[]): string {
 function decode(...fields: (readonly number[])[]) {
   const text = encode("lnbc", fields);
   const { encodeResponse, decodeResponse } = lnd.lightning.methods.DecodePayReq;
-  return decodeResponse(encodeResponse(describePaymentRequest(text, mainnet)));
+  return decodeResponse(encodeResponse(describePaymentRequest(text, mainnet, latestRelease)));
 }
 
 const decodeWith = (...fields: (readonly number[])[]) =>
@@ -71,7 +71,7 @@ test("BOLT 11's example of a cup of coffee is decoded, also in upper case", () =
     "lnbc2500u1pvjluezsp5zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zygspp5qqqsyqcyq5rqwzqfqqqsyqcyq5rqwzqf" +
     "qqqsyqcyq5rqwzqfqypqdq5xysxxatsyp3k7enxv4jsxqzpu9qrsgquk0rl77nj30yxdy8j9vdx85fkpmdla2087ne0xh8nhedh8w27kyke0" +
     "lp53ut353s06fv3qfegext0eh0ymjpf39tuven09sam30g4vgpfna3rh";
-  assertHas(describePaymentRequest(coffee.toUpperCase(), mainnet), {
+  assertHas(describePaymentRequest(coffee.toUpperCase(), mainnet, latestRelease), {
     destination: "03e7156ae33b0a208d0744199163177e909e80176e55d97a2f221ede0f934dd9ad",
     num_satoshis: "250000",
     timestamp: 1_496_314_658,
@@ -82,7 +82,7 @@ test("BOLT 11's example of a cup of coffee is decoded, also in upper case", () =
     fallback_addr: "",
   });
   assert.throws(
-    () => describePaymentRequest(coffee, regtest),
+    () => describePaymentRequest(coffee, regtest, latestRelease),
     /not for current active network 'regtest'/,
   );
 });
@@ -149,7 +149,12 @@ test("a request with a broken field is refused", () => {
     ["lnbc", 7089 - 10, /invoice is too large/],
   ] as const) {
     assert.throws(
-      () => describePaymentRequest(encodeBech32({ prefix, words: Array(length).fill(0) }), mainnet),
+      () =>
+        describePaymentRequest(
+          encodeBech32({ prefix, words: Array(length).fill(0) }),
+          mainnet,
+          latestRelease,
+        ),
       text,
     );
   }
@@ -159,7 +164,11 @@ test("a request with a broken field is refused", () => {
 test("an amount, expiry or CLTV delta that overflows wraps around, as in lnd", () => {
   const required = [hashField, descriptionField];
   const describe = (amount: string, ...fields: (readonly number[])[]) =>
-    describePaymentRequest(encode(`lnbc${amount}`, [...required, ...fields]), mainnet);
+    describePaymentRequest(
+      encode(`lnbc${amount}`, [...required, ...fields]),
+      mainnet,
+      latestRelease,
+    );
   const wrapped = { num_msat: "-2000000016", num_satoshis: "18446744071709551" };
   assertHas(describe("184467440717095516n"), wrapped);
   assertHas(describe("92233721"), { num_msat: "-9223371973709551616" });
@@ -243,7 +252,7 @@ test("a blinded path, a description of 639 bytes and a small time survive encodi
     description,
   };
   const text = encodePaymentRequest(request, (digest) => signDigest(secret, digest));
-  assertHas(describePaymentRequest(text, mainnet), {
+  assertHas(describePaymentRequest(text, mainnet, latestRelease), {
     description,
     timestamp: 1,
     features: describeFeatures([0]),

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { signDigest } from "@leaderlab/lnd-node";
+import { latestRelease, signDigest } from "@leaderlab/lnd-node";
 import * as fc from "fast-check";
 import { decodeAmount, encodeAmount } from "./amount.ts";
 import { decodePaymentRequest } from "./decode-payment-request.ts";
@@ -18,7 +18,7 @@ const recorded = {
 } as const;
 
 test("a recorded request is decoded: amount, description, payee", () => {
-  const tea = decodePaymentRequest(recorded.tea, regtest);
+  const tea = decodePaymentRequest(recorded.tea, regtest, latestRelease);
   assert.equal(tea.amountMsat, 1_000_000n);
   assert.equal(tea.description, "tea");
   assert.equal(tea.timestampUnix, 1_795_435_941);
@@ -27,16 +27,19 @@ test("a recorded request is decoded: amount, description, payee", () => {
     "0394297c97f2c041dd705e02514087eb75e7fc82547f517d72f5c7c16576f565cf",
   );
   assert.deepEqual(tea.features, [8, 14, 17, 25]);
-  const [[hop] = []] = decodePaymentRequest(recorded.hop, regtest).routeHints;
+  const [[hop] = []] = decodePaymentRequest(recorded.hop, regtest, latestRelease).routeHints;
   assert.equal(hop?.channelId, 12_345n);
-  assert.equal(decodePaymentRequest(recorded.fallback, regtest).fallback?.version, 0);
+  assert.equal(
+    decodePaymentRequest(recorded.fallback, regtest, latestRelease).fallback?.version,
+    0,
+  );
 });
 
 test("a node reads its own request without checking its signature", () => {
   for (const text of Object.values(recorded)) {
     const unsigned = `${text.slice(0, -110)}${"q".repeat(110)}`;
-    assert.throws(() => decodePaymentRequest(unsigned, regtest));
-    const { routeHints, fallback } = decodePaymentRequest(text, regtest);
+    assert.throws(() => decodePaymentRequest(unsigned, regtest, latestRelease));
+    const { routeHints, fallback } = decodePaymentRequest(text, regtest, latestRelease);
     assert.deepEqual(readTrustedRequest(unsigned), { routeHints, ...(fallback && { fallback }) });
   }
 });
@@ -44,7 +47,7 @@ test("a node reads its own request without checking its signature", () => {
 test("a recorded request, decoded and encoded again, has the same text up to its signature", () => {
   const signatureAndChecksum = 110;
   for (const text of Object.values(recorded)) {
-    const { destination: _payee, ...request } = decodePaymentRequest(text, regtest);
+    const { destination: _payee, ...request } = decodePaymentRequest(text, regtest, latestRelease);
     const again = encodePaymentRequest(request, () => ({
       signature: Buffer.alloc(64),
       recoveryId: 0,
@@ -76,7 +79,7 @@ test("the signer of a request is its payee, whatever it says", async () => {
           features: [8, 14, 17, 25],
         };
         const text = encodePaymentRequest(request, (digest) => signDigest(key, digest));
-        const { destination, ...decoded } = decodePaymentRequest(text, regtest);
+        const { destination, ...decoded } = decodePaymentRequest(text, regtest, latestRelease);
         assert.deepEqual(decoded, request);
         assert.equal(
           destination.toString("hex"),
@@ -112,11 +115,17 @@ test("an invalid request is refused with lnd's text", () => {
     ["bcrt1qaucxmyqsaqyczywxly7zjgm39v5ksfdwd757ph", 'prefix should be "ln"'],
   ] as const;
   for (const [text, message] of refusals) {
-    assert.throws(() => decodePaymentRequest(text, regtest), { code: "UNKNOWN", message });
+    assert.throws(() => decodePaymentRequest(text, regtest, latestRelease), {
+      code: "UNKNOWN",
+      message,
+    });
   }
-  assert.throws(() => decodePaymentRequest(recorded.tea, { name: "testnet", prefix: "tb" }), {
-    message: "invoice not for current active network 'testnet'",
-  });
+  assert.throws(
+    () => decodePaymentRequest(recorded.tea, { name: "testnet", prefix: "tb" }, latestRelease),
+    {
+      message: "invoice not for current active network 'testnet'",
+    },
+  );
   for (const [text, message] of [
     ["5x", "unknown multiplier x"],
     ["p", "number must be non-empty"],

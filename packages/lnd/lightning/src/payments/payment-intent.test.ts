@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
+import { latestRelease } from "@leaderlab/lnd-node";
 import type { routerrpc } from "@leaderlab/proto/lnd";
 import { networkParams } from "../chain/network-params.ts";
 import { decodePaymentRequest } from "../payment-request/decode-payment-request.ts";
@@ -9,7 +10,12 @@ import { draftTestInvoice, payeeKeys } from "../testing/draft-test-invoice.ts";
 import { readIntent } from "./payment-intent.ts";
 
 const clock = createVirtualClock();
-const payer = { identity: "payer", network: networkParams("regtest"), clock };
+const payer = {
+  identity: "payer",
+  network: networkParams("regtest"),
+  clock,
+  release: latestRelease,
+};
 const none = Buffer.alloc(0);
 
 /** A payment of one satoshi to a node whose key is known. */
@@ -118,7 +124,11 @@ test("a payment is split only if its payee supports MPP", () => {
     [1, 1, 16, 3, 16],
   );
   const regtest = { name: "regtest", prefix: "bcrt" };
-  const invoice = decodePaymentRequest(draftTestInvoice(clock).paymentRequest, regtest);
+  const invoice = decodePaymentRequest(
+    draftTestInvoice(clock).paymentRequest,
+    regtest,
+    latestRelease,
+  );
   const paying = (features: readonly number[]) => ({
     dest: none,
     payment_hash: none,

@@ -29,8 +29,7 @@ export interface Payer {
   readonly identity: string;
   readonly network: NetworkParams;
   readonly clock: Pick<Clock, "unixNow">;
-  /** Default: master. */
-  readonly release?: LndRelease;
+  readonly release: LndRelease;
   /** Default: the defaults of lnd's flags. */
   readonly channelSettings?: ChannelSettings;
 }

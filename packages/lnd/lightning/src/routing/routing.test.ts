@@ -21,7 +21,7 @@ const { SendToRouteV2, HtlcInterceptor, EstimateRouteFee, ResetMissionControl } 
   lnd.router.methods;
 
 // Only master has the `outgoing_chan_ids` of EstimateRouteFee.
-const lab = await startPaymentLab(["--sim.version=master"]);
+const lab = await startPaymentLab();
 
 const getNodes = (route?: lnd.Route | null) => route?.hops.map(({ pub_key }) => pub_key);
 const query = async (request: lnd.QueryRoutesRequestInput) =>

@@ -2,7 +2,6 @@ import { goJoinPath } from "@leaderlab/golang";
 import {
   type ChannelBackups,
   describeFlags,
-  formatRelease,
   type KeyValueStore,
   LndError,
   type Log,
@@ -102,7 +101,7 @@ export function createLightningServer(
       view: {
         schema: VersionSchema.of(release),
         onUnknown(kind, name) {
-          for (const counter of counters) counter.onUnknown(kind, name, formatRelease(release));
+          for (const counter of counters) counter.onUnknown(kind, name, release);
         },
       },
     }),

@@ -1,4 +1,4 @@
-import { type BuiltInDeps, createBuiltInEndpoints } from "@leaderlab/lnd-node";
+import { type BuiltInDeps, createBuiltInEndpoints, type LndRelease } from "@leaderlab/lnd-node";
 import type { MethodDefinition } from "@leaderlab/proto";
 import type { Endpoint } from "@leaderlab/rpc";
 import { hasMethod } from "../versions/as-version.ts";
@@ -10,9 +10,9 @@ export function listEndpoints(): readonly Endpoint[] {
   return createLndEndpoints(createBuiltInEndpoints({} as BuiltInDeps), {} as HandlerDeps);
 }
 
-/** Lists the methods that a simulated node of this version has a handler for. */
-export function listSimulatedMethods(version: string): readonly MethodDefinition[] {
+/** Lists the methods that a simulated node of this release has a handler for. */
+export function listSimulatedMethods(release: LndRelease): readonly MethodDefinition[] {
   return listEndpoints().flatMap(({ method, handler }) =>
-    handler && hasMethod(version, method.path) ? method : [],
+    handler && hasMethod(release, method.path) ? method : [],
   );
 }

@@ -1,5 +1,5 @@
 import { type Clock, createSeededRandom } from "@leaderlab/clock";
-import { createNodeKeys } from "@leaderlab/lnd-node";
+import { createNodeKeys, latestRelease } from "@leaderlab/lnd-node";
 import { networkParams } from "../chain/network-params.ts";
 import { draftInvoice, type InvoiceSecret } from "../invoices/draft-invoice.ts";
 import type { NewInvoice } from "../invoices/invoice-record.ts";
@@ -25,6 +25,12 @@ export function draftTestInvoice(
     is_amp: false,
     is_blinded: false,
   };
-  const deps = { keys: payeeKeys, network, clock, random: createSeededRandom(1) };
+  const deps = {
+    keys: payeeKeys,
+    network,
+    clock,
+    random: createSeededRandom(1),
+    release: latestRelease,
+  };
   return draftInvoice(options, () => secret, deps);
 }

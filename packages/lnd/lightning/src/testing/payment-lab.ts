@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { latestRelease } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
 import { decodePaymentRequest } from "../payment-request/decode-payment-request.ts";
 import { payFromOutside } from "../payments/pay-from-outside.ts";
@@ -58,7 +59,11 @@ export async function startPaymentLab(flags: readonly string[] = []) {
       return lab.serve(nodes[name], getFlags(name));
     },
     payFromOutside(request: string) {
-      const decoded = decodePaymentRequest(request, { name: "regtest", prefix: "bcrt" });
+      const decoded = decodePaymentRequest(
+        request,
+        { name: "regtest", prefix: "bcrt" },
+        latestRelease,
+      );
       const payment = { decoded, blockHeight: lab.height(), htlcIndex: htlcIndex++ };
       const never = new AbortController().signal;
       return payFromOutside(lab.lightning, payment, never);

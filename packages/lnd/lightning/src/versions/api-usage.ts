@@ -1,10 +1,12 @@
-import { patchApiHistory, setupCallKey, versionChanges } from "@leaderlab/lnd-node";
+import { setupCallKey, versionChanges } from "@leaderlab/lnd-node";
 import type { MethodDefinition } from "@leaderlab/proto";
 import {
   type ApiKey,
   apiStatus,
+  getApiEvents,
   hasApiHistory,
-  lndVersions,
+  type LndRelease,
+  lndReleases,
   methodKey,
 } from "@leaderlab/proto/lnd-history";
 import type { Call, CreateInterceptor } from "@leaderlab/rpc";
@@ -57,7 +59,7 @@ export interface ApiUsage {
   readonly uses: readonly ApiUse[];
   /** Call outcomes by method. Absent until the first call. */
   readonly methods?: readonly MethodUsage[];
-  /** The node's API version, such as `0.20`. Set only in reports to `leaderlab upgrade`. */
+  /** The node's version, such as `0.20.8`. Set only in reports to `leaderlab upgrade`. */
   readonly version?: string;
 }
 
@@ -119,8 +121,8 @@ export class UsageCounter {
     };
   };
 
-  /** Counts a request for a method, route or field that a node of `version` does not serve. */
-  onUnknown(kind: "method" | "route" | "field", name: string, version = "master"): void {
+  /** Counts a request for a method, route or field that a node of `release` does not serve. */
+  onUnknown(kind: "method" | "route" | "field", name: string, release: LndRelease): void {
     if (kind === "field") {
       const snakeCase = (text: string) => text.replace(/[A-Z]/g, "_$&").toLowerCase();
       this.#countField(`field ${name.replace(/\.\w+$/, snakeCase)}`);
@@ -129,7 +131,7 @@ export class UsageCounter {
     const method = findMethod(name);
     if (method === undefined) return;
     this.#countCall(method, kind === "route" ? "json" : "grpc");
-    this.#countOutcome(method, hasMethod(version, method.path) ? "notSimulated" : "failed");
+    this.#countOutcome(method, hasMethod(release, method.path) ? "notSimulated" : "failed");
   }
 
   #increment(method: MethodDefinition, field: "calls" | Outcome): void {
@@ -152,7 +154,7 @@ export class UsageCounter {
     this.#calls += 1;
     this.#increment(method, "calls");
     const key = methodKey(method.path);
-    if (!hasHistory(key)) {
+    if (!hasApiHistory(key)) {
       this.#onChange();
       return;
     }
@@ -162,7 +164,7 @@ export class UsageCounter {
     this.#count({
       kind,
       name: formatName(method),
-      versions: getVersions(key),
+      versions: getApiEvents(key),
       ...(replacement && { replacement: formatName(replacement) }),
     });
   }
@@ -201,9 +203,9 @@ export class UsageCounter {
   }
 
   #countField(key: ApiKey): void {
-    if (!hasHistory(key)) return;
+    if (!hasApiHistory(key)) return;
     const [kind, name] = key.split(" ") as [ApiUse["kind"], string];
-    const versions = getVersions(key);
+    const versions = getApiEvents(key);
     const replacement =
       (versions.deprecated ?? versions.removed) && fieldReplacements[name.replace(/.*\./, "")];
     this.#count({ kind, name, versions, ...(replacement && { replacement }) });
@@ -213,10 +215,6 @@ export class UsageCounter {
     this.#uses.set(use.name, { ...use, count: (this.#uses.get(use.name)?.count ?? 0) + 1 });
     this.#onChange();
   }
-}
-
-function hasHistory(key: ApiKey): boolean {
-  return hasApiHistory(key) || patchApiHistory.has(key);
 }
 
 function methodName({ path }: Pick<MethodDefinition, "path">): string {
@@ -233,22 +231,9 @@ function routeName({ bindings: [first] }: Pick<MethodDefinition, "bindings">): s
  */
 function hasOwnHistory(key: ApiKey, parent: ApiKey): boolean {
   return (
-    patchApiHistory.has(key) ||
-    lndVersions.some(
-      (version) => apiStatus(key, version) !== "present" && apiStatus(parent, version) !== "absent",
+    hasApiHistory(key) &&
+    lndReleases.some(
+      (release) => apiStatus(key, release) !== "present" && apiStatus(parent, release) !== "absent",
     )
   );
-}
-
-function getVersions(key: ApiKey): ApiUse["versions"] {
-  const statuses = lndVersions.map((version) => apiStatus(key, version));
-  const first = statuses.findIndex((status) => status !== "absent");
-  const added = patchApiHistory.get(key)?.[0] ?? (first > 0 ? lndVersions[first] : undefined);
-  const deprecated = lndVersions[statuses.indexOf("deprecated")];
-  const removed = lndVersions[statuses.indexOf("absent", first)];
-  return {
-    ...(added && { added }),
-    ...(deprecated && { deprecated }),
-    ...(removed && { removed }),
-  };
 }

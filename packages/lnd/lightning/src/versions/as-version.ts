@@ -1,25 +1,17 @@
-import {
-  apiStatusIn,
-  hasChange,
-  LndError,
-  type LndRelease,
-  masterRelease,
-  parseLndRelease,
-} from "@leaderlab/lnd-node";
-import { methodKey } from "@leaderlab/proto/lnd-history";
+import { hasChange, LndError, type LndRelease, latestRelease } from "@leaderlab/lnd-node";
+import { apiStatus, methodKey } from "@leaderlab/proto/lnd-history";
 import { type Endpoint, mapMessages } from "@leaderlab/rpc";
 import { behaviourChanges } from "./behaviour-changes.ts";
 import { VersionSchema } from "./version-schema.ts";
 
-/** Returns whether a release, or a version such as `0.19`, has a method, given its gRPC path. */
-export function hasMethod(version: LndRelease | string, path: string): boolean {
-  const release = typeof version === "string" ? parseLndRelease(version) : version;
-  return apiStatusIn(release ?? masterRelease, methodKey(path)) !== "absent";
+/** Returns whether a release has a method, given its gRPC path. */
+export function hasMethod(release: LndRelease, path: string): boolean {
+  return apiStatus(methodKey(path), release) !== "absent";
 }
 
 /**
- * Adapts an endpoint to an lnd release. Handlers are written for master, so fields that the release
- * lacks are removed from requests and responses, and later changes of behaviour are undone.
+ * Adapts an endpoint to an lnd release. Handlers are written for the newest, so fields that the
+ * release lacks are removed from requests and responses, and later changes of behaviour are undone.
  */
 export function adaptToVersion(release: LndRelease, endpoint: Endpoint): Endpoint {
   const { method } = endpoint;
@@ -69,7 +61,7 @@ function findDifferences(release: LndRelease, method: Method): Differences {
 function listDifferences(release: LndRelease, method: Method) {
   const schema = VersionSchema.of(release);
   const bindings = method.bindings.filter(
-    ({ verb, path }) => apiStatusIn(release, `route ${verb} ${path}`) !== "absent",
+    ({ verb, path }) => apiStatus(`route ${verb} ${path}`, release) !== "absent",
   );
   return {
     schema,
@@ -78,7 +70,7 @@ function listDifferences(release: LndRelease, method: Method) {
       (change) => change.method === method && !hasChange(release, change.id),
     ),
     isUnchanged:
-      release.api === "master" &&
+      release === latestRelease &&
       !schema.differs(method.requestType) &&
       !schema.differs(method.responseType),
   };

@@ -1,9 +1,15 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
-import { patchApiHistory, type VersionChangeId, versionChanges } from "@leaderlab/lnd-node";
+import {
+  getRelease,
+  hasChange,
+  latestRelease,
+  lndReleases,
+  type VersionChangeId,
+  versionChanges,
+} from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
-import { schema } from "@leaderlab/proto/schema";
 import { keysendType } from "../htlc/custom-records.ts";
 import { decodePaymentRequest } from "../payment-request/decode-payment-request.ts";
 import { encodePaymentRequest } from "../payment-request/encode-payment-request.ts";
@@ -37,24 +43,19 @@ test("the table names only methods and fields that exist, and each condition has
       id,
     );
   }
-  for (const key of patchApiHistory.keys()) {
-    const [, kind, type = "", name = ""] = /^(\w+) (.*)\.(\w+)$/.exec(key) ?? [];
-    const exists = {
-      method: methods.includes(`${type}.${name}`),
-      field: schema.messages[type]?.some((field) => field.name === name),
-      value: schema.enums[type]?.[name] !== undefined,
-    }[kind as "method"];
-    assert.ok(exists, key);
-  }
 });
 
 /** Returns one of bob's invoices with some fields replaced, signed by another node. */
 async function forgeInvoice({ bob }: Pair, edit: (request: PaymentRequest) => PaymentRequest) {
   const { payment_request } = await createInvoice(bob, { value: 1 });
-  const { destination: _, ...request } = decodePaymentRequest(payment_request, {
-    name: "regtest",
-    prefix: "bcrt",
-  });
+  const { destination: _, ...request } = decodePaymentRequest(
+    payment_request,
+    {
+      name: "regtest",
+      prefix: "bcrt",
+    },
+    latestRelease,
+  );
   return encodePaymentRequest(edit(request), (digest) => payeeKeys.sign(digest));
 }
 
@@ -208,19 +209,6 @@ const cases: readonly Case[] = [
     async ({ bob }) => (await bob.call(ln.GetInfo)).features[261]?.name,
   ],
   [
-    "blindedInvoices",
-    /OK/,
-    /blinded/,
-    ({ bob }) => outcomeOf(bob.call(ln.AddInvoice, { is_blinded: true, private: true })),
-  ],
-  [
-    "customChannels",
-    /false/,
-    /true/,
-    async ({ bob }) =>
-      invoices.HtlcModifier.path in (await bob.call(ln.ListPermissions)).method_permissions,
-  ],
-  [
     "shardLimits",
     /SUCCEEDED/,
     /exceeds the allowed upper limit/,
@@ -338,19 +326,6 @@ const cases: readonly Case[] = [
   ],
 ];
 
-/** The last release before each `since` that the cases use. */
-const previous: Readonly<Record<string, string>> = {
-  "0.18": "0.17.5",
-  "0.18.3": "0.18.2",
-  "0.18.4": "0.18.3",
-  "0.19": "0.18.5",
-  "0.20": "0.19.3",
-  "0.20.1": "0.20.0",
-  "0.20.2": "0.20.1",
-  "0.21.1": "0.21.0",
-  "0.21": "0.20.3",
-};
-
 for (const [id, before, after, observe] of cases) {
   test(`${id} turns ${before} into ${after}, with exactly its release`, async () => {
     const observeOn = async (version: string | undefined) =>
@@ -365,8 +340,11 @@ for (const [id, before, after, observe] of cases) {
         ),
       );
     for (const since of versionChanges[id].since) {
-      assert.match(await observeOn(previous[since]), before);
-      assert.match(await observeOn(/^0\.\d+$/.test(since) ? `${since}.0` : since), after);
+      const first = getRelease(/^0\.\d+$/.test(since) ? `${since}.0` : since);
+      const earlier = lndReleases.slice(0, lndReleases.indexOf(first));
+      const previous = earlier.findLast((release) => !hasChange(release, id));
+      assert.match(await observeOn(previous?.version), before);
+      assert.match(await observeOn(first.version), after);
     }
   });
 }

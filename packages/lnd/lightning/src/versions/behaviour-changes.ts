@@ -4,7 +4,7 @@ import { invoices, lightning, router, walletKit } from "@leaderlab/proto/lnd";
 
 /**
  * Connects a row of the version table to one method. The hooks make the handler, which is written
- * for master, behave like a release without the change. Changes that hooks cannot express call
+ * for the newest release, behave like a release without the change. Changes that hooks cannot express call
  * `hasChange` in the handler instead.
  */
 export interface BehaviourChange<T extends MethodTypes = MethodTypes> {

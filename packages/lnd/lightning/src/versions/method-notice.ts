@@ -1,6 +1,11 @@
 import type { MethodDefinition } from "@leaderlab/proto";
 import * as lnd from "@leaderlab/proto/lnd";
-import { apiStatus, hasApiHistory, lndVersions, methodKey } from "@leaderlab/proto/lnd-history";
+import {
+  getApiEvents,
+  type LndRelease,
+  lndReleases,
+  methodKey,
+} from "@leaderlab/proto/lnd-history";
 import { pathPattern } from "@leaderlab/rpc";
 import { hasMethod } from "./as-version.ts";
 import { methodReplacements } from "./replacements.ts";
@@ -23,27 +28,30 @@ export function findMethod(name: string): MethodDefinition | undefined {
   return methods.find(isRequested);
 }
 
-/** Returns the warning for a call to `method` on a node with API `version`, if there is one. */
-export function methodNotice(method: MethodDefinition, version: string): MethodNotice | undefined {
-  const key = methodKey(method.path);
-  if (!hasApiHistory(key)) return undefined;
-  const statuses = lndVersions.map((each) => apiStatus(key, each));
-  const added = statuses.findIndex((status) => status !== "absent");
-  const removedIn = lndVersions[statuses.indexOf("absent", added)];
+/** Returns the warning for a call to `method` on a node of `release`, if there is one. */
+export function methodNotice(
+  method: MethodDefinition,
+  release: LndRelease,
+): MethodNotice | undefined {
+  const { deprecated, removed: removedIn } = getApiEvents(methodKey(method.path));
   const replacement = methodReplacements[method.name]?.path ?? method.path;
   const advice =
     replacement === method.path ? "" : ` Use ${replacement.replace(/^.*\.(\w+)\//, "$1.")}.`;
   if (removedIn === undefined) {
-    const isDeprecated = statuses.includes("deprecated");
-    return isDeprecated ? { kind: "deprecated", text: `Deprecated.${advice}` } : undefined;
+    return deprecated === undefined
+      ? undefined
+      : { kind: "deprecated", text: `Deprecated.${advice}` };
   }
-  return hasMethod(version, method.path)
+  return hasMethod(release, method.path)
     ? { kind: "deprecated", text: `Deprecated, and removed in lnd ${removedIn}.${advice}` }
     : { kind: "removed", text: `Removed in lnd ${removedIn}.${advice}` };
 }
 
-/** Returns the newest API version before `version` that has `method`, if there is one. */
-export function findOlderVersion(method: MethodDefinition, version: string): string | undefined {
-  const older = lndVersions.slice(0, lndVersions.indexOf(version));
-  return older.findLast((each) => hasMethod(each, method.path));
+/** Returns the newest version before `release` that has `method`, if there is one. */
+export function findOlderVersion(
+  method: MethodDefinition,
+  release: LndRelease,
+): string | undefined {
+  const older = lndReleases.slice(0, lndReleases.indexOf(release));
+  return older.findLast((each) => hasMethod(each, method.path))?.version;
 }

@@ -9,6 +9,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
+import type { LndRelease } from "@leaderlab/lnd-node";
 import { type ApiUsage, UsageCounter } from "./api-usage.ts";
 
 /**
@@ -26,7 +27,7 @@ const maxReportBytes = 4 * 1024 * 1024;
  * was not started by that command. The report is rewritten on every change, because test runners
  * often kill their worker processes.
  */
-export function reportingCounters(version = "master"): readonly UsageCounter[] {
+export function reportingCounters({ version }: LndRelease): readonly UsageCounter[] {
   const parent = process.env[usageVariable];
   if (parent === undefined || !existsSync(parent)) return [];
   const path = join(mkdtempSync(join(parent, "node-")), fileName);

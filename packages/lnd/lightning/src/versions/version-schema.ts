@@ -1,20 +1,20 @@
-import { apiStatusIn, formatRelease, type LndRelease } from "@leaderlab/lnd-node";
+import type { LndRelease } from "@leaderlab/lnd-node";
 import type { FieldSchema, Schema } from "@leaderlab/proto";
-import type { ApiKey } from "@leaderlab/proto/lnd-history";
+import { type ApiKey, apiStatus } from "@leaderlab/proto/lnd-history";
 import { schema } from "@leaderlab/proto/schema";
 
 type Fields = Readonly<Record<string, unknown>>;
 
 /** The messages and enums of one version of lnd. */
 export class VersionSchema implements Schema {
-  static readonly #byVersion = new Map<string, VersionSchema>();
+  static readonly #byVersion = new Map<LndRelease, VersionSchema>();
   readonly services = schema.services;
   readonly enums: Schema["enums"];
   readonly messages: Schema["messages"];
   readonly #differing = new Map<string, readonly FieldSchema[]>();
 
   private constructor(release: LndRelease) {
-    const has = (key: ApiKey) => apiStatusIn(release, key) !== "absent";
+    const has = (key: ApiKey) => apiStatus(key, release) !== "absent";
     this.messages = mapValues(schema.messages, (fields, type) =>
       fields.filter(({ name }) => has(`field ${type}.${name}`)),
     );
@@ -25,9 +25,8 @@ export class VersionSchema implements Schema {
 
   /** Returns the schema of a release. It is cached and shared by all nodes. */
   static of(release: LndRelease): VersionSchema {
-    const version = formatRelease(release);
-    const found = VersionSchema.#byVersion.get(version) ?? new VersionSchema(release);
-    VersionSchema.#byVersion.set(version, found);
+    const found = VersionSchema.#byVersion.get(release) ?? new VersionSchema(release);
+    VersionSchema.#byVersion.set(release, found);
     return found;
   }
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { listSimulatedMethods } from "@leaderlab/lnd-lightning";
-import { lndVersion } from "@leaderlab/lnd-node/lnd-version";
+import { latestRelease } from "@leaderlab/lnd-node/release";
 import { runScripted } from "../testing/scripted-node.ts";
 import { commands } from "./index.ts";
 import { unsupportedCommands } from "./unsupported.ts";
@@ -30,7 +30,7 @@ test("a simulated command has every flag of the real one", () => {
 });
 
 test("no command is refused whose method the simulated lnd serves", () => {
-  const paths = listSimulatedMethods(lndVersion).map(({ path }) => path);
+  const paths = listSimulatedMethods(latestRelease).map(({ path }) => path);
   const isServed = (method: string | null) => paths.some((path) => path.endsWith(`.${method}`));
   assert.ok(isServed("Router/SendToRouteV2"));
   assert.deepEqual([...unsupportedCommands.values()].filter(isServed), []);

@@ -1,4 +1,5 @@
-import { lndBuild } from "@leaderlab/lnd-node/lnd-version";
+import { describeBuild } from "@leaderlab/lnd-node/lnd-build";
+import { latestRelease } from "@leaderlab/lnd-node/release";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { CommandHandler } from "../core/command.ts";
 import { lncliTexts } from "../core/lncli-texts.ts";
@@ -13,7 +14,7 @@ const replyType = "lnclipb.VersionResponse";
  */
 export const runVersion: CommandHandler = async ({ connection, terminal }) => {
   const { GetVersion } = lnd.versioner.methods;
-  const versions: lnd.VersionResponseInput = { lncli: lndBuild };
+  const versions: lnd.VersionResponseInput = { lncli: describeBuild(latestRelease) };
   try {
     const node = await connection.unary(GetVersion, {}, terminal.cancelOnSignal());
     printReply(terminal, replyType, { ...versions, lnd: node });

@@ -9,7 +9,8 @@ const requiredBits = [0, 5, 7, 8, 12, 14, 17, 31, 35, 44];
  * feature.NewManager in a release build.
  */
 export function announcedFeatures(values: FlagValues): readonly number[] {
-  const hasAnchors = !values.get("protocol.no-anchors");
+  const hasAnchors =
+    !values.get("protocol.no-anchors") || hasChange(values.release, "anchorsRequired");
   const isAccountabilityOff =
     values.get("protocol.no-experimental-accountability") ||
     values.get("protocol.no-experimental-endorsement");

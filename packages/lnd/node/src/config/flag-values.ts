@@ -1,7 +1,7 @@
 import type { FlagRow, FlagValueByType } from "./flag-row.ts";
 import { defaultValue, type FlagSettings, type FlagValue } from "./flag-settings.ts";
 import { type FlagName, lndFlagRow, type TypeOfFlag } from "./lnd-flags.ts";
-import { type LndRelease, masterRelease } from "./lnd-release.ts";
+import type { LndRelease } from "./lnd-release.ts";
 import { defaultInRelease } from "./release-flags.ts";
 
 /** The effective flag values: the command line overrides lnd.conf, which overrides the defaults. */
@@ -15,7 +15,7 @@ export class FlagValues {
   constructor(
     layers: readonly FlagSettings[],
     resolveDefault: (row: FlagRow) => string,
-    release: LndRelease = masterRelease,
+    release: LndRelease,
   ) {
     this.release = release;
     this.#layers = layers;

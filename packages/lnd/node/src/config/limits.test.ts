@@ -8,6 +8,7 @@ import { defaultValue, setFlag } from "./flag-settings.ts";
 import { isLoopback, parseIp, parseIpRange } from "./ip-address.ts";
 import { parseListenAddress } from "./listen-address.ts";
 import { lndHelp } from "./lnd-help.ts";
+import { latestRelease } from "./lnd-release.ts";
 import { loadLndConfig } from "./load-lnd-config.ts";
 import { readLeaderSettings } from "./read-leader-settings.ts";
 
@@ -190,16 +191,20 @@ test("settings reach the configuration in the node's units, with gRPC's defaults
     text: "cluster.leader-session-ttl=7\nhealthcheck.leader.attempts=2",
   };
   assertHas(
-    readLeaderSettings(conf, {
-      "healthcheck.leader.attempts": "3",
-      "healthcheck.leader.timeout": "2s",
-    }),
+    readLeaderSettings(
+      conf,
+      {
+        "healthcheck.leader.attempts": "3",
+        "healthcheck.leader.timeout": "2s",
+      },
+      latestRelease,
+    ),
     {
       sessionTtlSeconds: 7,
       leaderCheck: { attempts: 3, timeoutMs: 2000, intervalMs: 60_000 },
     },
   );
-  assertHas(readLeaderSettings(undefined, {}), { sessionTtlSeconds: 90 });
+  assertHas(readLeaderSettings(undefined, {}, latestRelease), { sessionTtlSeconds: 90 });
 });
 
 test("a mistyped flag gets a hint unless the node is strict, and the help aligns its descriptions", () => {
@@ -207,7 +212,7 @@ test("a mistyped flag gets a hint unless the node is strict, and the help aligns
   assert.equal("hint" in load("--aliass=x --sim.strict"), false);
   assert.equal(getError("-- --sim.strict"), "accepted");
   assertHas(load("-hx --nope"), { exitCode: 0 });
-  const help = lndHelp(createFakeEnvironment());
+  const help = lndHelp(createFakeEnvironment(), latestRelease);
   assert.match(help, /^ {2}-h, --help {34}Show this help message$/m);
   assert.match(help, /^ {6}--lnddir= +\w.* \(default: \/home\/ann\/\.lnd\)$/m);
   assert.match(help, /^ {6}--bitcoin\.node=\[btcd\|.*\] {2}\w/m);

@@ -78,7 +78,7 @@ export type DatabaseBackend = "bolt" | "etcd" | "postgres" | "sqlite";
 export interface LndConfig {
   /** `--sim.strict`: reject everything that a real lnd rejects. */
   readonly strict: boolean;
-  /** `--sim.version`: the lnd release to simulate. Default: `defaultLndVersion`. */
+  /** `--sim.version`: the lnd release to simulate. Default: the newest. */
   readonly release: LndRelease;
   readonly middleware: MiddlewareConfig;
   /**

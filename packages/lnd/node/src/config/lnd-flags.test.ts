@@ -4,6 +4,7 @@ import { createFakeEnvironment } from "./fake-environment.ts";
 import { defaultValue } from "./flag-settings.ts";
 import { leaderGuideSpellings, lndFlagRow } from "./lnd-flags.ts";
 import { lndHelp } from "./lnd-help.ts";
+import { latestRelease } from "./lnd-release.ts";
 import { lndFlagRows } from "./release-flags.ts";
 import { resolveDefault } from "./resolve-default.ts";
 
@@ -60,7 +61,7 @@ test("the guide's old names lead to flags and are not flags themselves", () => {
 });
 
 test("the help lists every flag except the hidden ones, and describes those that work here", () => {
-  const help = lndHelp(environment);
+  const help = lndHelp(environment, latestRelease);
   for (const row of lndFlagRows) {
     assert.equal(help.includes(`--${row.name}`), row.effect !== "hidden", row.name);
     assert.equal(row.description !== "", row.effect === "used", row.name);

@@ -10,7 +10,7 @@ import { simulationRows as simulation } from "./flags/simulation.ts";
 import { subserverRows as subserver } from "./flags/subservers.ts";
 
 /**
- * Every flag of every supported lnd release, grouped and ordered as in the help, with master's
+ * Every flag of every supported lnd release, grouped and ordered as in the help, with the newest
  * defaults. `getReleaseFlags` narrows it to one release. A group without flags is still a valid
  * section of lnd.conf. To add a flag, add a row to a table in `flags/`.
  */

@@ -1,7 +1,7 @@
 import { type FlagRow, flatten } from "./flag-row.ts";
 import { helpRow } from "./go-flags.ts";
 import type { LndEnvironment } from "./lnd-environment.ts";
-import { type LndRelease, masterRelease } from "./lnd-release.ts";
+import type { LndRelease } from "./lnd-release.ts";
 import { getReleaseFlags } from "./release-flags.ts";
 import { resolveDefault } from "./resolve-default.ts";
 
@@ -12,7 +12,7 @@ const descriptionColumn = 46;
  * Returns the help text, with lnd's groups and order. For a flag that has no effect here, a note
  * replaces the description.
  */
-export function lndHelp(environment: LndEnvironment, release: LndRelease = masterRelease): string {
+export function lndHelp(environment: LndEnvironment, release: LndRelease): string {
   const groups = flatten(getReleaseFlags(release).root).map(({ title, rows }) => ({ title, rows }));
   const parts = [...groups, { title: "Help Options", rows: [helpRow] }]
     .map(({ title, rows }) => ({ title, rows: rows.filter((row) => row.effect !== "hidden") }))

@@ -11,12 +11,13 @@ import type { FlagRow } from "./flag-row.ts";
 import type { FlagSettings } from "./flag-settings.ts";
 import { FlagValues } from "./flag-values.ts";
 import { FlagError, type ParsedFlags, parseFlags } from "./go-flags.ts";
+import { versionText } from "./lnd-build.ts";
 import { ConfError, findSimVersion, readLndConf } from "./lnd-conf.ts";
 import { buildLndConfig, type LndConfig } from "./lnd-config.ts";
 import type { LndEnvironment } from "./lnd-environment.ts";
 import { allFlagRows, leaderGuideSpellings } from "./lnd-flags.ts";
 import { lndHelp } from "./lnd-help.ts";
-import { formatRelease, type LndRelease, masterRelease, versionText } from "./lnd-release.ts";
+import { type LndRelease, latestRelease } from "./lnd-release.ts";
 import { readRelease } from "./read-release.ts";
 import { explainMissingFlag, getReleaseFlags, lookUpLndFlags } from "./release-flags.ts";
 import { resolveDefault } from "./resolve-default.ts";
@@ -116,7 +117,7 @@ function suggestFlag(
   const option = name ?? /: unknown option: (.+)$/.exec(message)?.[1] ?? "";
   const absence = explainMissingFlag(option, release);
   if (absence !== undefined) {
-    return { hint: `--${option} ${absence}, and this node simulates ${formatRelease(release)}` };
+    return { hint: `--${option} ${absence}, and this node simulates ${release.version}` };
   }
   const names = getReleaseFlags(release).rows.map((row) => row.name);
   const suggestion = name === undefined ? undefined : nearest(name, names);
@@ -138,7 +139,7 @@ class CollectedOutput implements ConfigOutput {
   readonly stdout: string[] = [];
   readonly lines: LogLine[] = [];
   /** The release to simulate, as far as it is known. */
-  release: LndRelease = masterRelease;
+  release: LndRelease = latestRelease;
   /** The text of lnd.conf, once it has been read. */
   confText = "";
 
@@ -158,7 +159,7 @@ function readConfig(
 ): LndConfigOutcome {
   // The release determines which flags exist, so look for it among the flags of all releases.
   const flags = readFlags(argv, hasStrictFlag(argv), allFlagRows);
-  const commandLine = toFlagValues([flags.settings], environment, masterRelease);
+  const commandLine = toFlagValues([flags.settings], environment, latestRelease);
   const exitsEarly = flags.wantsHelp || commandLine.get("version");
   const source = exitsEarly ? noConfFile : readConfFile(commandLine, environment);
   output.confText = source.text;

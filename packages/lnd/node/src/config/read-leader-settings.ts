@@ -5,7 +5,7 @@ import { defaultValue, type FlagSettings, setFlag } from "./flag-settings.ts";
 import { readLndConf } from "./lnd-conf.ts";
 import type { HealthCheckConfig } from "./lnd-config.ts";
 import { type FlagName, lndFlagRow } from "./lnd-flags.ts";
-import { type LndRelease, masterRelease } from "./lnd-release.ts";
+import type { LndRelease } from "./lnd-release.ts";
 import { defaultInRelease, getReleaseFlags } from "./release-flags.ts";
 
 /**
@@ -29,7 +29,7 @@ export const leaderSettingFlags = [
 /** Returns the options that an lnd.conf sets. Throws a `ConfError` with path and line. */
 export function readConfSettings(
   { path, text }: { readonly path: string; readonly text: string },
-  release: LndRelease = masterRelease,
+  release: LndRelease,
 ): FlagSettings {
   const onUnknownSection = hasChange(release, "unknownSection") ? undefined : () => {};
   return readLndConf(path, text, getReleaseFlags(release).root, onUnknownSection);
@@ -44,7 +44,7 @@ export function readConfSettings(
 export function readLeaderSettings(
   conf: { readonly path: string; readonly text: string } | undefined,
   flags: Readonly<Partial<Record<(typeof leaderSettingFlags)[number], string>>>,
-  release: LndRelease = masterRelease,
+  release: LndRelease,
 ): LeaderSettings {
   const settings: FlagSettings = conf === undefined ? new Map() : readConfSettings(conf, release);
   for (const name of leaderSettingFlags) {

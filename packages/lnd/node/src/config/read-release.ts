@@ -2,8 +2,8 @@ import { configTexts } from "../errors/config-texts.ts";
 import { ConfigError } from "./config-error.ts";
 import type { LndEnvironment } from "./lnd-environment.ts";
 import {
-  defaultLndVersion,
   type LndRelease,
+  latestRelease,
   parseLndRelease,
   versionChoices,
   versionVariable,
@@ -14,7 +14,7 @@ import {
  * invalid.
  */
 export function readRelease(flagValue: string, { variables }: LndEnvironment): LndRelease {
-  const text = flagValue || variables[versionVariable] || defaultLndVersion;
+  const text = flagValue || variables[versionVariable] || latestRelease.version;
   const release = parseLndRelease(text);
   if (release !== undefined) return release;
   const source = flagValue === "" ? ` (the value comes from ${versionVariable})` : "";

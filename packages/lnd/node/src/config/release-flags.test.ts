@@ -3,15 +3,16 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { parseLndConfig } from "./config.ts";
 import { createFakeEnvironment } from "./fake-environment.ts";
-import { parseLndRelease } from "./lnd-release.ts";
-import { getReleaseFlags, lndFlagRows } from "./release-flags.ts";
+import { helpRow } from "./go-flags.ts";
+import { latestRelease } from "./lnd-release.ts";
+import { lndFlagRows } from "./release-flags.ts";
 
-const [[, releases = ""] = [], ...recorded] = readFileSync(
+const [[, heading] = [], ...recorded] = readFileSync(
   new URL("./recorded-flags.tsv", import.meta.url),
   "utf8",
 )
   .split("\n")
-  .filter((line) => line !== "" && !line.startsWith("#"))
+  .filter((line) => line !== "")
   .map((line) => line.split("\t"));
 
 function load(version: string, flags: readonly string[] = [], conf = "") {
@@ -35,25 +36,20 @@ function rejected(...args: Parameters<typeof load>): string {
   return `${outcome.stderr.at(-1)} ${outcome.hint ?? ""}`;
 }
 
-test("each release has exactly the flags of its tag, and hides the same ones", () => {
-  for (const [index, version] of releases.split(" ").entries()) {
-    const { rows } = getReleaseFlags(parseLndRelease(version) ?? assert.fail(version));
-    const ours = rows
-      .filter(({ name, effect }) => effect !== "testBuild" && !name.startsWith("sim."))
-      .map(({ name, effect }) => `${name} ${effect === "hidden" ? "h" : "+"}`);
-    const theirs = recorded
-      .map(([name, letters = ""]) => `${name} ${letters[index]}`)
-      .filter((entry) => !entry.endsWith(" -"));
-    assert.deepEqual(ours.sort(), theirs.sort(), version);
-  }
+test("the newest release has exactly the flags that its help lists", () => {
+  assert.equal(heading, `default in ${latestRelease.version}`, "run npm run lnd-flags");
+  const ours = [helpRow, ...lndFlagRows].filter(
+    ({ name, effect }) => (effect === "used" || effect === "accepted") && !name.startsWith("sim."),
+  );
+  assert.deepEqual(ours.map(({ name }) => name).sort(), recorded.map(([name]) => name).sort());
 });
 
 test("every default is the one that lnd's help prints", () => {
-  const differences = recorded.flatMap(([name, , json]) => {
-    const row = lndFlagRows.find((candidate) => candidate.name === name);
+  const differences = recorded.flatMap(([name, value = ""]) => {
+    const row = [helpRow, ...lndFlagRows].find((candidate) => candidate.name === name);
     // go-flags does not print the default of a switch, and prints a map in braces.
-    if (json === undefined || row?.type === "bool") return [];
-    const expected = (JSON.parse(json) as string).replace(/^\{(.*)\}$/, "$1");
+    if (value === "PATH" || row?.type === "bool") return [];
+    const expected = value.replace(/^\{(.*)\}$/, "$1");
     return row?.default === expected ? [] : [`${name}: ${row?.default} instead of ${expected}`];
   });
   assert.deepEqual(differences, []);
@@ -77,7 +73,7 @@ test("a flag of another release is rejected, with the release that added or remo
     rejected("0.18.2", ["--healthcheck.leader.interval=30s"]),
     /unknown flag `healthcheck.leader.interval' .* was added in lnd 0.18.3, and this node simulates 0.18.2/,
   );
-  assert.match(rejected("master", ["--tor.v2", "--version"]), /was removed in lnd 0.21/);
+  assert.match(rejected("0.22", ["--tor.v2", "--version"]), /was removed in lnd 0.21/);
   assert.match(
     rejected("0.18", [], "[Bitcoin]\nbitcoin.testnet4=1"),
     /lnd.conf:2: unknown option.* added in lnd 0.19/,
@@ -104,7 +100,7 @@ test("limits and deprecations apply from the release that introduced them", () =
   accepted("0.20", ["--bitcoin.timelockdelta=18"]);
   assert.match(rejected("0.21", ["--bitcoin.timelockdelta=18"]), /must be at least 24/);
   for (const version of ["0.20.1", "0.21.0"]) accepted(version, ["--max-cltv-expiry=50"]);
-  for (const version of ["0.20.2", "0.21.1", "master"]) {
+  for (const version of ["0.20.2", "0.21.1", "0.22"]) {
     assert.match(
       rejected(version, ["--max-cltv-expiry=50"]),
       /max-cltv-expiry must be at least 80/,

@@ -1,9 +1,10 @@
-import { isSince, type VersionChange } from "../versions/version-change.ts";
+import { apiStatus, getApiEvents } from "@leaderlab/proto/lnd-history";
+import { isSince } from "../versions/version-change.ts";
 import { versionChanges } from "../versions/version-changes.ts";
 import { type FlagGroup, type FlagRow, flatten } from "./flag-row.ts";
 import { type FlagLookup, helpRow } from "./go-flags.ts";
 import { leaderGuideSpellings, lndFlags } from "./lnd-flags.ts";
-import { formatRelease, type LndRelease, masterRelease } from "./lnd-release.ts";
+import { type LndRelease, latestRelease } from "./lnd-release.ts";
 
 /** The flags of one lnd release, with the defaults that they have there. */
 export interface ReleaseFlags {
@@ -12,33 +13,21 @@ export interface ReleaseFlags {
   readonly rows: readonly FlagRow[];
 }
 
-type FlagList = "addsFlags" | "removesFlags" | "deprecatesFlags";
-
-const changes = Object.values(versionChanges);
-const changesOfDefaults = changes.filter(({ oldDefaults }) => oldDefaults !== undefined);
-const cache = new Map<string, ReleaseFlags>();
-
-function findChange(list: FlagList, name: string): VersionChange | undefined {
-  const matches = (pattern: string) =>
-    pattern.endsWith("*") ? name.startsWith(pattern.slice(0, -1)) : name === pattern;
-  return changes.find((change) => change[list]?.some(matches));
-}
+const changesOfDefaults = Object.values(versionChanges).filter(
+  ({ oldDefaults }) => oldDefaults !== undefined,
+);
+const cache = new Map<LndRelease, ReleaseFlags>();
 
 /**
  * Returns why a release rejects a flag that other releases have, such as "was added in lnd 0.18.3".
  * Returns undefined if the release has the flag, or if no release has it.
  */
 export function explainMissingFlag(name: string, release: LndRelease): string | undefined {
-  if (!flatten(lndFlags).some(({ rows }) => rows.some((row) => row.name === name)))
-    return undefined;
-  return findAbsence(name, release);
-}
-
-function findAbsence(name: string, release: LndRelease): string | undefined {
-  const added = findChange("addsFlags", name)?.since;
-  if (added !== undefined && !isSince(release, added)) return `was added in lnd ${added[0]}`;
-  const removed = findChange("removesFlags", name)?.since;
-  return removed && isSince(release, removed) ? `was removed in lnd ${removed[0]}` : undefined;
+  if (apiStatus(`flag ${name}`, release) !== "absent") return undefined;
+  const { added, removed } = getApiEvents(`flag ${name}`);
+  return removed !== undefined && isSince(release, [removed])
+    ? `was removed in lnd ${removed}`
+    : `was added in lnd ${added}`;
 }
 
 const flagsWithOldDefaults = new Set(
@@ -55,20 +44,17 @@ export function defaultInRelease(row: FlagRow, release: LndRelease): string {
 }
 
 function adaptRow(row: FlagRow, release: LndRelease): FlagRow {
-  const deprecated = findChange("deprecatesFlags", row.name)?.since;
-  const isCurrent = deprecated !== undefined && !isSince(release, deprecated);
-  return {
-    ...row,
-    default: defaultInRelease(row, release),
-    ...(isCurrent && { effect: "accepted" }),
-  };
+  const isHidden = apiStatus(`flag ${row.name}`, release) === "deprecated";
+  const visibleEffect = row.effect === "hidden" ? "accepted" : row.effect;
+  const effect = isHidden ? "hidden" : visibleEffect;
+  return { ...row, default: defaultInRelease(row, release), effect };
 }
 
 function adaptGroup({ title, rows, groups }: FlagGroup, release: LndRelease): FlagGroup {
   return {
     title,
     rows: rows
-      .filter(({ name }) => findAbsence(name, release) === undefined)
+      .filter(({ name }) => apiStatus(`flag ${name}`, release) !== "absent")
       .map((row) => adaptRow(row, release)),
     groups: groups.flatMap((group) => {
       const adapted = adaptGroup(group, release);
@@ -83,26 +69,24 @@ function hasRows(root: FlagGroup): boolean {
 
 /** Returns the flags and lnd.conf sections that a release accepts. */
 export function getReleaseFlags(release: LndRelease): ReleaseFlags {
-  const key = formatRelease(release);
-  let flags = cache.get(key);
+  let flags = cache.get(release);
   if (flags === undefined) {
     const root = adaptGroup(lndFlags, release);
     flags = { root, rows: flatten(root).flatMap((group) => group.rows) };
-    cache.set(key, flags);
+    cache.set(release, flags);
   }
   return flags;
 }
 
-/** The flags of lnd's master branch, in lnd's order. */
-export const lndFlagRows: readonly FlagRow[] = getReleaseFlags(masterRelease).rows;
+/** The flags of the newest release, in lnd's order. */
+export const lndFlagRows: readonly FlagRow[] = getReleaseFlags(latestRelease).rows;
 
 /** Returns a lookup of flags, which can also accept the leader election guide's spellings. */
 export function lookUpLndFlags(options: {
   readonly allowGuideSpellings: boolean;
-  /** Default: the flags of master. */
-  readonly rows?: readonly FlagRow[];
+  readonly rows: readonly FlagRow[];
 }): FlagLookup {
-  const { allowGuideSpellings, rows = lndFlagRows } = options;
+  const { allowGuideSpellings, rows } = options;
   return {
     byName(name) {
       if (name === helpRow.name) return helpRow;

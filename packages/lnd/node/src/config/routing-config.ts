@@ -1,4 +1,5 @@
 import { FlagValues } from "./flag-values.ts";
+import { latestRelease } from "./lnd-release.ts";
 
 /** The settings of `--routerrpc.estimator=apriori`. */
 export interface AprioriConfig {
@@ -72,4 +73,6 @@ function readEstimator(values: FlagValues): RoutingConfig["estimator"] {
 }
 
 /** The routing of a node without flags. */
-export const defaultRoutingConfig = readRoutingConfig(new FlagValues([], (row) => row.default));
+export const defaultRoutingConfig = readRoutingConfig(
+  new FlagValues([], (row) => row.default, latestRelease),
+);

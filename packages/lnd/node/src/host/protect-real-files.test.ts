@@ -46,7 +46,11 @@ async function start({ flags = [] as string[], atMs = startMs, isProtected = tru
   const host: HostEnvironment = {
     ...thisMachine,
     async openPorts() {
-      ({ cert } = await loadTlsFiles(config.tls, { ...deps, clock: { unixNow: () => atMs } }));
+      ({ cert } = await loadTlsFiles(config.tls, {
+        ...deps,
+        release: config.release,
+        clock: { unixNow: () => atMs },
+      }));
       return { rpcAddresses: [], restAddresses: [], stop: async () => {} };
     },
   };

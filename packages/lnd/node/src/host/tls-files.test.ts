@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
 import { createSystemRandom, createVirtualClock } from "@leaderlab/clock";
 import { posixOnly } from "@leaderlab/files/testing";
+import { getRelease, latestRelease } from "../config/lnd-release.ts";
 import { connectEtcd } from "./etcd-connection.ts";
 import { loadTlsFiles } from "./tls-files.ts";
 
@@ -32,6 +33,7 @@ async function load(options: { atMs?: number; autoRefresh?: boolean; extraIps?: 
     certDurationMs: 420 * dayMs,
   };
   const files = await loadTlsFiles(config, {
+    release: latestRelease,
     clock: { unixNow: () => atMs },
     random: createSystemRandom(),
     log: (_level, _system, text) => lines.push(text),
@@ -80,6 +82,7 @@ test("an unreadable certificate is left unchanged", async () => {
   writeFileSync(config.certPath, "no certificate");
   const lines = [];
   const files = await loadTlsFiles(config, {
+    release: latestRelease,
     clock: { unixNow: () => startMs },
     random: createSystemRandom(),
     log: (_level, _system, text) => lines.push(text),
@@ -115,7 +118,7 @@ test("half a pair is generated again only since lnd 0.20.1", async () => {
   rmSync(config.certPath);
   const deps = { clock: { unixNow: () => startMs }, random: createSystemRandom(), log: () => {} };
   const loadOn = (patch: number) =>
-    loadTlsFiles(config, { ...deps, release: { api: "0.20", minor: 20, patch } });
+    loadTlsFiles(config, { ...deps, release: getRelease(`0.20.${patch}`) });
   await assert.rejects(loadOn(0), /tls.cert: no such file or directory/);
   assert.match((await loadOn(1)).cert, /BEGIN CERTIFICATE/);
 });

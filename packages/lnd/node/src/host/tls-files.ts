@@ -28,8 +28,7 @@ export interface TlsFilesDeps {
   readonly clock: Pick<Clock, "unixNow">;
   readonly random: Random;
   readonly log: Log;
-  /** Default: master. */
-  readonly release?: LndConfig["release"];
+  readonly release: LndConfig["release"];
   /** Supplies new certificates. Default: generates one for each node. */
   readonly create?: CreateCertificate | undefined;
 }
@@ -77,7 +76,7 @@ export function listFilesToRenew(
   }
 }
 
-function needsNewPair(config: LndConfig["tls"], release?: LndConfig["release"]): boolean {
+function needsNewPair(config: LndConfig["tls"], release: LndConfig["release"]): boolean {
   const missingFiles = [config.certPath, config.keyPath].filter((path) => !existsSync(path)).length;
   return missingFiles >= (hasChange(release, "halfTlsPair") ? 1 : 2);
 }

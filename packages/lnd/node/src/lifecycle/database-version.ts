@@ -1,9 +1,4 @@
-import {
-  formatRelease,
-  type LndRelease,
-  masterRelease,
-  parseLndRelease,
-} from "../config/lnd-release.ts";
+import { type LndRelease, latestRelease, parseLndRelease } from "../config/lnd-release.ts";
 import type { BucketTx } from "../db/buckets.ts";
 import {
   alwaysVersioned,
@@ -14,8 +9,8 @@ import {
 
 const metadata = ["channeldb", "metadata"] as const;
 const versionKey = "dbp";
-/** Every release stores master's format here, so lnd's key starts with master's version. */
-const versionPrefix = Buffer.from([0, 0, 0, getDatabaseFormat(masterRelease).channelDbVersion]);
+/** Every release stores the same format here, so lnd's key starts with the newest version. */
+const versionPrefix = Buffer.from([0, 0, 0, getDatabaseFormat(latestRelease).channelDbVersion]);
 
 /**
  * What the releases that have used a database left in it. It follows the version as JSON, because a
@@ -64,7 +59,7 @@ function decide(
   stored: Buffer | undefined,
   { release, usesNativeSql, leaderReleases }: DatabaseUser,
 ): VersionCheck & { readonly history?: DatabaseHistory } {
-  const name = formatRelease(release);
+  const name = release.version;
   const created = { release: name, version: getRecordedVersion(release, "new") };
   if (stored === undefined) return { history: created };
   const history = parseHistory(stored);

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { getRelease, latestRelease } from "../config/lnd-release.ts";
 import {
   canTransition,
   checkRpcAllowed,
@@ -40,7 +41,7 @@ const observed: Record<WalletState, Record<string, string | undefined>> = {
 test("each state allows the same calls as in lnd, and refuses the others with its texts", () => {
   for (const state of states) {
     for (const path of [getState, initWallet, getInfo, sendPayment, stopDaemon]) {
-      const refusal = checkRpcAllowed(state, path);
+      const refusal = checkRpcAllowed(state, path, latestRelease);
       assert.equal(refusal?.message, observed[state][path], `${path} in ${state}`);
       if (refusal !== undefined) assert.equal(refusal.code, "UNKNOWN");
     }
@@ -89,7 +90,7 @@ test("only services that must work without a wallet need no macaroon", () => {
   ]);
 });
 
-test("no release allows StopDaemon in UNLOCKED", () => {
-  const release = { api: "0.21", minor: 21, patch: 2 };
+test("no release before 0.22 allows StopDaemon in UNLOCKED", () => {
+  const release = getRelease("0.21");
   assert.equal(checkRpcAllowed("UNLOCKED", stopDaemon, release)?.reason, "rpcStarting");
 });

@@ -1,7 +1,7 @@
 import { type LndState, lndStates, stateTable } from "@leaderlab/lnd-timing";
 import type * as lnd from "@leaderlab/proto/lnd";
+import type { LndRelease } from "../config/lnd-release.ts";
 import { LndError } from "../errors/index.ts";
-import type { ReleaseNumber } from "../versions/version-change.ts";
 import { hasChange } from "../versions/version-changes.ts";
 
 /** A state that lnd's State service reports. */
@@ -34,7 +34,7 @@ const stopDaemon = "/lnrpc.Lightning/StopDaemon";
 export function checkRpcAllowed(
   state: WalletState,
   path: string,
-  release?: ReleaseNumber,
+  release: LndRelease,
 ): LndError | undefined {
   const service = getServiceName(path);
   if (service === stateService) return undefined;

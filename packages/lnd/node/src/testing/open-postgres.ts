@@ -1,5 +1,5 @@
 import { createSeededRandom } from "@leaderlab/clock";
-import { masterRelease } from "../config/lnd-release.ts";
+import { latestRelease } from "../config/lnd-release.ts";
 import type { KeyValueStore } from "../db/key-value-store.ts";
 import type { LocalStoreDeps } from "../db/open-local-store.ts";
 import { openPostgresBackend } from "../db/postgres-backend.ts";
@@ -20,7 +20,7 @@ export function openPostgres(
   };
   const random = createSeededRandom(1);
   return openPostgresBackend(
-    { release: masterRelease, db: { postgres } },
+    { release: latestRelease, db: { postgres } },
     { ...deps, random },
     connectPostgres,
   );

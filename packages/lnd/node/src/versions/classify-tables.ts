@@ -1,6 +1,6 @@
 import type { TableKind } from "@leaderlab/lnd-timing";
+import type { LndRelease } from "@leaderlab/proto/lnd-history";
 import { getDatabaseFormat } from "./database-changes.ts";
-import type { ReleaseNumber } from "./version-change.ts";
 
 /** What is known about a node's database. */
 export interface DatabaseOptions {
@@ -8,8 +8,7 @@ export interface DatabaseOptions {
   readonly backend: string | undefined;
   /** Whether `db.use-native-sql` is on. Undefined if that is not known. */
   readonly usesNativeSql: boolean | undefined;
-  /** Default: master. */
-  readonly release?: ReleaseNumber | undefined;
+  readonly release: LndRelease;
 }
 
 /** Returns the kind of tables that a node reads when it takes over. */

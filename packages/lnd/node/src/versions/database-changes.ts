@@ -1,8 +1,8 @@
+import type { LndRelease } from "@leaderlab/proto/lnd-history";
 import {
   isSince,
   methodsOf,
   notSimulated,
-  type ReleaseNumber,
   simulated,
   type VersionChange,
 } from "./version-change.ts";
@@ -38,7 +38,7 @@ const firstFormat: DatabaseFormat = {
 
 /**
  * What each release does to a database, oldest first. The facts are from `channeldb` and `sqldb` at
- * lnd's tags up to 0.21.2, and master has no further change.
+ * lnd's tags up to 0.21.2.
  */
 export const databaseChanges = {
   migrations18: { ...notSimulated("0.18", ""), format: { sqlData: ["invoices"] } },
@@ -108,15 +108,15 @@ export const alwaysVersioned = `${databaseChanges.versionRestored.since[0]} or l
 
 const changes: readonly DatabaseChange[] = Object.values(databaseChanges);
 
-/** Returns how a release treats its database. An undefined release is master. */
-export function getDatabaseFormat(release: ReleaseNumber | undefined): DatabaseFormat {
-  const included = changes.filter(({ since }) => release === undefined || isSince(release, since));
+/** Returns how a release treats its database. */
+export function getDatabaseFormat(release: LndRelease): DatabaseFormat {
+  const included = changes.filter(({ since }) => isSince(release, since));
   return Object.assign({}, firstFormat, ...included.map(({ format }) => format));
 }
 
 /** Returns the version that a database records after `release` has opened it, if it records one. */
 export function getRecordedVersion(
-  release: ReleaseNumber,
+  release: LndRelease,
   before: "new" | "unversioned" | "versioned",
 ): number | undefined {
   const { channelDbVersion, addsVersion } = getDatabaseFormat(release);
@@ -126,8 +126,8 @@ export function getRecordedVersion(
 
 /** Two releases that use one database. */
 export interface ReleasePair {
-  readonly older: ReleaseNumber;
-  readonly newer: ReleaseNumber;
+  readonly older: LndRelease;
+  readonly newer: LndRelease;
   /** Whether they use native SQL. Undefined if that is not known. */
   readonly usesNativeSql?: boolean | undefined;
 }

@@ -10,7 +10,6 @@ export const electionChanges = {
   leaderCheck: simulated(
     "0.18.3",
     "A leader checks every 60 s that it still leads, and shuts down if it does not or cannot tell. Before, a deposed leader never stepped down.",
-    { addsFlags: ["healthcheck.leader.*"] },
   ),
   resignTimeout: simulated(
     "0.18.3",
@@ -33,11 +32,11 @@ export const electionChanges = {
     "The etcd client is 3.5.12 instead of 3.5.7, with no known effect.",
   ),
   stopBeforeWalletReady: simulated(
-    "master",
+    "0.22",
     "A node that gets SIGTERM while it loads its wallet may exit with code 1 once the wallet is loaded. Releases go on to `RPC_ACTIVE`, and exit with code 0.",
   ),
   stopWhileUnlocked: simulated(
-    "master",
+    "0.22",
     "`StopDaemon` is allowed in `UNLOCKED`. Releases answer that the RPC server is still starting.",
     { methods: methodsOf.lightning("StopDaemon") },
   ),

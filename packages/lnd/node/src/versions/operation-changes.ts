@@ -3,7 +3,6 @@ import { notSimulated, simulated } from "./version-change.ts";
 /** Changes that mainly concern operators. */
 export const operationChanges = {
   headerTimeout: simulated("0.18", "REST drops a request whose headers take more than 5 s.", {
-    addsFlags: ["http-header-timeout"],
     oldDefaults: { "http-header-timeout": "0s" },
   }),
   pongFailure: notSimulated(
@@ -20,19 +19,8 @@ export const operationChanges = {
     "Postgres is used without a global lock. 0.19 restores it for the wallet, and 0.20.1 adds options for it.",
   ),
   logRotation: notSimulated("0.19", "lnd keeps 10 log files of 20 MB instead of 3 of 10 MB."),
-  loggingFlags: simulated("0.19", "Logging, profiling and fee exposure have new flags.", {
-    addsFlags: ["logging.*", "pprof.*", "channel-max-fee-exposure"],
-    deprecatesFlags: [
-      "maxlogfiles",
-      "maxlogfilesize",
-      "profile",
-      "cpuprofile",
-      "blockingprofile",
-      "mutexprofile",
-      "dust-threshold",
-    ],
-  }),
-  testnet4: simulated("0.19", "testnet4 is supported.", { addsFlags: ["bitcoin.testnet4"] }),
+  loggingFlags: simulated("0.19", "Logging, profiling and fee exposure have new flags."),
+  testnet4: simulated("0.19", "testnet4 is supported."),
   backupArchive: notSimulated(
     "0.19",
     "Old channel backups are archived, and peers without a channel share a limited number of slots.",
@@ -51,4 +39,5 @@ export const operationChanges = {
     "The graph cache loads in the background, so `SERVER_ACTIVE` comes earlier.",
   ),
   submitPackage: notSimulated("0.21.2", "WalletKit has `SubmitPackage`."),
+  anchorsRequired: simulated("0.22", "`protocol.no-anchors` is deprecated, and has no effect."),
 } as const;

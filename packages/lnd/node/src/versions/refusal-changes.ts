@@ -7,13 +7,8 @@ export const refusalChanges = {
   litecoin: simulated(
     "0.18",
     "Litecoin is gone, and `bitcoin.active`, which was required, is deprecated.",
-    { removesFlags: ["litecoin.*", "litecoind.*", "ltcd.*"], deprecatesFlags: ["bitcoin.active"] },
   ),
-  feeUrl: simulated("0.18", "`fee.url` replaces the two other fee URL flags.", {
-    addsFlags: ["fee.*"],
-    removesFlags: ["neutrino.feeurl"],
-    deprecatesFlags: ["feeurl"],
-  }),
+  feeUrl: simulated("0.18", "`fee.url` replaces the two other fee URL flags."),
   deleteAllPayments: simulated("0.18", "fails instead of deleting everything; set all_payments", {
     methods: lightning("DeleteAllPayments"),
     when: "without an option",
@@ -36,7 +31,6 @@ export const refusalChanges = {
   }),
   bumpFeeDeadline: simulated("0.18.5", "`BumpFee` has `deadline_delta`, which needs `budget`.", {
     isApiChange: true,
-    addsApi: ["field walletrpc.BumpFeeRequest.deadline_delta"],
   }),
   shardLimits: simulated(
     "0.19",
@@ -94,7 +88,7 @@ export const refusalChanges = {
       when: "with a CLTV delta from 18 to 23",
     },
   ),
-  torV2Flag: simulated("0.21", "`tor.v2` is gone.", { removesFlags: ["tor.v2"] }),
+  torV2Flag: simulated("0.21", "`tor.v2` is gone."),
   torV2Addresses: notSimulated(
     "0.21",
     "Version 2 onion addresses are rejected in `externalip`, `listen` and `ConnectPeer`.",

@@ -7,7 +7,6 @@ export const responseChanges = {
   initiatedStatus: simulated(
     "0.18",
     "With `routerrpc.usestatusinitiated`, a payment's first status is `INITIATED`.",
-    { addsFlags: ["routerrpc.usestatusinitiated"] },
   ),
   feeBuffer: simulated(
     "0.18",
@@ -34,7 +33,6 @@ export const responseChanges = {
     {
       methods: lightning("GetInfo"),
       addsFeatures: [[8, 9], [25]],
-      addsFlags: ["protocol.no-route-blinding"],
     },
   ),
   sweeperBudgets: notSimulated(
@@ -47,10 +45,6 @@ export const responseChanges = {
     "With `cancelable`, ending the stream of `SendPaymentV2` ends the payment.",
     {
       isApiChange: true,
-      addsApi: [
-        "field routerrpc.SendPaymentRequest.cancelable",
-        "value lnrpc.PaymentFailureReason.FAILURE_REASON_CANCELED",
-      ],
     },
   ),
   paymentTimeout: simulated("0.19", "tries for 60 seconds instead of failing", {
@@ -92,7 +86,6 @@ export const responseChanges = {
   endorsementBit: simulated("0.19", "The experimental endorsement (feature bit 261) is new.", {
     methods: lightning("GetInfo"),
     addsFeatures: [[261]],
-    addsFlags: ["protocol.no-experimental-endorsement"],
   }),
   // 0.19 has the bit too, but its release builds always turn it off.
   quiescenceBit: simulated("0.20", "Quiescence (feature bit 35) is announced.", {
@@ -141,7 +134,6 @@ export const responseChanges = {
     "A blinded forward by node ID has all bits set in `outgoing_requested_chan_id`, and the node in `outgoing_requested_node_id`.",
     {
       methods: router("HtlcInterceptor"),
-      addsApi: ["field routerrpc.ForwardHtlcInterceptRequest.outgoing_requested_node_id"],
     },
   ),
   debugLog: simulated("0.21", "no longer returns the log; set include_log", {
@@ -182,6 +174,7 @@ export const responseChanges = {
     "An invoice that states no final CLTV delta is assumed to need 24 blocks instead of 18.",
     { methods: lightning("DecodePayReq") },
   ),
+  accountability: simulated("0.21", "Feature bit 261 is called accountability, not endorsement."),
   finalTaproot: simulated("0.21", "The final taproot channel type (feature bit 81) is new.", {
     addsFeatures: [[81]],
   }),
@@ -216,7 +209,6 @@ export const responseChanges = {
     {
       methods: lightning("GetInfo"),
       addsFeatures: [[44, 45], [39]],
-      addsFlags: ["protocol.no-onion-messages", "protocol.onion-msg-*"],
     },
   ),
 } as const;

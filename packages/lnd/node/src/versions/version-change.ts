@@ -1,21 +1,13 @@
-import type { ApiKey } from "@leaderlab/proto/lnd-history";
-
-/** An lnd release. */
-export interface ReleaseNumber {
-  /** The API version, such as `0.19` or `master`. */
-  readonly api: string;
-  readonly minor: number;
-  readonly patch: number;
-}
+import type { LndRelease } from "@leaderlab/proto/lnd-history";
 
 /** A change between lnd releases that an application or an operator can notice. */
 export interface VersionChange {
   /**
-   * The first release that has the change: `0.19` (which means 0.19.0), `0.18.3` or `master`. A
+   * The first release that has the change: `0.18.3`, or `0.19` for 0.19.0. A
    * backported change lists its first release on each branch, oldest first.
    */
   readonly since: readonly string[];
-  /** The new behaviour, and the old one if it is not obvious. Empty if the lists say it all. */
+  /** The new behaviour, and the old one if it is not obvious. Empty if only a default has changed. */
   readonly summary: string;
   /** Whether nodes of earlier releases have the old behaviour. If not, all behave alike. */
   readonly isSimulated: boolean;
@@ -25,18 +17,10 @@ export interface VersionChange {
   readonly when?: string;
   /** Whether the API history has the change too, so that `upgrade` reports it where it is used. */
   readonly isApiChange?: boolean;
-  /** Flags that earlier releases reject. A trailing `*` matches any suffix. */
-  readonly addsFlags?: readonly string[];
-  /** Flags that only earlier releases accept. */
-  readonly removesFlags?: readonly string[];
-  /** Flags that are hidden from the help, and cause a warning, from this release on. */
-  readonly deprecatesFlags?: readonly string[];
   /** The defaults of flags in earlier releases. */
   readonly oldDefaults?: Readonly<Record<string, string>>;
   /** Feature bits that earlier releases lack, each with the bit that they have instead, if any. */
   readonly addsFeatures?: readonly (readonly [bit: number, oldBit?: number])[];
-  /** API elements that came with a patch release. The API history covers only minor versions. */
-  readonly addsApi?: readonly ApiKey[];
 }
 
 type Details = Omit<VersionChange, "since" | "summary" | "isSimulated">;
@@ -66,9 +50,8 @@ export const methodsOf = {
 } as const;
 
 /** Returns whether a release is at or after `since`, given as in `VersionChange.since`. */
-export function isSince(release: ReleaseNumber, since: readonly string[]): boolean {
+export function isSince(release: LndRelease, since: readonly string[]): boolean {
   return since.some((text, index) => {
-    if (text === "master") return release.api === "master";
     const [, minor = 0, patch = 0] = text.split(".").map(Number);
     if (release.minor === minor) return release.patch >= patch;
     // A later branch that is listed separately did not inherit the change from this one.

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
+import { latestRelease } from "@leaderlab/lnd-node";
 import type { MethodDefinition } from "@leaderlab/proto";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
@@ -10,7 +11,7 @@ import { CallLog } from "./call-log.ts";
 type Method = Pick<MethodDefinition, "path">;
 
 const createLog = () =>
-  new CallLog({ node: "lnd", clock: createVirtualClock(), version: () => "master" });
+  new CallLog({ node: "lnd", clock: createVirtualClock(), getRelease: () => latestRelease });
 
 /** Logs one call, and returns its entry as JSON. */
 function logCall(definition: Method, request: object, result: object = {}): string {

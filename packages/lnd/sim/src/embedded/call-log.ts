@@ -6,6 +6,7 @@ import {
   methodNotice,
   setupCallKey,
 } from "@leaderlab/lnd-lightning";
+import type { LndRelease } from "@leaderlab/lnd-node";
 import type { MethodDefinition } from "@leaderlab/proto";
 import { type CreateInterceptor, writeProtoJson } from "@leaderlab/rpc";
 import {
@@ -80,8 +81,7 @@ let lastId = 0;
 export interface CallLogOptions {
   readonly node: string;
   readonly clock: Pick<Clock, "unixNow">;
-  /** Returns the node's API version, such as `0.20`. */
-  readonly version: () => string;
+  readonly getRelease: () => LndRelease;
   readonly onCall?: ((call: EndedCall) => void) | undefined;
 }
 
@@ -162,7 +162,7 @@ export class CallLog {
       status: "OPEN",
       error: null,
       responses: 0,
-      notice: (definition && methodNotice(definition, this.#options.version())) ?? null,
+      notice: (definition && methodNotice(definition, this.#options.getRelease())) ?? null,
       definition,
     };
     this.#entries.add(entry);
@@ -191,7 +191,7 @@ export class CallLog {
     entry.status = status;
     if (status !== "OK" && status !== "CANCELLED") entry.failure = status;
     entry.error = error === undefined ? null : hideSecrets(error).slice(0, maxErrorLength);
-    const { clock, version, onCall } = this.#options;
+    const { clock, getRelease, onCall } = this.#options;
     entry.endUnixMs = clock.unixNow();
     const { method, transport, notice, definition } = entry;
     const isRemoved = definition !== undefined && notice?.kind === "removed";
@@ -202,7 +202,7 @@ export class CallLog {
       notice,
       error: entry.error,
       durationMs: Math.round(entry.endUnixMs - entry.unixMs),
-      olderVersion: isRemoved ? findOlderVersion(definition, version()) : undefined,
+      olderVersion: isRemoved ? findOlderVersion(definition, getRelease()) : undefined,
     });
   }
 }

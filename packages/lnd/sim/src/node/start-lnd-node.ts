@@ -49,7 +49,7 @@ export async function startLndNode(config: LndConfig, options: LndNodeParts): Pr
     lightning ?? (folder === "" ? undefined : createFolderNetwork(folder, rest.clock));
   return startHostedNode(config, {
     ...rest,
-    counters: [...(rest.counters ?? []), ...reportingCounters(config.release.api)],
+    counters: [...(rest.counters ?? []), ...reportingCounters(config.release)],
     machine: { openLocalStore, ...machine },
     ...(network && { lightning: network }),
   });

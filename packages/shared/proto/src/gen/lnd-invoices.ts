@@ -129,6 +129,135 @@ export interface HtlcModifyResponseInput {
   cancel_set?: boolean | undefined;
 }
 
+export interface CreateOfferRequest {
+  description: string;
+  amount_msat: string;
+  absolute_expiry: string;
+  quantity_max?: string;
+  public_node_id: boolean;
+  blinded_path_config: lnd.BlindedPathConfig | null;
+  /** Which of the oneof's fields is set. */
+  _quantity_max?: "quantity_max";
+}
+export interface CreateOfferRequestInput {
+  description?: string | undefined;
+  amount_msat?: string | number | undefined;
+  absolute_expiry?: string | number | undefined;
+  quantity_max?: string | number | undefined;
+  public_node_id?: boolean | undefined;
+  blinded_path_config?: lnd.BlindedPathConfigInput | undefined;
+}
+
+export interface CreateOfferResponse {
+  offer: string;
+  offer_hash: Buffer;
+}
+export interface CreateOfferResponseInput {
+  offer?: string | undefined;
+  offer_hash?: Uint8Array | undefined;
+}
+
+export interface DecodeOfferRequest {
+  offer: string;
+}
+export interface DecodeOfferRequestInput {
+  offer?: string | undefined;
+}
+
+export interface DecodeOfferResponse {
+  offer_hash: Buffer;
+  description: string;
+  amount?: string;
+  issuer: string;
+  absolute_expiry?: string;
+  quantity_max?: string;
+  offer_issuer_id: Buffer;
+  offer_paths: lnd.BlindedPath[];
+  features: Buffer;
+  chains: string[];
+  currency: string;
+  /** Which of the oneof's fields is set. */
+  _amount?: "amount";
+  /** Which of the oneof's fields is set. */
+  _absolute_expiry?: "absolute_expiry";
+  /** Which of the oneof's fields is set. */
+  _quantity_max?: "quantity_max";
+}
+export interface DecodeOfferResponseInput {
+  offer_hash?: Uint8Array | undefined;
+  description?: string | undefined;
+  amount?: string | number | undefined;
+  issuer?: string | undefined;
+  absolute_expiry?: string | number | undefined;
+  quantity_max?: string | number | undefined;
+  offer_issuer_id?: Uint8Array | undefined;
+  offer_paths?: readonly lnd.BlindedPathInput[] | undefined;
+  features?: Uint8Array | undefined;
+  chains?: readonly string[] | undefined;
+  currency?: string | undefined;
+}
+
+export interface ListOffersRequest {
+  index_offset: string;
+  num_max_offers: number;
+}
+export interface ListOffersRequestInput {
+  index_offset?: string | number | undefined;
+  num_max_offers?: number | undefined;
+}
+
+export interface Offer {
+  index: string;
+  offer: string;
+  offer_hash: Buffer;
+  disabled: boolean;
+  creation_date: string;
+}
+export interface OfferInput {
+  index?: string | number | undefined;
+  offer?: string | undefined;
+  offer_hash?: Uint8Array | undefined;
+  disabled?: boolean | undefined;
+  creation_date?: string | number | undefined;
+}
+
+export interface ListOffersResponse {
+  offers: Offer[];
+  last_index_offset: string;
+}
+export interface ListOffersResponseInput {
+  offers?: readonly OfferInput[] | undefined;
+  last_index_offset?: string | number | undefined;
+}
+
+export interface DisableOfferRequest {
+  offer_hash: Buffer;
+}
+export interface DisableOfferRequestInput {
+  offer_hash?: Uint8Array | undefined;
+}
+
+export interface DisableOfferResponse {
+
+}
+export interface DisableOfferResponseInput {
+
+}
+
+export interface EnableOfferRequest {
+  offer_hash: Buffer;
+}
+export interface EnableOfferRequestInput {
+  offer_hash?: Uint8Array | undefined;
+}
+
+export interface EnableOfferResponse {
+
+}
+export interface EnableOfferResponseInput {
+
+}
+
 /** invoicesrpc.Invoices */
 export interface InvoicesService {
   SubscribeSingleInvoice: {
@@ -172,5 +301,40 @@ export interface InvoicesService {
     requestInput: HtlcModifyResponseInput;
     response: HtlcModifyRequest;
     responseInput: HtlcModifyRequestInput;
+  };
+  CreateOffer: {
+    kind: "unary";
+    request: CreateOfferRequest;
+    requestInput: CreateOfferRequestInput;
+    response: CreateOfferResponse;
+    responseInput: CreateOfferResponseInput;
+  };
+  DecodeOffer: {
+    kind: "unary";
+    request: DecodeOfferRequest;
+    requestInput: DecodeOfferRequestInput;
+    response: DecodeOfferResponse;
+    responseInput: DecodeOfferResponseInput;
+  };
+  ListOffers: {
+    kind: "unary";
+    request: ListOffersRequest;
+    requestInput: ListOffersRequestInput;
+    response: ListOffersResponse;
+    responseInput: ListOffersResponseInput;
+  };
+  DisableOffer: {
+    kind: "unary";
+    request: DisableOfferRequest;
+    requestInput: DisableOfferRequestInput;
+    response: DisableOfferResponse;
+    responseInput: DisableOfferResponseInput;
+  };
+  EnableOffer: {
+    kind: "unary";
+    request: EnableOfferRequest;
+    requestInput: EnableOfferRequestInput;
+    response: EnableOfferResponse;
+    responseInput: EnableOfferResponseInput;
   };
 }

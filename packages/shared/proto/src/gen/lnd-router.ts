@@ -6,13 +6,13 @@ export type MissionControlConfig_ProbabilityModel = "APRIORI" | "BIMODAL";
 
 export type HtlcEvent_EventType = "UNKNOWN" | "SEND" | "RECEIVE" | "FORWARD";
 
-export type FailureDetail = "UNKNOWN" | "NO_DETAIL" | "ONION_DECODE" | "LINK_NOT_ELIGIBLE" | "ON_CHAIN_TIMEOUT" | "HTLC_EXCEEDS_MAX" | "INSUFFICIENT_BALANCE" | "INCOMPLETE_FORWARD" | "HTLC_ADD_FAILED" | "FORWARDS_DISABLED" | "INVOICE_CANCELED" | "INVOICE_UNDERPAID" | "INVOICE_EXPIRY_TOO_SOON" | "INVOICE_NOT_OPEN" | "MPP_INVOICE_TIMEOUT" | "ADDRESS_MISMATCH" | "SET_TOTAL_MISMATCH" | "SET_TOTAL_TOO_LOW" | "SET_OVERPAID" | "UNKNOWN_INVOICE" | "INVALID_KEYSEND" | "MPP_IN_PROGRESS" | "CIRCULAR_ROUTE" | "INVOICE_ALREADY_SETTLED" | "HTLC_INVOICE_TYPE_MISMATCH" | "AMP_ERROR" | "AMP_RECONSTRUCTION" | "EXTERNAL_VALIDATION_FAILED";
+export type FailureDetail = "UNKNOWN" | "NO_DETAIL" | "ONION_DECODE" | "LINK_NOT_ELIGIBLE" | "ON_CHAIN_TIMEOUT" | "HTLC_EXCEEDS_MAX" | "INSUFFICIENT_BALANCE" | "INCOMPLETE_FORWARD" | "HTLC_ADD_FAILED" | "FORWARDS_DISABLED" | "INVOICE_CANCELED" | "INVOICE_UNDERPAID" | "INVOICE_EXPIRY_TOO_SOON" | "INVOICE_NOT_OPEN" | "MPP_INVOICE_TIMEOUT" | "ADDRESS_MISMATCH" | "SET_TOTAL_MISMATCH" | "SET_TOTAL_TOO_LOW" | "SET_OVERPAID" | "UNKNOWN_INVOICE" | "INVALID_KEYSEND" | "MPP_IN_PROGRESS" | "CIRCULAR_ROUTE" | "INVOICE_ALREADY_SETTLED" | "HTLC_INVOICE_TYPE_MISMATCH" | "AMP_ERROR" | "AMP_RECONSTRUCTION" | "EXTERNAL_VALIDATION_FAILED" | "INVOICE_INTERCEPTOR_ERROR";
+
+export type PaymentState = "IN_FLIGHT" | "SUCCEEDED" | "FAILED_TIMEOUT" | "FAILED_NO_ROUTE" | "FAILED_ERROR" | "FAILED_INCORRECT_PAYMENT_DETAILS" | "FAILED_INSUFFICIENT_BALANCE";
 
 export type ResolveHoldForwardAction = "SETTLE" | "FAIL" | "RESUME" | "RESUME_MODIFIED";
 
 export type ChanStatusAction = "ENABLE" | "DISABLE" | "AUTO";
-
-export type PaymentState = "IN_FLIGHT" | "SUCCEEDED" | "FAILED_TIMEOUT" | "FAILED_NO_ROUTE" | "FAILED_ERROR" | "FAILED_INCORRECT_PAYMENT_DETAILS" | "FAILED_INSUFFICIENT_BALANCE";
 
 export interface SendPaymentRequest {
   dest: Buffer;
@@ -122,6 +122,15 @@ export interface SendToRouteRequestInput {
   route?: lnd.RouteInput | undefined;
   skip_temp_err?: boolean | undefined;
   first_hop_custom_records?: Record<string, Uint8Array> | undefined;
+}
+
+export interface SendToRouteResponse {
+  preimage: Buffer;
+  failure: lnd.Failure | null;
+}
+export interface SendToRouteResponseInput {
+  preimage?: Uint8Array | undefined;
+  failure?: lnd.FailureInput | undefined;
 }
 
 export interface ResetMissionControlRequest {
@@ -298,6 +307,7 @@ export interface BuildRouteRequest {
   hop_pubkeys: Buffer[];
   payment_addr: Buffer;
   first_hop_custom_records: Record<string, Buffer>;
+  source_pub_key: Buffer;
 }
 export interface BuildRouteRequestInput {
   amt_msat?: string | number | undefined;
@@ -306,6 +316,7 @@ export interface BuildRouteRequestInput {
   hop_pubkeys?: readonly Uint8Array[] | undefined;
   payment_addr?: Uint8Array | undefined;
   first_hop_custom_records?: Record<string, Uint8Array> | undefined;
+  source_pub_key?: Uint8Array | undefined;
 }
 
 export interface BuildRouteResponse {
@@ -414,6 +425,17 @@ export interface LinkFailEventInput {
   wire_failure?: lnd.Failure_FailureCode | undefined;
   failure_detail?: FailureDetail | undefined;
   failure_string?: string | undefined;
+}
+
+export interface PaymentStatus {
+  state: PaymentState;
+  preimage: Buffer;
+  htlcs: lnd.HTLCAttempt[];
+}
+export interface PaymentStatusInput {
+  state?: PaymentState | undefined;
+  preimage?: Uint8Array | undefined;
+  htlcs?: readonly lnd.HTLCAttemptInput[] | undefined;
 }
 
 export interface CircuitKey {
@@ -555,26 +577,6 @@ export interface DeleteForwardingHistoryResponseInput {
   status?: string | undefined;
 }
 
-export interface PaymentStatus {
-  state: PaymentState;
-  preimage: Buffer;
-  htlcs: lnd.HTLCAttempt[];
-}
-export interface PaymentStatusInput {
-  state?: PaymentState | undefined;
-  preimage?: Uint8Array | undefined;
-  htlcs?: readonly lnd.HTLCAttemptInput[] | undefined;
-}
-
-export interface SendToRouteResponse {
-  preimage: Buffer;
-  failure: lnd.Failure | null;
-}
-export interface SendToRouteResponseInput {
-  preimage?: Uint8Array | undefined;
-  failure?: lnd.FailureInput | undefined;
-}
-
 /** routerrpc.Router */
 export interface RouterService {
   SendPaymentV2: {
@@ -604,6 +606,13 @@ export interface RouterService {
     requestInput: RouteFeeRequestInput;
     response: RouteFeeResponse;
     responseInput: RouteFeeResponseInput;
+  };
+  SendToRoute?: {
+    kind: "unary";
+    request: SendToRouteRequest;
+    requestInput: SendToRouteRequestInput;
+    response: SendToRouteResponse;
+    responseInput: SendToRouteResponseInput;
   };
   SendToRouteV2: {
     kind: "unary";
@@ -681,13 +690,6 @@ export interface RouterService {
     requestInput: TrackPaymentRequestInput;
     response: PaymentStatus;
     responseInput: PaymentStatusInput;
-  };
-  SendToRoute?: {
-    kind: "unary";
-    request: SendToRouteRequest;
-    requestInput: SendToRouteRequestInput;
-    response: SendToRouteResponse;
-    responseInput: SendToRouteResponseInput;
   };
   HtlcInterceptor: {
     kind: "bidi";

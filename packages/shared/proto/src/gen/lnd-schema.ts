@@ -18,8 +18,8 @@ export const lndSchema: Schema = {
     "lnrpc.PendingChannelsResponse.ForceClosedChannel.AnchorState": {"LIMBO":0,"RECOVERED":1,"LOST":2},
     "lnrpc.ChannelEventUpdate.UpdateType": {"OPEN_CHANNEL":0,"CLOSED_CHANNEL":1,"ACTIVE_CHANNEL":2,"INACTIVE_CHANNEL":3,"PENDING_OPEN_CHANNEL":4,"FULLY_RESOLVED_CHANNEL":5,"CHANNEL_FUNDING_TIMEOUT":6,"CHANNEL_UPDATE":7},
     "lnrpc.NodeMetricType": {"UNKNOWN":0,"BETWEENNESS_CENTRALITY":1},
-    "lnrpc.Invoice.InvoiceState": {"OPEN":0,"SETTLED":1,"CANCELED":2,"ACCEPTED":3},
-    "lnrpc.InvoiceHTLCState": {"ACCEPTED":0,"SETTLED":1,"CANCELED":2},
+    "lnrpc.Invoice.InvoiceState": {"OPEN":0,"SETTLED":1,"CANCELED":2,"ACCEPTED":3,"PENDING_SETTLE":4},
+    "lnrpc.InvoiceHTLCState": {"ACCEPTED":0,"SETTLED":1,"CANCELED":2,"PENDING_SETTLE":3,"FAILED":4},
     "lnrpc.PaymentFailureReason": {"FAILURE_REASON_NONE":0,"FAILURE_REASON_TIMEOUT":1,"FAILURE_REASON_NO_ROUTE":2,"FAILURE_REASON_ERROR":3,"FAILURE_REASON_INCORRECT_PAYMENT_DETAILS":4,"FAILURE_REASON_INSUFFICIENT_BALANCE":5,"FAILURE_REASON_CANCELED":6},
     "lnrpc.Payment.PaymentStatus": {"UNKNOWN":0,"IN_FLIGHT":1,"SUCCEEDED":2,"FAILED":3,"INITIATED":4},
     "lnrpc.HTLCAttempt.HTLCStatus": {"IN_FLIGHT":0,"SUCCEEDED":1,"FAILED":2},
@@ -31,10 +31,10 @@ export const lndSchema: Schema = {
     "peersrpc.FeatureSet": {"SET_INIT":0,"SET_LEGACY_GLOBAL":1,"SET_NODE_ANN":2,"SET_INVOICE":3,"SET_INVOICE_AMP":4},
     "routerrpc.MissionControlConfig.ProbabilityModel": {"APRIORI":0,"BIMODAL":1},
     "routerrpc.HtlcEvent.EventType": {"UNKNOWN":0,"SEND":1,"RECEIVE":2,"FORWARD":3},
-    "routerrpc.FailureDetail": {"UNKNOWN":0,"NO_DETAIL":1,"ONION_DECODE":2,"LINK_NOT_ELIGIBLE":3,"ON_CHAIN_TIMEOUT":4,"HTLC_EXCEEDS_MAX":5,"INSUFFICIENT_BALANCE":6,"INCOMPLETE_FORWARD":7,"HTLC_ADD_FAILED":8,"FORWARDS_DISABLED":9,"INVOICE_CANCELED":10,"INVOICE_UNDERPAID":11,"INVOICE_EXPIRY_TOO_SOON":12,"INVOICE_NOT_OPEN":13,"MPP_INVOICE_TIMEOUT":14,"ADDRESS_MISMATCH":15,"SET_TOTAL_MISMATCH":16,"SET_TOTAL_TOO_LOW":17,"SET_OVERPAID":18,"UNKNOWN_INVOICE":19,"INVALID_KEYSEND":20,"MPP_IN_PROGRESS":21,"CIRCULAR_ROUTE":22,"INVOICE_ALREADY_SETTLED":23,"HTLC_INVOICE_TYPE_MISMATCH":24,"AMP_ERROR":25,"AMP_RECONSTRUCTION":26,"EXTERNAL_VALIDATION_FAILED":27},
+    "routerrpc.FailureDetail": {"UNKNOWN":0,"NO_DETAIL":1,"ONION_DECODE":2,"LINK_NOT_ELIGIBLE":3,"ON_CHAIN_TIMEOUT":4,"HTLC_EXCEEDS_MAX":5,"INSUFFICIENT_BALANCE":6,"INCOMPLETE_FORWARD":7,"HTLC_ADD_FAILED":8,"FORWARDS_DISABLED":9,"INVOICE_CANCELED":10,"INVOICE_UNDERPAID":11,"INVOICE_EXPIRY_TOO_SOON":12,"INVOICE_NOT_OPEN":13,"MPP_INVOICE_TIMEOUT":14,"ADDRESS_MISMATCH":15,"SET_TOTAL_MISMATCH":16,"SET_TOTAL_TOO_LOW":17,"SET_OVERPAID":18,"UNKNOWN_INVOICE":19,"INVALID_KEYSEND":20,"MPP_IN_PROGRESS":21,"CIRCULAR_ROUTE":22,"INVOICE_ALREADY_SETTLED":23,"HTLC_INVOICE_TYPE_MISMATCH":24,"AMP_ERROR":25,"AMP_RECONSTRUCTION":26,"EXTERNAL_VALIDATION_FAILED":27,"INVOICE_INTERCEPTOR_ERROR":28},
+    "routerrpc.PaymentState": {"IN_FLIGHT":0,"SUCCEEDED":1,"FAILED_TIMEOUT":2,"FAILED_NO_ROUTE":3,"FAILED_ERROR":4,"FAILED_INCORRECT_PAYMENT_DETAILS":5,"FAILED_INSUFFICIENT_BALANCE":6},
     "routerrpc.ResolveHoldForwardAction": {"SETTLE":0,"FAIL":1,"RESUME":2,"RESUME_MODIFIED":3},
     "routerrpc.ChanStatusAction": {"ENABLE":0,"DISABLE":1,"AUTO":2},
-    "routerrpc.PaymentState": {"IN_FLIGHT":0,"SUCCEEDED":1,"FAILED_TIMEOUT":2,"FAILED_NO_ROUTE":3,"FAILED_ERROR":4,"FAILED_INCORRECT_PAYMENT_DETAILS":5,"FAILED_INSUFFICIENT_BALANCE":6},
     "signrpc.SignMethod": {"SIGN_METHOD_WITNESS_V0":0,"SIGN_METHOD_TAPROOT_KEY_SPEND_BIP0086":1,"SIGN_METHOD_TAPROOT_KEY_SPEND":2,"SIGN_METHOD_TAPROOT_SCRIPT_SPEND":3},
     "signrpc.MuSig2Version": {"MUSIG2_VERSION_UNDEFINED":0,"MUSIG2_VERSION_V040":1,"MUSIG2_VERSION_V100RC2":2},
     "walletrpc.AddressType": {"UNKNOWN":0,"WITNESS_PUBKEY_HASH":1,"NESTED_WITNESS_PUBKEY_HASH":2,"HYBRID_NESTED_WITNESS_PUBKEY_HASH":3,"TAPROOT_PUBKEY":4},
@@ -186,6 +186,7 @@ export const lndSchema: Schema = {
       {"name":"account","number":3,"kind":"scalar","type":"string"},
       {"name":"index_offset","number":4,"kind":"scalar","type":"uint32"},
       {"name":"max_transactions","number":5,"kind":"scalar","type":"uint32"},
+      {"name":"reverse","number":6,"kind":"scalar","type":"bool"},
     ],
     "lnrpc.TransactionDetails": [
       {"name":"transactions","number":1,"kind":"message","type":"lnrpc.Transaction","label":"repeated"},
@@ -196,6 +197,35 @@ export const lndSchema: Schema = {
       {"name":"fixed","number":1,"kind":"scalar","type":"int64","oneof":"limit"},
       {"name":"fixed_msat","number":3,"kind":"scalar","type":"int64","oneof":"limit"},
       {"name":"percent","number":2,"kind":"scalar","type":"int64","oneof":"limit"},
+    ],
+    "lnrpc.SendRequest": [
+      {"name":"dest","number":1,"kind":"scalar","type":"bytes"},
+      {"name":"dest_string","number":2,"kind":"scalar","type":"string"},
+      {"name":"amt","number":3,"kind":"scalar","type":"int64"},
+      {"name":"amt_msat","number":12,"kind":"scalar","type":"int64"},
+      {"name":"payment_hash","number":4,"kind":"scalar","type":"bytes"},
+      {"name":"payment_hash_string","number":5,"kind":"scalar","type":"string"},
+      {"name":"payment_request","number":6,"kind":"scalar","type":"string"},
+      {"name":"final_cltv_delta","number":7,"kind":"scalar","type":"int32"},
+      {"name":"fee_limit","number":8,"kind":"message","type":"lnrpc.FeeLimit"},
+      {"name":"outgoing_chan_id","number":9,"kind":"scalar","type":"uint64"},
+      {"name":"last_hop_pubkey","number":13,"kind":"scalar","type":"bytes"},
+      {"name":"cltv_limit","number":10,"kind":"scalar","type":"uint32"},
+      {"name":"dest_custom_records","number":11,"kind":"scalar","type":"bytes","label":"map","keyType":"uint64","hasWideKeys":true},
+      {"name":"allow_self_payment","number":14,"kind":"scalar","type":"bool"},
+      {"name":"dest_features","number":15,"kind":"enum","type":"lnrpc.FeatureBit","label":"repeated"},
+      {"name":"payment_addr","number":16,"kind":"scalar","type":"bytes"},
+    ],
+    "lnrpc.SendResponse": [
+      {"name":"payment_error","number":1,"kind":"scalar","type":"string"},
+      {"name":"payment_preimage","number":2,"kind":"scalar","type":"bytes"},
+      {"name":"payment_route","number":3,"kind":"message","type":"lnrpc.Route"},
+      {"name":"payment_hash","number":4,"kind":"scalar","type":"bytes"},
+    ],
+    "lnrpc.SendToRouteRequest": [
+      {"name":"payment_hash","number":1,"kind":"scalar","type":"bytes"},
+      {"name":"payment_hash_string","number":2,"kind":"scalar","type":"string"},
+      {"name":"route","number":4,"kind":"message","type":"lnrpc.Route"},
     ],
     "lnrpc.ChannelAcceptRequest": [
       {"name":"node_pubkey","number":1,"kind":"scalar","type":"bytes"},
@@ -462,6 +492,15 @@ export const lndSchema: Schema = {
       {"name":"flap_count","number":13,"kind":"scalar","type":"int32"},
       {"name":"last_flap_ns","number":14,"kind":"scalar","type":"int64"},
       {"name":"last_ping_payload","number":15,"kind":"scalar","type":"bytes"},
+      {"name":"onion_message_stats","number":16,"kind":"message","type":"lnrpc.OnionMessageStats"},
+    ],
+    "lnrpc.OnionMessageStats": [
+      {"name":"bytes_recv","number":1,"kind":"scalar","type":"uint64"},
+      {"name":"bytes_sent","number":2,"kind":"scalar","type":"uint64"},
+      {"name":"dropped_peer","number":3,"kind":"scalar","type":"uint64"},
+      {"name":"dropped_freebie","number":4,"kind":"scalar","type":"uint64"},
+      {"name":"dropped_global","number":5,"kind":"scalar","type":"uint64"},
+      {"name":"dropped_no_channel","number":6,"kind":"scalar","type":"uint64"},
     ],
     "lnrpc.TimestampedError": [
       {"name":"timestamp","number":1,"kind":"scalar","type":"uint64"},
@@ -525,6 +564,11 @@ export const lndSchema: Schema = {
     "lnrpc.Chain": [
       {"name":"chain","number":1,"kind":"scalar","type":"string"},
       {"name":"network","number":2,"kind":"scalar","type":"string"},
+    ],
+    "lnrpc.ConfirmationUpdate": [
+      {"name":"block_sha","number":1,"kind":"scalar","type":"bytes"},
+      {"name":"block_height","number":2,"kind":"scalar","type":"int32"},
+      {"name":"num_confs_left","number":3,"kind":"scalar","type":"uint32"},
     ],
     "lnrpc.ChannelOpenUpdate": [
       {"name":"channel_point","number":1,"kind":"message","type":"lnrpc.ChannelPoint"},
@@ -883,6 +927,7 @@ export const lndSchema: Schema = {
       {"name":"total_amt_msat","number":6,"kind":"scalar","type":"int64"},
       {"name":"first_hop_amount_msat","number":7,"kind":"scalar","type":"int64"},
       {"name":"custom_channel_data","number":8,"kind":"scalar","type":"bytes"},
+      {"name":"source_pub_key","number":9,"kind":"scalar","type":"string"},
     ],
     "lnrpc.NodeInfoRequest": [
       {"name":"pub_key","number":1,"kind":"scalar","type":"string"},
@@ -1081,6 +1126,14 @@ export const lndSchema: Schema = {
       {"name":"amp_invoice_state","number":28,"kind":"message","type":"lnrpc.AMPInvoiceState","label":"map","keyType":"string"},
       {"name":"is_blinded","number":29,"kind":"scalar","type":"bool"},
       {"name":"blinded_path_config","number":30,"kind":"message","type":"lnrpc.BlindedPathConfig"},
+      {"name":"preimage_released","number":31,"kind":"scalar","type":"bool"},
+      {"name":"bolt12_detail","number":32,"kind":"message","type":"lnrpc.OfferInvoiceDetail"},
+    ],
+    "lnrpc.OfferInvoiceDetail": [
+      {"name":"offer_hash","number":1,"kind":"scalar","type":"bytes"},
+      {"name":"invreq_payer_id","number":2,"kind":"scalar","type":"bytes"},
+      {"name":"quantity","number":3,"kind":"scalar","type":"uint64"},
+      {"name":"payer_note","number":4,"kind":"scalar","type":"string"},
     ],
     "lnrpc.BlindedPathConfig": [
       {"name":"min_num_real_hops","number":1,"kind":"scalar","type":"uint32","oneof":"_min_num_real_hops"},
@@ -1262,6 +1315,11 @@ export const lndSchema: Schema = {
       {"name":"base_fee_msat","number":1,"kind":"scalar","type":"int32"},
       {"name":"fee_rate_ppm","number":2,"kind":"scalar","type":"int32"},
     ],
+    "lnrpc.PartialPolicyUpdate": [
+      {"name":"base_fee_msat","number":1,"kind":"scalar","type":"bool"},
+      {"name":"fee_rate","number":2,"kind":"scalar","type":"bool"},
+      {"name":"time_lock_delta","number":3,"kind":"scalar","type":"bool"},
+    ],
     "lnrpc.PolicyUpdateRequest": [
       {"name":"global","number":1,"kind":"scalar","type":"bool","oneof":"scope"},
       {"name":"chan_point","number":2,"kind":"message","type":"lnrpc.ChannelPoint","oneof":"scope"},
@@ -1274,6 +1332,7 @@ export const lndSchema: Schema = {
       {"name":"min_htlc_msat_specified","number":8,"kind":"scalar","type":"bool"},
       {"name":"inbound_fee","number":10,"kind":"message","type":"lnrpc.InboundFee"},
       {"name":"create_missing_edge","number":11,"kind":"scalar","type":"bool"},
+      {"name":"partial_update","number":12,"kind":"message","type":"lnrpc.PartialPolicyUpdate"},
     ],
     "lnrpc.FailedUpdate": [
       {"name":"outpoint","number":1,"kind":"message","type":"lnrpc.OutPoint"},
@@ -1460,35 +1519,6 @@ export const lndSchema: Schema = {
       {"name":"replace_response","number":2,"kind":"scalar","type":"bool"},
       {"name":"replacement_serialized","number":3,"kind":"scalar","type":"bytes"},
     ],
-    "lnrpc.SendRequest": [
-      {"name":"dest","number":1,"kind":"scalar","type":"bytes"},
-      {"name":"dest_string","number":2,"kind":"scalar","type":"string"},
-      {"name":"amt","number":3,"kind":"scalar","type":"int64"},
-      {"name":"amt_msat","number":12,"kind":"scalar","type":"int64"},
-      {"name":"payment_hash","number":4,"kind":"scalar","type":"bytes"},
-      {"name":"payment_hash_string","number":5,"kind":"scalar","type":"string"},
-      {"name":"payment_request","number":6,"kind":"scalar","type":"string"},
-      {"name":"final_cltv_delta","number":7,"kind":"scalar","type":"int32"},
-      {"name":"fee_limit","number":8,"kind":"message","type":"lnrpc.FeeLimit"},
-      {"name":"outgoing_chan_id","number":9,"kind":"scalar","type":"uint64"},
-      {"name":"last_hop_pubkey","number":13,"kind":"scalar","type":"bytes"},
-      {"name":"cltv_limit","number":10,"kind":"scalar","type":"uint32"},
-      {"name":"dest_custom_records","number":11,"kind":"scalar","type":"bytes","label":"map","keyType":"uint64","hasWideKeys":true},
-      {"name":"allow_self_payment","number":14,"kind":"scalar","type":"bool"},
-      {"name":"dest_features","number":15,"kind":"enum","type":"lnrpc.FeatureBit","label":"repeated"},
-      {"name":"payment_addr","number":16,"kind":"scalar","type":"bytes"},
-    ],
-    "lnrpc.SendResponse": [
-      {"name":"payment_error","number":1,"kind":"scalar","type":"string"},
-      {"name":"payment_preimage","number":2,"kind":"scalar","type":"bytes"},
-      {"name":"payment_route","number":3,"kind":"message","type":"lnrpc.Route"},
-      {"name":"payment_hash","number":4,"kind":"scalar","type":"bytes"},
-    ],
-    "lnrpc.SendToRouteRequest": [
-      {"name":"payment_hash","number":1,"kind":"scalar","type":"bytes"},
-      {"name":"payment_hash_string","number":2,"kind":"scalar","type":"string"},
-      {"name":"route","number":4,"kind":"message","type":"lnrpc.Route"},
-    ],
     "verrpc.VersionRequest": [
 
     ],
@@ -1662,6 +1692,61 @@ export const lndSchema: Schema = {
       {"name":"amt_paid","number":2,"kind":"scalar","type":"uint64","oneof":"_amt_paid"},
       {"name":"cancel_set","number":3,"kind":"scalar","type":"bool"},
     ],
+    "invoicesrpc.CreateOfferRequest": [
+      {"name":"description","number":1,"kind":"scalar","type":"string"},
+      {"name":"amount_msat","number":2,"kind":"scalar","type":"uint64"},
+      {"name":"absolute_expiry","number":3,"kind":"scalar","type":"uint64"},
+      {"name":"quantity_max","number":4,"kind":"scalar","type":"uint64","oneof":"_quantity_max"},
+      {"name":"public_node_id","number":5,"kind":"scalar","type":"bool"},
+      {"name":"blinded_path_config","number":6,"kind":"message","type":"lnrpc.BlindedPathConfig"},
+    ],
+    "invoicesrpc.CreateOfferResponse": [
+      {"name":"offer","number":1,"kind":"scalar","type":"string"},
+      {"name":"offer_hash","number":2,"kind":"scalar","type":"bytes"},
+    ],
+    "invoicesrpc.DecodeOfferRequest": [
+      {"name":"offer","number":1,"kind":"scalar","type":"string"},
+    ],
+    "invoicesrpc.DecodeOfferResponse": [
+      {"name":"offer_hash","number":1,"kind":"scalar","type":"bytes"},
+      {"name":"description","number":2,"kind":"scalar","type":"string"},
+      {"name":"amount","number":3,"kind":"scalar","type":"uint64","oneof":"_amount"},
+      {"name":"issuer","number":4,"kind":"scalar","type":"string"},
+      {"name":"absolute_expiry","number":5,"kind":"scalar","type":"uint64","oneof":"_absolute_expiry"},
+      {"name":"quantity_max","number":6,"kind":"scalar","type":"uint64","oneof":"_quantity_max"},
+      {"name":"offer_issuer_id","number":7,"kind":"scalar","type":"bytes"},
+      {"name":"offer_paths","number":8,"kind":"message","type":"lnrpc.BlindedPath","label":"repeated"},
+      {"name":"features","number":9,"kind":"scalar","type":"bytes"},
+      {"name":"chains","number":10,"kind":"scalar","type":"string","label":"repeated"},
+      {"name":"currency","number":11,"kind":"scalar","type":"string"},
+    ],
+    "invoicesrpc.ListOffersRequest": [
+      {"name":"index_offset","number":1,"kind":"scalar","type":"uint64"},
+      {"name":"num_max_offers","number":2,"kind":"scalar","type":"uint32"},
+    ],
+    "invoicesrpc.Offer": [
+      {"name":"index","number":1,"kind":"scalar","type":"uint64"},
+      {"name":"offer","number":2,"kind":"scalar","type":"string"},
+      {"name":"offer_hash","number":3,"kind":"scalar","type":"bytes"},
+      {"name":"disabled","number":4,"kind":"scalar","type":"bool"},
+      {"name":"creation_date","number":5,"kind":"scalar","type":"int64"},
+    ],
+    "invoicesrpc.ListOffersResponse": [
+      {"name":"offers","number":1,"kind":"message","type":"invoicesrpc.Offer","label":"repeated"},
+      {"name":"last_index_offset","number":2,"kind":"scalar","type":"uint64"},
+    ],
+    "invoicesrpc.DisableOfferRequest": [
+      {"name":"offer_hash","number":1,"kind":"scalar","type":"bytes"},
+    ],
+    "invoicesrpc.DisableOfferResponse": [
+
+    ],
+    "invoicesrpc.EnableOfferRequest": [
+      {"name":"offer_hash","number":1,"kind":"scalar","type":"bytes"},
+    ],
+    "invoicesrpc.EnableOfferResponse": [
+
+    ],
     "neutrinorpc.StatusRequest": [
 
     ],
@@ -1812,6 +1897,10 @@ export const lndSchema: Schema = {
       {"name":"skip_temp_err","number":3,"kind":"scalar","type":"bool"},
       {"name":"first_hop_custom_records","number":4,"kind":"scalar","type":"bytes","label":"map","keyType":"uint64","hasWideKeys":true},
     ],
+    "routerrpc.SendToRouteResponse": [
+      {"name":"preimage","number":1,"kind":"scalar","type":"bytes"},
+      {"name":"failure","number":2,"kind":"message","type":"lnrpc.Failure"},
+    ],
     "routerrpc.ResetMissionControlRequest": [
 
     ],
@@ -1893,6 +1982,7 @@ export const lndSchema: Schema = {
       {"name":"hop_pubkeys","number":4,"kind":"scalar","type":"bytes","label":"repeated"},
       {"name":"payment_addr","number":5,"kind":"scalar","type":"bytes"},
       {"name":"first_hop_custom_records","number":6,"kind":"scalar","type":"bytes","label":"map","keyType":"uint64","hasWideKeys":true},
+      {"name":"source_pub_key","number":7,"kind":"scalar","type":"bytes"},
     ],
     "routerrpc.BuildRouteResponse": [
       {"name":"route","number":1,"kind":"message","type":"lnrpc.Route"},
@@ -1941,6 +2031,11 @@ export const lndSchema: Schema = {
       {"name":"wire_failure","number":2,"kind":"enum","type":"lnrpc.Failure.FailureCode"},
       {"name":"failure_detail","number":3,"kind":"enum","type":"routerrpc.FailureDetail"},
       {"name":"failure_string","number":4,"kind":"scalar","type":"string"},
+    ],
+    "routerrpc.PaymentStatus": [
+      {"name":"state","number":1,"kind":"enum","type":"routerrpc.PaymentState"},
+      {"name":"preimage","number":2,"kind":"scalar","type":"bytes"},
+      {"name":"htlcs","number":4,"kind":"message","type":"lnrpc.HTLCAttempt","label":"repeated"},
     ],
     "routerrpc.CircuitKey": [
       {"name":"chan_id","number":1,"kind":"scalar","type":"uint64"},
@@ -2004,15 +2099,6 @@ export const lndSchema: Schema = {
       {"name":"total_fee_msat","number":2,"kind":"scalar","type":"int64"},
       {"name":"status","number":3,"kind":"scalar","type":"string"},
     ],
-    "routerrpc.PaymentStatus": [
-      {"name":"state","number":1,"kind":"enum","type":"routerrpc.PaymentState"},
-      {"name":"preimage","number":2,"kind":"scalar","type":"bytes"},
-      {"name":"htlcs","number":4,"kind":"message","type":"lnrpc.HTLCAttempt","label":"repeated"},
-    ],
-    "routerrpc.SendToRouteResponse": [
-      {"name":"preimage","number":1,"kind":"scalar","type":"bytes"},
-      {"name":"failure","number":2,"kind":"message","type":"lnrpc.Failure"},
-    ],
     "signrpc.KeyLocator": [
       {"name":"key_family","number":1,"kind":"scalar","type":"int32"},
       {"name":"key_index","number":2,"kind":"scalar","type":"int32"},
@@ -2059,6 +2145,7 @@ export const lndSchema: Schema = {
       {"name":"schnorr_sig","number":5,"kind":"scalar","type":"bool"},
       {"name":"schnorr_sig_tap_tweak","number":6,"kind":"scalar","type":"bytes"},
       {"name":"tag","number":7,"kind":"scalar","type":"bytes"},
+      {"name":"schnorr_sig_mul_tweak","number":8,"kind":"scalar","type":"bytes"},
     ],
     "signrpc.SignMessageResp": [
       {"name":"signature","number":1,"kind":"scalar","type":"bytes"},
@@ -2172,9 +2259,13 @@ export const lndSchema: Schema = {
       {"name":"id","number":1,"kind":"scalar","type":"bytes"},
       {"name":"outpoint","number":2,"kind":"message","type":"lnrpc.OutPoint"},
       {"name":"expiration_seconds","number":3,"kind":"scalar","type":"uint64"},
+      {"name":"release_after_spend_confs","number":4,"kind":"scalar","type":"uint32"},
+      {"name":"no_expiry","number":5,"kind":"scalar","type":"bool"},
     ],
     "walletrpc.LeaseOutputResponse": [
       {"name":"expiration","number":1,"kind":"scalar","type":"uint64"},
+      {"name":"release_after_spend_confs","number":2,"kind":"scalar","type":"uint32"},
+      {"name":"no_expiry","number":3,"kind":"scalar","type":"bool"},
     ],
     "walletrpc.ReleaseOutputRequest": [
       {"name":"id","number":1,"kind":"scalar","type":"bytes"},
@@ -2224,6 +2315,15 @@ export const lndSchema: Schema = {
     ],
     "walletrpc.ListAccountsResponse": [
       {"name":"accounts","number":1,"kind":"message","type":"walletrpc.Account","label":"repeated"},
+      {"name":"master_key_birthday_timestamp","number":2,"kind":"scalar","type":"uint64"},
+    ],
+    "walletrpc.XCreateAccountRequest": [
+      {"name":"name","number":1,"kind":"scalar","type":"string"},
+      {"name":"address_type","number":2,"kind":"enum","type":"walletrpc.AddressType"},
+      {"name":"i_know_what_i_am_doing","number":3,"kind":"scalar","type":"bool"},
+    ],
+    "walletrpc.XCreateAccountResponse": [
+      {"name":"account","number":1,"kind":"message","type":"walletrpc.Account"},
     ],
     "walletrpc.RequiredReserveRequest": [
       {"name":"additional_public_channels","number":1,"kind":"scalar","type":"uint32"},
@@ -2303,6 +2403,20 @@ export const lndSchema: Schema = {
     ],
     "walletrpc.PublishResponse": [
       {"name":"publish_error","number":1,"kind":"scalar","type":"string"},
+    ],
+    "walletrpc.SubmitPackageRequest": [
+      {"name":"raw_txs","number":1,"kind":"scalar","type":"bytes","label":"repeated"},
+      {"name":"sat_per_vbyte","number":2,"kind":"scalar","type":"uint64","oneof":"_sat_per_vbyte"},
+    ],
+    "walletrpc.SubmitPackageTxResult": [
+      {"name":"txid","number":1,"kind":"scalar","type":"string"},
+      {"name":"error","number":2,"kind":"scalar","type":"string"},
+      {"name":"other_wtxid","number":3,"kind":"scalar","type":"string"},
+    ],
+    "walletrpc.SubmitPackageResponse": [
+      {"name":"package_msg","number":1,"kind":"scalar","type":"string"},
+      {"name":"tx_results","number":2,"kind":"message","type":"walletrpc.SubmitPackageTxResult","label":"map","keyType":"string"},
+      {"name":"replaced_transactions","number":3,"kind":"scalar","type":"string","label":"repeated"},
     ],
     "walletrpc.RemoveTransactionResponse": [
       {"name":"status","number":1,"kind":"scalar","type":"string"},
@@ -2406,6 +2520,8 @@ export const lndSchema: Schema = {
       {"name":"max_fee_ratio","number":12,"kind":"scalar","type":"double"},
       {"name":"custom_lock_id","number":13,"kind":"scalar","type":"bytes"},
       {"name":"lock_expiration_seconds","number":14,"kind":"scalar","type":"uint64"},
+      {"name":"input_release_after_spend_confs","number":15,"kind":"scalar","type":"uint32"},
+      {"name":"input_lease_no_expiry","number":16,"kind":"scalar","type":"bool"},
     ],
     "walletrpc.FundPsbtResponse": [
       {"name":"funded_psbt","number":1,"kind":"scalar","type":"bytes"},
@@ -2427,6 +2543,9 @@ export const lndSchema: Schema = {
       {"name":"expiration","number":3,"kind":"scalar","type":"uint64"},
       {"name":"pk_script","number":4,"kind":"scalar","type":"bytes"},
       {"name":"value","number":5,"kind":"scalar","type":"uint64"},
+      {"name":"release_after_spend_confs","number":6,"kind":"scalar","type":"uint32"},
+      {"name":"confirmed_spend_height","number":7,"kind":"scalar","type":"int32"},
+      {"name":"no_expiry","number":8,"kind":"scalar","type":"bool"},
     ],
     "walletrpc.SignPsbtRequest": [
       {"name":"funded_psbt","number":1,"kind":"scalar","type":"bytes"},
@@ -2647,6 +2766,11 @@ export const lndSchema: Schema = {
       SettleInvoice: ["invoicesrpc.SettleInvoiceMsg", "invoicesrpc.SettleInvoiceResp"],
       LookupInvoiceV2: ["invoicesrpc.LookupInvoiceMsg", "lnrpc.Invoice"],
       HtlcModifier: ["invoicesrpc.HtlcModifyResponse", "invoicesrpc.HtlcModifyRequest"],
+      CreateOffer: ["invoicesrpc.CreateOfferRequest", "invoicesrpc.CreateOfferResponse"],
+      DecodeOffer: ["invoicesrpc.DecodeOfferRequest", "invoicesrpc.DecodeOfferResponse"],
+      ListOffers: ["invoicesrpc.ListOffersRequest", "invoicesrpc.ListOffersResponse"],
+      DisableOffer: ["invoicesrpc.DisableOfferRequest", "invoicesrpc.DisableOfferResponse"],
+      EnableOffer: ["invoicesrpc.EnableOfferRequest", "invoicesrpc.EnableOfferResponse"],
     },
     "neutrinorpc.NeutrinoKit": {
       Status: ["neutrinorpc.StatusRequest", "neutrinorpc.StatusResponse"],
@@ -2666,6 +2790,7 @@ export const lndSchema: Schema = {
       TrackPaymentV2: ["routerrpc.TrackPaymentRequest", "lnrpc.Payment"],
       TrackPayments: ["routerrpc.TrackPaymentsRequest", "lnrpc.Payment"],
       EstimateRouteFee: ["routerrpc.RouteFeeRequest", "routerrpc.RouteFeeResponse"],
+      SendToRoute: ["routerrpc.SendToRouteRequest", "routerrpc.SendToRouteResponse"],
       SendToRouteV2: ["routerrpc.SendToRouteRequest", "lnrpc.HTLCAttempt"],
       ResetMissionControl: ["routerrpc.ResetMissionControlRequest", "routerrpc.ResetMissionControlResponse"],
       QueryMissionControl: ["routerrpc.QueryMissionControlRequest", "routerrpc.QueryMissionControlResponse"],
@@ -2677,7 +2802,6 @@ export const lndSchema: Schema = {
       SubscribeHtlcEvents: ["routerrpc.SubscribeHtlcEventsRequest", "routerrpc.HtlcEvent"],
       SendPayment: ["routerrpc.SendPaymentRequest", "routerrpc.PaymentStatus"],
       TrackPayment: ["routerrpc.TrackPaymentRequest", "routerrpc.PaymentStatus"],
-      SendToRoute: ["routerrpc.SendToRouteRequest", "routerrpc.SendToRouteResponse"],
       HtlcInterceptor: ["routerrpc.ForwardHtlcInterceptResponse", "routerrpc.ForwardHtlcInterceptRequest"],
       UpdateChanStatus: ["routerrpc.UpdateChanStatusRequest", "routerrpc.UpdateChanStatusResponse"],
       XAddLocalChanAliases: ["routerrpc.AddAliasesRequest", "routerrpc.AddAliasesResponse"],
@@ -2710,6 +2834,7 @@ export const lndSchema: Schema = {
       NextAddr: ["walletrpc.AddrRequest", "walletrpc.AddrResponse"],
       GetTransaction: ["walletrpc.GetTransactionRequest", "lnrpc.Transaction"],
       ListAccounts: ["walletrpc.ListAccountsRequest", "walletrpc.ListAccountsResponse"],
+      XCreateAccount: ["walletrpc.XCreateAccountRequest", "walletrpc.XCreateAccountResponse"],
       RequiredReserve: ["walletrpc.RequiredReserveRequest", "walletrpc.RequiredReserveResponse"],
       ListAddresses: ["walletrpc.ListAddressesRequest", "walletrpc.ListAddressesResponse"],
       SignMessageWithAddr: ["walletrpc.SignMessageWithAddrRequest", "walletrpc.SignMessageWithAddrResponse"],
@@ -2718,6 +2843,7 @@ export const lndSchema: Schema = {
       ImportPublicKey: ["walletrpc.ImportPublicKeyRequest", "walletrpc.ImportPublicKeyResponse"],
       ImportTapscript: ["walletrpc.ImportTapscriptRequest", "walletrpc.ImportTapscriptResponse"],
       PublishTransaction: ["walletrpc.Transaction", "walletrpc.PublishResponse"],
+      SubmitPackage: ["walletrpc.SubmitPackageRequest", "walletrpc.SubmitPackageResponse"],
       RemoveTransaction: ["walletrpc.GetTransactionRequest", "walletrpc.RemoveTransactionResponse"],
       SendOutputs: ["walletrpc.SendOutputsRequest", "walletrpc.SendOutputsResponse"],
       EstimateFee: ["walletrpc.EstimateFeeRequest", "walletrpc.EstimateFeeResponse"],

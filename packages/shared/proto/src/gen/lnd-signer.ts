@@ -96,6 +96,7 @@ export interface SignMessageReq {
   schnorr_sig: boolean;
   schnorr_sig_tap_tweak: Buffer;
   tag: Buffer;
+  schnorr_sig_mul_tweak: Buffer;
 }
 export interface SignMessageReqInput {
   msg?: Uint8Array | undefined;
@@ -105,6 +106,7 @@ export interface SignMessageReqInput {
   schnorr_sig?: boolean | undefined;
   schnorr_sig_tap_tweak?: Uint8Array | undefined;
   tag?: Uint8Array | undefined;
+  schnorr_sig_mul_tweak?: Uint8Array | undefined;
 }
 
 export interface SignMessageResp {

@@ -33,18 +33,26 @@ export interface LeaseOutputRequest {
   id: Buffer;
   outpoint: lnd.OutPoint | null;
   expiration_seconds: string;
+  release_after_spend_confs: number;
+  no_expiry: boolean;
 }
 export interface LeaseOutputRequestInput {
   id?: Uint8Array | undefined;
   outpoint?: lnd.OutPointInput | undefined;
   expiration_seconds?: string | number | undefined;
+  release_after_spend_confs?: number | undefined;
+  no_expiry?: boolean | undefined;
 }
 
 export interface LeaseOutputResponse {
   expiration: string;
+  release_after_spend_confs: number;
+  no_expiry: boolean;
 }
 export interface LeaseOutputResponseInput {
   expiration?: string | number | undefined;
+  release_after_spend_confs?: number | undefined;
+  no_expiry?: boolean | undefined;
 }
 
 export interface ReleaseOutputRequest {
@@ -150,9 +158,29 @@ export interface ListAccountsRequestInput {
 
 export interface ListAccountsResponse {
   accounts: Account[];
+  master_key_birthday_timestamp: string;
 }
 export interface ListAccountsResponseInput {
   accounts?: readonly AccountInput[] | undefined;
+  master_key_birthday_timestamp?: string | number | undefined;
+}
+
+export interface XCreateAccountRequest {
+  name: string;
+  address_type: AddressType;
+  i_know_what_i_am_doing: boolean;
+}
+export interface XCreateAccountRequestInput {
+  name?: string | undefined;
+  address_type?: AddressType | undefined;
+  i_know_what_i_am_doing?: boolean | undefined;
+}
+
+export interface XCreateAccountResponse {
+  account: Account | null;
+}
+export interface XCreateAccountResponseInput {
+  account?: AccountInput | undefined;
 }
 
 export interface RequiredReserveRequest {
@@ -333,6 +361,39 @@ export interface PublishResponse {
 }
 export interface PublishResponseInput {
   publish_error?: string | undefined;
+}
+
+export interface SubmitPackageRequest {
+  raw_txs: Buffer[];
+  sat_per_vbyte?: string;
+  /** Which of the oneof's fields is set. */
+  _sat_per_vbyte?: "sat_per_vbyte";
+}
+export interface SubmitPackageRequestInput {
+  raw_txs?: readonly Uint8Array[] | undefined;
+  sat_per_vbyte?: string | number | undefined;
+}
+
+export interface SubmitPackageTxResult {
+  txid: string;
+  error: string;
+  other_wtxid: string;
+}
+export interface SubmitPackageTxResultInput {
+  txid?: string | undefined;
+  error?: string | undefined;
+  other_wtxid?: string | undefined;
+}
+
+export interface SubmitPackageResponse {
+  package_msg: string;
+  tx_results: Record<string, SubmitPackageTxResult>;
+  replaced_transactions: string[];
+}
+export interface SubmitPackageResponseInput {
+  package_msg?: string | undefined;
+  tx_results?: Record<string, SubmitPackageTxResultInput> | undefined;
+  replaced_transactions?: readonly string[] | undefined;
 }
 
 export interface RemoveTransactionResponse {
@@ -543,6 +604,8 @@ export interface FundPsbtRequest {
   max_fee_ratio: number;
   custom_lock_id: Buffer;
   lock_expiration_seconds: string;
+  input_release_after_spend_confs: number;
+  input_lease_no_expiry: boolean;
   /** Which of the oneof's fields is set. */
   template?: "psbt" | "raw" | "coin_select";
   /** Which of the oneof's fields is set. */
@@ -563,6 +626,8 @@ export interface FundPsbtRequestInput {
   max_fee_ratio?: number | undefined;
   custom_lock_id?: Uint8Array | undefined;
   lock_expiration_seconds?: string | number | undefined;
+  input_release_after_spend_confs?: number | undefined;
+  input_lease_no_expiry?: boolean | undefined;
 }
 
 export interface FundPsbtResponse {
@@ -604,6 +669,9 @@ export interface UtxoLease {
   expiration: string;
   pk_script: Buffer;
   value: string;
+  release_after_spend_confs: number;
+  confirmed_spend_height: number;
+  no_expiry: boolean;
 }
 export interface UtxoLeaseInput {
   id?: Uint8Array | undefined;
@@ -611,6 +679,9 @@ export interface UtxoLeaseInput {
   expiration?: string | number | undefined;
   pk_script?: Uint8Array | undefined;
   value?: string | number | undefined;
+  release_after_spend_confs?: number | undefined;
+  confirmed_spend_height?: number | undefined;
+  no_expiry?: boolean | undefined;
 }
 
 export interface SignPsbtRequest {
@@ -726,6 +797,13 @@ export interface WalletKitService {
     response: ListAccountsResponse;
     responseInput: ListAccountsResponseInput;
   };
+  XCreateAccount: {
+    kind: "unary";
+    request: XCreateAccountRequest;
+    requestInput: XCreateAccountRequestInput;
+    response: XCreateAccountResponse;
+    responseInput: XCreateAccountResponseInput;
+  };
   RequiredReserve: {
     kind: "unary";
     request: RequiredReserveRequest;
@@ -781,6 +859,13 @@ export interface WalletKitService {
     requestInput: TransactionInput;
     response: PublishResponse;
     responseInput: PublishResponseInput;
+  };
+  SubmitPackage: {
+    kind: "unary";
+    request: SubmitPackageRequest;
+    requestInput: SubmitPackageRequestInput;
+    response: SubmitPackageResponse;
+    responseInput: SubmitPackageResponseInput;
   };
   RemoveTransaction: {
     kind: "unary";

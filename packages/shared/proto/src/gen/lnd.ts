@@ -30,9 +30,9 @@ export type ChannelEventUpdate_UpdateType = "OPEN_CHANNEL" | "CLOSED_CHANNEL" | 
 
 export type NodeMetricType = "UNKNOWN" | "BETWEENNESS_CENTRALITY";
 
-export type Invoice_InvoiceState = "OPEN" | "SETTLED" | "CANCELED" | "ACCEPTED";
+export type Invoice_InvoiceState = "OPEN" | "SETTLED" | "CANCELED" | "ACCEPTED" | "PENDING_SETTLE";
 
-export type InvoiceHTLCState = "ACCEPTED" | "SETTLED" | "CANCELED";
+export type InvoiceHTLCState = "ACCEPTED" | "SETTLED" | "CANCELED" | "PENDING_SETTLE" | "FAILED";
 
 export type PaymentFailureReason = "FAILURE_REASON_NONE" | "FAILURE_REASON_TIMEOUT" | "FAILURE_REASON_NO_ROUTE" | "FAILURE_REASON_ERROR" | "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS" | "FAILURE_REASON_INSUFFICIENT_BALANCE" | "FAILURE_REASON_CANCELED";
 
@@ -353,6 +353,7 @@ export interface GetTransactionsRequest {
   account: string;
   index_offset: number;
   max_transactions: number;
+  reverse: boolean;
 }
 export interface GetTransactionsRequestInput {
   start_height?: number | undefined;
@@ -360,6 +361,7 @@ export interface GetTransactionsRequestInput {
   account?: string | undefined;
   index_offset?: number | undefined;
   max_transactions?: number | undefined;
+  reverse?: boolean | undefined;
 }
 
 export interface TransactionDetails {
@@ -384,6 +386,67 @@ export interface FeeLimitInput {
   fixed?: string | number | undefined;
   fixed_msat?: string | number | undefined;
   percent?: string | number | undefined;
+}
+
+export interface SendRequest {
+  dest: Buffer;
+  dest_string: string;
+  amt: string;
+  amt_msat: string;
+  payment_hash: Buffer;
+  payment_hash_string: string;
+  payment_request: string;
+  final_cltv_delta: number;
+  fee_limit: FeeLimit | null;
+  outgoing_chan_id: string;
+  last_hop_pubkey: Buffer;
+  cltv_limit: number;
+  dest_custom_records: Record<string, Buffer>;
+  allow_self_payment: boolean;
+  dest_features: FeatureBit[];
+  payment_addr: Buffer;
+}
+export interface SendRequestInput {
+  dest?: Uint8Array | undefined;
+  dest_string?: string | undefined;
+  amt?: string | number | undefined;
+  amt_msat?: string | number | undefined;
+  payment_hash?: Uint8Array | undefined;
+  payment_hash_string?: string | undefined;
+  payment_request?: string | undefined;
+  final_cltv_delta?: number | undefined;
+  fee_limit?: FeeLimitInput | undefined;
+  outgoing_chan_id?: string | number | undefined;
+  last_hop_pubkey?: Uint8Array | undefined;
+  cltv_limit?: number | undefined;
+  dest_custom_records?: Record<string, Uint8Array> | undefined;
+  allow_self_payment?: boolean | undefined;
+  dest_features?: readonly FeatureBit[] | undefined;
+  payment_addr?: Uint8Array | undefined;
+}
+
+export interface SendResponse {
+  payment_error: string;
+  payment_preimage: Buffer;
+  payment_route: Route | null;
+  payment_hash: Buffer;
+}
+export interface SendResponseInput {
+  payment_error?: string | undefined;
+  payment_preimage?: Uint8Array | undefined;
+  payment_route?: RouteInput | undefined;
+  payment_hash?: Uint8Array | undefined;
+}
+
+export interface SendToRouteRequest {
+  payment_hash: Buffer;
+  payment_hash_string: string;
+  route: Route | null;
+}
+export interface SendToRouteRequestInput {
+  payment_hash?: Uint8Array | undefined;
+  payment_hash_string?: string | undefined;
+  route?: RouteInput | undefined;
 }
 
 export interface ChannelAcceptRequest {
@@ -939,6 +1002,7 @@ export interface Peer {
   flap_count: number;
   last_flap_ns: string;
   last_ping_payload: Buffer;
+  onion_message_stats: OnionMessageStats | null;
 }
 export interface PeerInput {
   pub_key?: string | undefined;
@@ -955,6 +1019,24 @@ export interface PeerInput {
   flap_count?: number | undefined;
   last_flap_ns?: string | number | undefined;
   last_ping_payload?: Uint8Array | undefined;
+  onion_message_stats?: OnionMessageStatsInput | undefined;
+}
+
+export interface OnionMessageStats {
+  bytes_recv: string;
+  bytes_sent: string;
+  dropped_peer: string;
+  dropped_freebie: string;
+  dropped_global: string;
+  dropped_no_channel: string;
+}
+export interface OnionMessageStatsInput {
+  bytes_recv?: string | number | undefined;
+  bytes_sent?: string | number | undefined;
+  dropped_peer?: string | number | undefined;
+  dropped_freebie?: string | number | undefined;
+  dropped_global?: string | number | undefined;
+  dropped_no_channel?: string | number | undefined;
 }
 
 export interface TimestampedError {
@@ -1093,6 +1175,17 @@ export interface Chain {
 export interface ChainInput {
   chain?: string | undefined;
   network?: string | undefined;
+}
+
+export interface ConfirmationUpdate {
+  block_sha: Buffer;
+  block_height: number;
+  num_confs_left: number;
+}
+export interface ConfirmationUpdateInput {
+  block_sha?: Uint8Array | undefined;
+  block_height?: number | undefined;
+  num_confs_left?: number | undefined;
 }
 
 export interface ChannelOpenUpdate {
@@ -1858,6 +1951,7 @@ export interface Route {
   total_amt_msat: string;
   first_hop_amount_msat: string;
   custom_channel_data: Buffer;
+  source_pub_key: string;
 }
 export interface RouteInput {
   total_time_lock?: number | undefined;
@@ -1868,6 +1962,7 @@ export interface RouteInput {
   total_amt_msat?: string | number | undefined;
   first_hop_amount_msat?: string | number | undefined;
   custom_channel_data?: Uint8Array | undefined;
+  source_pub_key?: string | undefined;
 }
 
 export interface NodeInfoRequest {
@@ -2263,6 +2358,8 @@ export interface Invoice {
   amp_invoice_state: Record<string, AMPInvoiceState>;
   is_blinded: boolean;
   blinded_path_config: BlindedPathConfig | null;
+  preimage_released: boolean;
+  bolt12_detail: OfferInvoiceDetail | null;
 }
 export interface InvoiceInput {
   memo?: string | undefined;
@@ -2294,6 +2391,21 @@ export interface InvoiceInput {
   amp_invoice_state?: Record<string, AMPInvoiceStateInput> | undefined;
   is_blinded?: boolean | undefined;
   blinded_path_config?: BlindedPathConfigInput | undefined;
+  preimage_released?: boolean | undefined;
+  bolt12_detail?: OfferInvoiceDetailInput | undefined;
+}
+
+export interface OfferInvoiceDetail {
+  offer_hash: Buffer;
+  invreq_payer_id: Buffer;
+  quantity: string;
+  payer_note: string;
+}
+export interface OfferInvoiceDetailInput {
+  offer_hash?: Uint8Array | undefined;
+  invreq_payer_id?: Uint8Array | undefined;
+  quantity?: string | number | undefined;
+  payer_note?: string | undefined;
 }
 
 export interface BlindedPathConfig {
@@ -2691,6 +2803,17 @@ export interface InboundFeeInput {
   fee_rate_ppm?: number | undefined;
 }
 
+export interface PartialPolicyUpdate {
+  base_fee_msat: boolean;
+  fee_rate: boolean;
+  time_lock_delta: boolean;
+}
+export interface PartialPolicyUpdateInput {
+  base_fee_msat?: boolean | undefined;
+  fee_rate?: boolean | undefined;
+  time_lock_delta?: boolean | undefined;
+}
+
 export interface PolicyUpdateRequest {
   global?: boolean;
   chan_point?: ChannelPoint;
@@ -2703,6 +2826,7 @@ export interface PolicyUpdateRequest {
   min_htlc_msat_specified: boolean;
   inbound_fee: InboundFee | null;
   create_missing_edge: boolean;
+  partial_update: PartialPolicyUpdate | null;
   /** Which of the oneof's fields is set. */
   scope?: "global" | "chan_point";
 }
@@ -2718,6 +2842,7 @@ export interface PolicyUpdateRequestInput {
   min_htlc_msat_specified?: boolean | undefined;
   inbound_fee?: InboundFeeInput | undefined;
   create_missing_edge?: boolean | undefined;
+  partial_update?: PartialPolicyUpdateInput | undefined;
 }
 
 export interface FailedUpdate {
@@ -3136,67 +3261,6 @@ export interface InterceptFeedbackInput {
   error?: string | undefined;
   replace_response?: boolean | undefined;
   replacement_serialized?: Uint8Array | undefined;
-}
-
-export interface SendRequest {
-  dest: Buffer;
-  dest_string: string;
-  amt: string;
-  amt_msat: string;
-  payment_hash: Buffer;
-  payment_hash_string: string;
-  payment_request: string;
-  final_cltv_delta: number;
-  fee_limit: FeeLimit | null;
-  outgoing_chan_id: string;
-  last_hop_pubkey: Buffer;
-  cltv_limit: number;
-  dest_custom_records: Record<string, Buffer>;
-  allow_self_payment: boolean;
-  dest_features: FeatureBit[];
-  payment_addr: Buffer;
-}
-export interface SendRequestInput {
-  dest?: Uint8Array | undefined;
-  dest_string?: string | undefined;
-  amt?: string | number | undefined;
-  amt_msat?: string | number | undefined;
-  payment_hash?: Uint8Array | undefined;
-  payment_hash_string?: string | undefined;
-  payment_request?: string | undefined;
-  final_cltv_delta?: number | undefined;
-  fee_limit?: FeeLimitInput | undefined;
-  outgoing_chan_id?: string | number | undefined;
-  last_hop_pubkey?: Uint8Array | undefined;
-  cltv_limit?: number | undefined;
-  dest_custom_records?: Record<string, Uint8Array> | undefined;
-  allow_self_payment?: boolean | undefined;
-  dest_features?: readonly FeatureBit[] | undefined;
-  payment_addr?: Uint8Array | undefined;
-}
-
-export interface SendResponse {
-  payment_error: string;
-  payment_preimage: Buffer;
-  payment_route: Route | null;
-  payment_hash: Buffer;
-}
-export interface SendResponseInput {
-  payment_error?: string | undefined;
-  payment_preimage?: Uint8Array | undefined;
-  payment_route?: RouteInput | undefined;
-  payment_hash?: Uint8Array | undefined;
-}
-
-export interface SendToRouteRequest {
-  payment_hash: Buffer;
-  payment_hash_string: string;
-  route: Route | null;
-}
-export interface SendToRouteRequestInput {
-  payment_hash?: Uint8Array | undefined;
-  payment_hash_string?: string | undefined;
-  route?: RouteInput | undefined;
 }
 
 export interface VersionRequest {

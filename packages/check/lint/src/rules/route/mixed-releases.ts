@@ -5,7 +5,7 @@ import {
   type ImageVersion,
   mayBeOtherImage,
 } from "@leaderlab/check-model";
-import { describeRollback, masterRelease, parseLndRelease } from "@leaderlab/lnd-node/release";
+import { describeRollback, latestRelease, parseLndRelease } from "@leaderlab/lnd-node/release";
 import { recommendedReleases } from "@leaderlab/lnd-timing";
 import type { CheckRule, RuleMatch } from "../rule.ts";
 
@@ -62,8 +62,8 @@ function compareReleases(nodes: readonly DeclaredNode[]): RuleMatch | undefined 
   const position = older.node.launch?.position;
   // A release outside the table stands for the nearest one in it.
   const consequence = describeRollback({
-    older: older.node.effective?.release ?? masterRelease,
-    newer: newer.node.effective?.release ?? masterRelease,
+    older: older.node.effective?.release ?? latestRelease,
+    newer: newer.node.effective?.release ?? latestRelease,
     usesNativeSql: older.node.effective?.database?.usesNativeSql,
   });
   if (consequence !== undefined)

@@ -8,9 +8,8 @@ import {
 import {
   explainMissingFlag,
   getReleaseFlags,
-  type LndRelease,
+  latestRelease,
   lndFlagRows,
-  parseLndRelease,
 } from "@leaderlab/lnd-node";
 import { handoverOptions } from "@leaderlab/lnd-timing";
 import { nearest } from "@leaderlab/text";
@@ -110,7 +109,7 @@ function explainConfigError(
       message: `only builds for lnd's own tests have ${name}`,
       ...rejectedIf("the node runs a release build"),
     };
-  const simulated = release ?? (parseLndRelease("master") as LndRelease);
+  const simulated = release ?? latestRelease;
   if (getReleaseFlags(simulated).rows.some((row) => row.name === name)) {
     return {
       message: `${name} is in the wrong section, so lnd refuses to start: move it to [Application Options]`,

@@ -94,7 +94,7 @@ test("the start that creates the wallet stays short at any latency, unless it is
 test("a node of master that gets SIGTERM while it loads its wallet loses its lease before it exits", async () => {
   const codes = new Set<number>();
   for (const seed of [1, 2, 3, 4, 5, 6]) {
-    await using cluster = await start({ seed, lndVersion: "master" });
+    await using cluster = await start({ seed, lndVersion: "0.22.0" });
     await takeOverSlowly(cluster);
     await cluster.time.advance(10_000);
     codes.add((await cluster.finish(cluster.node("lnd-2").stop())).code);

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { createHostClock, createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import type { KeyValueStore, LndConfig } from "@leaderlab/lnd-node";
 import { openPostgresBackend, selectPaymentsStore } from "@leaderlab/lnd-node/postgres";
-import { masterRelease } from "@leaderlab/lnd-node/release";
+import { latestRelease } from "@leaderlab/lnd-node/release";
 import { MemoryNetwork } from "./memory-network.ts";
 import { MemoryPostgres } from "./memory-postgres.ts";
 import { createMemoryPostgresClient } from "./memory-postgres-client.ts";
@@ -42,7 +42,7 @@ async function setUp(settings: Partial<LndConfig["db"]["postgres"]> = {}) {
   const open = (overrides: typeof settings = {}) =>
     openPostgresBackend(
       {
-        release: masterRelease,
+        release: latestRelease,
         db: {
           postgres: {
             dsn: server.dsn,

@@ -70,10 +70,7 @@ export class SocketsHost extends DiskHost implements Host {
     const { clock, random, machine } = this.#boot();
     const protectedMachine = guard.protect(protectRealFiles(config, machine, clock.unixNow()));
     // Under `leaderlab upgrade`, a test's own nodes report the calls that they get.
-    const counters = [
-      ...(options.simulation.counters ?? []),
-      ...reportingCounters(config.release.api),
-    ];
+    const counters = [...(options.simulation.counters ?? []), ...reportingCounters(config.release)];
     const simulation = { ...options.simulation, counters };
     const spawn = () => ({
       clock: createHostClock(this.#options.clock),

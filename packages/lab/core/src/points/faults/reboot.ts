@@ -1,4 +1,9 @@
-import { checkRpcAllowed, createStateHub, type StateHub } from "@leaderlab/lnd-node";
+import {
+  checkRpcAllowed,
+  createStateHub,
+  type StateHub,
+  type WalletState,
+} from "@leaderlab/lnd-node";
 import { flushResponses } from "../injection.ts";
 import { spends } from "../point-names.ts";
 import { isAboutFunds, isSubscription } from "../traced-call.ts";
@@ -44,7 +49,8 @@ async function imitateRestart(context: FaultContext): Promise<void> {
   injection.caveat = "Your app made no request while lnd answered with errors";
   injection.onRequest = ({ path, trace }) => {
     // The wallet unlocks itself first, as with a password file, so an app's UnlockWallet comes too late.
-    const refusal = checkRpcAllowed(hub.state, path) ?? checkRpcAllowed("UNLOCKED", path);
+    const check = (state: WalletState) => checkRpcAllowed(state, path, leader.lndRelease);
+    const refusal = check(hub.state) ?? check("UNLOCKED");
     if (refusal === undefined) return undefined;
     advance(hub, hub.state === "WAITING_TO_START" ? "LOCKED" : "UNLOCKED");
     if (!isSubscription(trace)) {

@@ -1,4 +1,4 @@
-import { LndError, readHex } from "@leaderlab/lnd-node";
+import { LndError, type LndRelease, readHex } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { NetworkParams } from "../../chain/network-params.ts";
 import { readAmountMsat } from "../../invoices/invoice-terms.ts";
@@ -20,10 +20,13 @@ export function readPaymentHash(request: lnd.SendRequest | lnd.SendToRouteReques
 export function toV2Request(
   legacy: lnd.SendRequest,
   { name, requestPrefix: prefix }: NetworkParams,
+  release: LndRelease,
 ): { readonly hash: Buffer; readonly request: lnd.routerrpc.SendPaymentRequestInput } {
   const { payment_request, outgoing_chan_id } = legacy;
   const invoice =
-    payment_request === "" ? undefined : decodePaymentRequest(payment_request, { name, prefix });
+    payment_request === ""
+      ? undefined
+      : decodePaymentRequest(payment_request, { name, prefix }, release);
   const amountMsat = invoice?.amountMsat ?? readAmountMsat(legacy.amt, legacy.amt_msat);
   const request = {
     ...(invoice === undefined ? readDestination(legacy) : { payment_request }),

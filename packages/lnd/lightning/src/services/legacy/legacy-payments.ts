@@ -40,7 +40,7 @@ export function withLegacyPayments(
 
 function lightningHandlers(
   find: FindHandler,
-  { getServices, getNodeInfo }: HandlerDeps,
+  { getServices, getNodeInfo, release }: HandlerDeps,
 ): LightningHandlers {
   /**
    * Runs a payment. An invalid request fails the call, whereas a failed payment is a normal
@@ -56,7 +56,7 @@ function lightningHandlers(
     }
   };
   const sendPayment = async (legacy: lnd.SendRequest, call: Call) => {
-    const { hash, request } = toV2Request(legacy, getServices().network);
+    const { hash, request } = toV2Request(legacy, getServices().network, release);
     return dispatch(hash, async () => {
       for await (const final of find(SendPaymentV2)(withDefaults(SendPaymentV2, request), call)) {
         return paymentResponse(final);

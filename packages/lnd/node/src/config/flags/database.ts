@@ -6,6 +6,7 @@ export const databaseRows = {
     used("db.backend", "string", "bolt, etcd or postgres; not sqlite", { default: "bolt" }),
     accepted("db.batch-commit-interval", "time.Duration", "500ms"),
     used("db.use-native-sql", "bool", "On Postgres, keep invoices and payments in native SQL"),
+    accepted("db.use-native-sql-wallet", "bool"),
     accepted("db.skip-native-sql-migration", "bool"),
     accepted("db.no-graph-cache", "bool"),
     accepted("db.sync-graph-cache-load", "bool"),
@@ -50,6 +51,9 @@ export const databaseRows = {
     used("db.postgres.skipmigrations", "bool", "Skip the migrations of native SQL"),
     accepted("db.postgres.channeldb-with-global-lock", "bool"),
     accepted("db.postgres.walletdb-with-global-lock", "bool", "true"),
+    accepted("db.postgres.tx-isolation", "string", "serializable", {
+      choices: ["serializable", "repeatable-read"],
+    }),
   ],
   postgresQuery: [
     accepted("db.postgres.query.max-batch-size", "uint32", "5000"),

@@ -37,10 +37,16 @@ export const networkRows = {
     used("invoices.holdexpirydelta", "uint32", "Cancel held invoices this many blocks early", {
       default: "18",
     }),
+    used(
+      "invoices.usestatuspendingsettle",
+      "bool",
+      "Report PENDING_SETTLE and FAILED instead of ACCEPTED and CANCELED",
+    ),
   ],
   routing: [
     hidden("routing.assumechanvalid", "bool"),
     accepted("routing.strictgraphpruning", "bool"),
+    accepted("routing.no-reputation", "bool"),
   ],
   blinding: [
     used("routing.blinding.min-num-real-hops", "uint8", "The fewest real hops in a blinded path", {
@@ -97,6 +103,7 @@ export const networkRows = {
   watchtower: [
     accepted("watchtower.active", "bool"),
     accepted("watchtower.towerdir", "string", "$LNDDIR/data/watchtower"),
+    accepted("watchtower.max-reserved-updates", "uint64"),
     accepted("watchtower.listen", "[]string"),
     accepted("watchtower.externalip", "[]string"),
     accepted("watchtower.readtimeout", "time.Duration", "15s"),
@@ -125,7 +132,10 @@ export const networkRows = {
     accepted("protocol.onion-msg-peer-burst-bytes", "uint64", "262144"),
     accepted("protocol.onion-msg-global-kbps", "uint64", "5120"),
     accepted("protocol.onion-msg-global-burst-bytes", "uint64", "1638400"),
+    accepted("protocol.onion-msg-freebie-kbps", "uint64"),
+    accepted("protocol.onion-msg-freebie-burst-bytes", "uint64"),
     accepted("protocol.onion-msg-relay-all", "bool"),
+    used("protocol.bolt12-offers", "bool", "Receive payments to BOLT 12 offers; needs native SQL"),
     used("protocol.no-experimental-accountability", "bool", "Do not announce bit 261"),
     hidden("protocol.no-experimental-endorsement", "bool"),
     testBuild("protocol.no-quiescence", "bool"),

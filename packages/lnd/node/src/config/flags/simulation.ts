@@ -1,5 +1,5 @@
 import { used } from "../flag-row.ts";
-import { defaultLndVersion, versionChoices } from "../lnd-release.ts";
+import { latestRelease, versionChoices } from "../lnd-release.ts";
 import { overrideTable } from "../override-table.ts";
 
 /** Flags that lnd does not have. */
@@ -9,7 +9,7 @@ export const simulationRows = {
     used(
       "sim.version",
       "string",
-      `The lnd version, such as 0.18.2: ${versionChoices}. Default: ${defaultLndVersion}`,
+      `The lnd version: ${versionChoices}. Default: ${latestRelease.version}`,
     ),
     used(
       "sim.lag",

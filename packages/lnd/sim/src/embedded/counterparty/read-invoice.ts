@@ -4,7 +4,7 @@ import {
   findPayee,
   networkParams,
 } from "@leaderlab/lnd-lightning";
-import type { Network } from "@leaderlab/lnd-node";
+import { latestRelease, type Network } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
 import { invalidArgument } from "./arguments.ts";
@@ -53,7 +53,7 @@ export function parseInvoice(text: unknown, network: Network): ParsedInvoice {
     compact.replace(/^lightning:(\/\/)?/, "");
   const { name, requestPrefix: prefix } = networkParams(network);
   try {
-    const decoded = decodePaymentRequest(request, { name, prefix });
+    const decoded = decodePaymentRequest(request, { name, prefix }, latestRelease);
     return { request, decoded, payeeKey: findPayee(decoded).pubKey };
   } catch (error) {
     throw new PaymentError(
