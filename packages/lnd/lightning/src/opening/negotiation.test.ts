@@ -21,6 +21,7 @@ const [alice, bob, picky] = [
   await lab.start(...modern, "--protocol.simple-taproot-chans", "--acceptortimeout=3s"),
   await lab.start(
     ...["--minchansize=50000", "--maxchansize=60000", "--rejectpush"],
+    "--sim.version=0.21",
     ...["--protocol.no-anchors", "--bitcoin.maxlocaldelay=200", "--bitcoin.defaultchanconfs=2"],
   ),
 ];

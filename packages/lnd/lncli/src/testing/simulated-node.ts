@@ -35,6 +35,7 @@ export async function startSimulatedNode(
     `--lnddir=${folder}`,
     "--bitcoin.regtest",
     // Match the node in the recordings, which was a test build.
+    "--sim.version=0.21",
     "--protocol.no-anchors",
     "--bitcoin.node=nochainbackend",
     "--rpclisten=127.0.0.1:0",

@@ -44,10 +44,10 @@ export function defaultInRelease(row: FlagRow, release: LndRelease): string {
 }
 
 function adaptRow(row: FlagRow, release: LndRelease): FlagRow {
-  const isHidden = apiStatus(`flag ${row.name}`, release) === "deprecated";
-  const visibleEffect = row.effect === "hidden" ? "accepted" : row.effect;
-  const effect = isHidden ? "hidden" : visibleEffect;
-  return { ...row, default: defaultInRelease(row, release), effect };
+  const adapted = { ...row, default: defaultInRelease(row, release) };
+  if (apiStatus(`flag ${row.name}`, release) === "deprecated")
+    return { ...adapted, effect: "hidden", description: "" };
+  return row.effect === "hidden" ? { ...adapted, effect: "accepted" } : adapted;
 }
 
 function adaptGroup({ title, rows, groups }: FlagGroup, release: LndRelease): FlagGroup {

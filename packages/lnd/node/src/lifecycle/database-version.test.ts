@@ -27,15 +27,15 @@ for (const [releases, expected] of [
   ["0.21.2 0.20.3", /^refuses 35 for 33$/],
   ["0.20.3 0.21.8 0.20.3 0.20.3", /^refuses 35 for 33$/],
   ["0.20.3 0.21.2 0.21.1 0.20.3", /^refuses 35 for 33$/],
-  ["master 0.18", /^refuses 35 for 31$/],
+  ["0.22 0.18", /^refuses 35 for 31$/],
   ["0.18 0.19.3 0.18", /^refuses 33 for 31$/],
   ["0.19.1 0.21.0 0.20.3", /^refuses 35 for 33$/],
   ["0.20.3 0.21.1 0.20.3", /may serve too\. On Postgres.* exits once 0\.21\.2 or later has used/],
-  ["0.21 0.20", /^lnd 0\.20\.1 opened a database that lnd 0\.21\.0 has used/],
+  ["0.21.0 0.20.1", /^lnd 0\.20\.1 opened a database that lnd 0\.21\.0 has used/],
   ["0.21.2 0.20.3 0.21.2", /^opens$/],
-  ["master 0.21", /^opens$/],
+  ["0.22 0.21", /^opens$/],
   ["0.20.3 0.19.3", /^opens$/],
-  ["0.17 0.18 0.19 0.20 0.21 master", /^opens$/],
+  ["0.17 0.18 0.19 0.20 0.21 0.22", /^opens$/],
 ] as const) {
   test(`a database that is opened by ${releases} treats the last as lnd's source does`, async () => {
     assert.match(await open(releases), expected);
@@ -49,9 +49,9 @@ test("with native SQL, the caveat names the data that an older release lacks", a
 
 test("a cluster takes a database back only once none of its leaders runs the newer release", async () => {
   const inCluster = (...releases: string[]) => ({ leaderReleases: releases.map(parse) });
-  assert.match(await open("master 0.20", inCluster("0.21", "0.20")), /^refuses/);
-  assert.match(await open("master 0.20", inCluster("0.20", "0.20")), /real one exits instead/);
-  assert.equal(await open("master 0.20 0.20", inCluster("0.20", "0.20")), "opens");
+  assert.match(await open("0.22 0.20", inCluster("0.21", "0.20")), /^refuses/);
+  assert.match(await open("0.22 0.20", inCluster("0.20", "0.20")), /real one exits instead/);
+  assert.equal(await open("0.22 0.20 0.20", inCluster("0.20", "0.20")), "opens");
 });
 
 test("any release opens a database of an earlier leaderlab, in any order", async () => {
@@ -60,6 +60,6 @@ test("any release opens a database of an earlier leaderlab, in any order", async
     tx.put(["channeldb", "metadata"], "dbp", Buffer.from([0, 0, 0, 35])),
   );
   assert.equal(await open("0.17", {}, store), "opens");
-  for (const releases of ["master 0.20", "0.21.2 0.17"])
+  for (const releases of ["0.22 0.20", "0.21.2 0.17"])
     assert.match(await open(releases, {}, store), /real one exits instead/);
 });

@@ -13,11 +13,11 @@ test("each release has the database version and the SQL migrations of its tag", 
     ["0.19.1", 33, "onCreation", 7],
     ["0.19.2", 33, "never", 7],
     ["0.20.3", 33, "never", 10],
-    ["0.21", 35, "never", 18],
+    ["0.21.0", 35, "never", 18],
     ["0.21.1", 35, "never", 18],
     ["0.21.2", 35, "always", 18],
     ["v0.21.8-beta", 35, "always", 18],
-    ["0.21.8", 35, "always", 18],
+    ["0.21", 35, "always", 18],
   ] as const) {
     const { channelDbVersion, addsVersion, sqlMigrations } = getDatabaseFormat(parse(release));
     assert.deepEqual([channelDbVersion, addsVersion, sqlMigrations], expected, release);
