@@ -85,7 +85,7 @@ describe("the standard flows", { concurrency: 2 }, () => {
   });
 
   test("accept a fee on deposits, as a setting or as a known failure", async () => {
-    const keepsTen: Edit = ["Number(amt_paid_msat)", "amt_paid_msat - 10_000"];
+    const keepsTen: Edit = ["Number(amt_msat)", "amt_msat - 10_000"];
     for (const [flow, setting] of [
       ["deposits while the app is down", ["feeSats: 0", "feeSats: 20"]],
       ["restart", accept("restart: the users lose 10 sat")],

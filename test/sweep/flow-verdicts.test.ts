@@ -12,7 +12,7 @@ describe("the standard flows", { concurrency: 2 }, () => {
     assert.equal(code, 1);
   });
 
-  const keepsTheExcess: Edit = ["Number(amt_paid_msat)", "Math.min(amt_paid_msat, 10_000_000)"];
+  const keepsTheExcess: Edit = ["Number(amt_msat)", "Math.min(amt_msat, 10_000_000)"];
   const mistakes: readonly [name: string, flow: string, Edit[], known: string[], RegExp][] = [
     [
       "only begins like a known one",

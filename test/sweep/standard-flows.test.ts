@@ -27,7 +27,7 @@ const basicName =
 const outcomeLine = /const \{ status, fee_msat \} = .*/;
 const trustsItsCall: Edit = [outcomeLine, outcomeLine.exec(guide)?.[0] ?? ""];
 const forgetsWithdrawals: Edit = ["void finishWithdrawal(hash, true)", ""];
-const keepsTheExcess: Edit = ["Number(amt_paid_msat)", "Math.min(amt_paid_msat, 10_000_000)"];
+const keepsTheExcess: Edit = ["Number(amt_msat)", "Math.min(amt_msat, 10_000_000)"];
 const stopsWatching: Edit = [
   "await retry(() => readFinalInvoice(hash));",
   "await retry(() => readFinalInvoice(hash).catch((e) => (e.code ? giveUp() : Promise.reject(e))));",
@@ -112,10 +112,10 @@ describe("the standard flows", { concurrency: 3 }, () => {
       "deposit that expires",
       "crash unpaid",
       [
-        ["{ state, amt_paid_msat }", "{ state, amt_paid_msat, creation_date, expiry }"],
+        ["{ htlcs }", "{ htlcs, creation_date, expiry }"],
         [
-          'state === "SETTLED" ?',
-          '1000 * (+creation_date + +expiry) > performance.timeOrigin && state === "SETTLED" ?',
+          '=> state === "SETTLED"',
+          '=> 1000 * (+creation_date + +expiry) > performance.timeOrigin && state === "SETTLED"',
         ],
       ],
       /"crash unpaid".*the users lose 10000 sat/s,
@@ -145,7 +145,7 @@ describe("the standard flows", { concurrency: 3 }, () => {
       "rounds a deposit up",
       "deposit without an amount to a funded account",
       "kill",
-      [["Number(amt_paid_msat)", "1000 * Math.round(amt_paid_msat / 1000)"]],
+      [["Number(amt_msat)", "1000 * Math.round(amt_msat / 1000)"]],
       /the app loses 0.4 sat/,
     ],
     [
@@ -252,7 +252,7 @@ describe("the standard flows", { concurrency: 3 }, () => {
       [
         // A late, slow poll keeps the wallet from seeing the other payment first.
         ["(100));", "(2000));"],
-        ["const { state, amt_paid_msat }", "let tries = 0; const { state, amt_paid_msat }"],
+        ["const { htlcs }", "let tries = 0; const { htlcs }"],
         [
           "() => readFinalInvoice(hash));",
           "() => (tries++ ? readFinalInvoice(hash) : Promise.reject()));",

@@ -40,7 +40,7 @@ test("the standard flows catch a wallet that reserves a negative amount", async 
 
 test("the standard flows catch a wallet that waits for a deleted invoice to be canceled", async () => {
   const { code, output } = await runFlows("own invoice twice", {
-    wallet: [['return { state: "CANCELED" };', "throw error;"]],
+    wallet: [['return { state: "CANCELED", htlcs: [] };', "throw error;"]],
     adapter: [impatient, ["30_000", "2000"]],
   });
   assert.match(output, /the users lose 3050 sat/);
