@@ -32,7 +32,7 @@ type LightningLab struct {
 	t testing.TB
 }
 
-// Payment is a payment that has reached its payee. Status is "settled" or "held".
+// Payment is a payment that has reached its payee. Status is "settled", "held" or "released".
 type Payment struct {
 	Status, PaymentHash, Preimage, Memo, From, To string
 	Satoshis                                      float64
@@ -47,10 +47,17 @@ type PaymentError struct {
 
 func (e *PaymentError) Error() string { return e.Message }
 
-// Invoice is an invoice. State is "open", "held", "settled", "canceled", "expired" or "unknown".
+// Invoice is an invoice. State is "open", "held", "released", "settled", "canceled", "expired" or "unknown".
 type Invoice struct {
 	Invoice, PaymentHash, Memo, DescriptionHash, Payee, State string
 	Satoshis                                                  float64
+}
+
+// CollectedInvoice is a final invoice whose payment was kept released.
+type CollectedInvoice struct {
+	Invoice, PaymentHash, Memo, DescriptionHash, Payee, State string
+	Satoshis                                                  float64
+	CollectedSatoshis                                         float64 // The sum of its settled HTLCs.
 }
 
 // PayOptions are the options of Pay.
@@ -60,6 +67,7 @@ type PayOptions struct {
 	AmountMsat    int64         `json:"amountMsat,omitempty"`    // In place of Satoshis.
 	CustomRecords CustomRecords `json:"customRecords,omitempty"` // Only for a keysend.
 	Wait          bool          `json:"wait,omitempty"`          // Pays as soon as your node serves.
+	NoCollect     bool          `json:"-"`                       // Keeps the invoice released until CollectPayment. It needs lnd 0.22.
 }
 
 // CustomRecords are the TLV records of a keysend, by type.
@@ -157,11 +165,13 @@ func (lab *LightningLab) Pay(target string, options ...PayOptions) (payment Paym
 	lab.t.Helper()
 	body := struct {
 		Invoice string `json:"invoice"`
+		Collect bool   `json:"collect"`
 		PayOptions
 	}{Invoice: target}
 	if len(options) > 0 {
 		body.PayOptions = options[0]
 	}
+	body.Collect = !body.NoCollect
 	failure := lab.try("invoices/pay", body, &payment)
 	if failure != nil && failure.Reason == "lnurl_unsupported" {
 		return lab.payLnurl(target, body.PayOptions)
@@ -170,6 +180,12 @@ func (lab *LightningLab) Pay(target string, options ...PayOptions) (payment Paym
 		return payment, failure
 	}
 	return payment, nil
+}
+
+// CollectPayment ends a payment that was kept released. The payee collects "all" of it, a "part" or "none".
+func (lab *LightningLab) CollectPayment(invoice, outcome string) CollectedInvoice {
+	lab.t.Helper()
+	return request[CollectedInvoice](lab, "invoices/collect", map[string]string{"invoice": invoice, "outcome": outcome})
 }
 
 // CreateInvoice creates an invoice for your app to pay.

@@ -42,6 +42,9 @@ func (lab *LightningLab) payLnurl(lnurl string, options PayOptions) (Payment, er
 	if options.Wait {
 		words = append(words, "--wait")
 	}
+	if options.NoCollect {
+		words = append(words, "--no-collect")
+	}
 	amount := lab.formatAmount(options.Satoshis, options.AmountMsat)
 	return runCommand[Payment](lab, words, map[string]string{"from": options.From}, lnurl, amount)
 }

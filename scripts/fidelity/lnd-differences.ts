@@ -50,6 +50,8 @@ export const paymentDifferences: Differences = {
   Onions: "There are none, so an interceptor's `onion_blob` is all zeros.",
   "Offline nodes":
     "An HTLC is resolved only while its payer and payee run, or on chain. A channel to an offline peer is never disabled in the graph, whereas lnd disables it after 20 minutes.",
+  "Released invoices":
+    "The [released stage](reference/payments.md#receive-a-payment) waits for a lookup, whereas on real lnd it takes an exchange of commitments. Only the payee lists the HTLC as pending meanwhile. A cluster in memory skips the stage on a healthy channel.",
   "Repeated forwards":
     "An interceptor gets [a repeat](reference/payments.md#repeated-forwards) of an HTLC only while the outgoing HTLC is pending. After a force close, it gets pending HTLCs again, which real lnd does only from 0.20.2 and 0.21.1 on.",
   "After a force close":
@@ -69,7 +71,7 @@ export const channelDifferences: Differences = {
   "Cooperative closes":
     "If the two sides cannot agree on a fee, and the funder cannot pay the estimate either, the close is refused. By its source, lnd retries until someone force closes the channel.",
   "Force closes":
-    "A node that has settled an HTLC waits for its offline peer even past the expiry. Real lnd force closes shortly before. Without anchors, a node that force closes and then settles an incoming HTLC stops listing that HTLC in `PendingChannels` at once. Real lnd lists it for several more blocks, and keeps the close pending until then.",
+    "Without anchors, a node that force closes and then settles an incoming HTLC stops listing that HTLC in `PendingChannels` at once. Real lnd lists it for several more blocks, and keeps the close pending until then.",
   "On-chain sweeps":
     "They confirm in the next block, so their fee rate never rises. A real node can need one more block.",
   Backups:

@@ -66,6 +66,11 @@ export const commands = {
   "settle-invoice": labCommand("settle-invoice", "payments", "Lets a held payment succeed."),
   "cancel-invoice": labCommand("cancel-invoice", "payments", "Cancels an open or held invoice."),
   "expire-invoice": labCommand("expire-invoice", "payments", "Expires an open invoice now."),
+  "collect-payment": labCommand(
+    "collect-payment",
+    "payments",
+    "Ends a payment that is kept released.",
+  ),
   "fail-next-payment": labCommand(
     "fail-next-payment",
     "payments",

@@ -109,6 +109,7 @@ export type { MissedEvent } from "@leaderlab/lnd-lightning";
 export type { OverrideSettings } from "@leaderlab/lnd-node";
 export type {
   CallFilter,
+  CollectedInvoice,
   Counterparty,
   Invoice,
   InvoiceOptions,

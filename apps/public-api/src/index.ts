@@ -38,6 +38,7 @@ export type { MissedEvent } from "@leaderlab/lnd-lightning";
 export type {
   CallFilter,
   ChannelOrder,
+  CollectedInvoice,
   Counterparty,
   Invoice,
   InvoiceOptions,

@@ -29,6 +29,7 @@ export type { OverrideSettings, WalletState } from "@leaderlab/lnd-node";
 export type {
   CallFilter,
   ChannelOrder,
+  CollectedInvoice,
   Counterparty,
   Invoice,
   InvoiceOptions,

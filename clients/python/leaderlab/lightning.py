@@ -198,20 +198,30 @@ class LightningLab:
         amount_msat: int | None = None,
         custom_records: Mapping[int, str | bytes] | None = None,
         wait: bool = False,
+        collect: bool = True,
     ) -> Any:
         """Pay as your app's customer, and return when the payment is settled or held. Raise PaymentError if it fails.
 
         `invoice` may also be an LNURL or a Lightning address. For a keysend, it is a node's name or public key, and
-        `custom_records` has text or bytes by type. With wait, pay as soon as your node serves.
+        `custom_records` has text or bytes by type. With wait, pay as soon as your node serves. With collect=False,
+        the invoice stays released until `collect_payment`, which needs lnd 0.22.
         """
         records = custom_records and {key: encode_record(value) for key, value in custom_records.items()}
         body = {"invoice": invoice, "from": from_, "satoshis": satoshis, "amountMsat": amount_msat, "wait": wait or None}
         try:
-            return self._request("invoices/pay", {**body, "customRecords": records})
+            return self._request("invoices/pay", {**body, "customRecords": records, "collect": collect})
         except PaymentError as error:
             if error.reason != "lnurl_unsupported":
                 raise
-        return run_command(self.control, "pay", [invoice, format_amount(satoshis, amount_msat)], {"from": from_, "wait": wait})
+        flags = {"from": from_, "wait": wait, "no-collect": not collect}
+        return run_command(self.control, "pay", [invoice, format_amount(satoshis, amount_msat)], flags)
+
+    def collect_payment(self, invoice: str, outcome: str = "all") -> Any:
+        """End a payment that was kept released. The payee collects "all" of it, a "part" or "none".
+
+        Return the final invoice, with its "collectedSatoshis".
+        """
+        return self._request("invoices/collect", {"invoice": invoice, "outcome": outcome})
 
     def create_invoice(
         self,

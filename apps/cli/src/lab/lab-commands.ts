@@ -11,6 +11,7 @@ import {
 } from "./network-commands.ts";
 import { createNodeCommand } from "./node-command.ts";
 import {
+  collectPaymentCommand,
   createInvoiceActionCommand,
   createInvoiceCommand,
   failNextPaymentCommand,
@@ -68,6 +69,7 @@ export const labCommands = {
     "expire",
     "Expires an open invoice now, without moving the lab's clock.",
   ),
+  "collect-payment": collectPaymentCommand,
   "fail-next-payment": failNextPaymentCommand,
   calls: callsCommand,
   status: statusCommand,

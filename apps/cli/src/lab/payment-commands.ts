@@ -1,4 +1,4 @@
-import type { Invoice, InvoiceOutcome, Payment } from "@leaderlab/lnd-sim";
+import type { CollectedInvoice, Invoice, InvoiceOutcome, Payment } from "@leaderlab/lnd-sim";
 import { UsageError } from "@leaderlab/options";
 import { quoteInput } from "@leaderlab/text";
 import { parseMs } from "../command-line/duration.ts";
@@ -47,6 +47,9 @@ const payFlags = {
   wait: toggle(
     "Wait until your node serves, then pay at once. After a failover, that is before most apps have resubscribed.",
   ),
+  "no-collect": toggle(
+    "Keep the invoice released until collect-payment: the preimage is out, but the money has not arrived. It needs lnd 0.22.",
+  ),
   record: repeatedFlag({
     placeholder: "TYPE=TEXT",
     help: "A custom record of a keysend. Repeatable.",
@@ -78,6 +81,7 @@ For a keysend, TARGET is a node's name or public key. AMOUNT is for a target tha
     const options = {
       from: flags.from,
       ...(flags.wait && { wait: true }),
+      ...(flags["no-collect"] && { collect: false }),
       ...parseLightningAmount(amount),
     };
     const records = [
@@ -95,9 +99,32 @@ For a keysend, TARGET is a node's name or public key. AMOUNT is for a target tha
     const { from, to, satoshis, memo, feeMsat, preimage } = payment;
     const summary = `${from ?? "a customer"} paid ${to ?? "the payee"} ${formatSatoshis(satoshis)}${formatMemo(memo)}`;
     const fee = feeMsat ? `, plus a fee of ${formatSatoshis(feeMsat / 1000)}` : "";
+    const stage = payment.status === "released" ? "; the payee has yet to collect it" : "";
     const outcome =
-      preimage === null ? "; the payee is holding the payment" : `${fee}\npreimage ${preimage}`;
+      preimage === null
+        ? "; the payee is holding the payment"
+        : `${fee}${stage}\npreimage ${preimage}`;
     return { json: payment, text: summary + outcome };
+  },
+};
+
+/** Implements `leaderlab collect-payment`. */
+export const collectPaymentCommand: LabCommand = {
+  form: "INVOICE [OUTCOME]",
+  about: `Ends a payment that pay --no-collect has kept released. For a keysend, INVOICE is its hash.
+
+OUTCOME is how much of it the payee collects: all (the default), part or none. Unless it is all, the invoice is canceled.`,
+  flags: {},
+  examples: ["lnbcrt10u1p…", "lnbcrt10u1p… part"],
+  async run({ api, args }) {
+    const outcome = args.length === 2 ? args[1] : undefined;
+    const invoice = requireInvoice(outcome === undefined ? args : args.slice(0, 1));
+    const json = await api.post<CollectedInvoice>("invoices/collect", { invoice, outcome });
+    const amount = formatSatoshis(json.collectedSatoshis);
+    return {
+      json,
+      text: `${json.state}: ${json.payee} collected ${amount}${formatMemo(json.memo)}`,
+    };
   },
 };
 

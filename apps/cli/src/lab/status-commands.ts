@@ -64,6 +64,7 @@ export const statusCommand: LabCommand<typeof statusFlags> = {
       ...(strict && !verbose ? [] : details),
       formatChannels(channels, columns),
       formatPendingCloses(status, columns),
+      formatReleased(status, columns),
       events.lines,
       hints.map((hint) => `hint: ${hint}`),
     ];
@@ -165,6 +166,16 @@ function formatPendingCloses({ pendingCloses }: LabStatus, columns: number | und
     channelPoint,
   ]);
   return formatTable(["pending close", "kind", "next step", "point"], rows, columns);
+}
+
+function formatReleased({ releasedInvoices }: LabStatus, columns: number | undefined): string[] {
+  const rows = releasedInvoices.map(({ payee, paidSatoshis, canCollect, paymentHash }) => [
+    payee,
+    paidSatoshis.toLocaleString("en-US"),
+    canCollect ? "collect-payment" : "its channel",
+    paymentHash,
+  ]);
+  return formatTable(["released at", "uncollected", "waits for", "hash"], rows, columns);
 }
 
 function withVerdict(

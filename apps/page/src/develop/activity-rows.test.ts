@@ -44,6 +44,8 @@ const invoice = (changes: Partial<NetworkInvoice> = {}): NetworkInvoice => ({
   paidSatoshis: 0,
   payer: null,
   canSettle: false,
+  canCollect: false,
+  isReleased: false,
   ...changes,
 });
 

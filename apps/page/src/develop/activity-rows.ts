@@ -1,4 +1,5 @@
 /** Turns the lab's invoices, payments and deposits into the rows of the Develop view's lists. */
+import { formatSatoshis } from "@leaderlab/cluster-core/state";
 import type { MissedEvent } from "@leaderlab/lnd-lightning";
 import type { NetworkInvoice, NetworkPayment, NetworkStatus } from "@leaderlab/lnd-sim";
 import { pluralize } from "@leaderlab/text";
@@ -8,6 +9,7 @@ import { describeFailure, describeFee, formatElapsed, quoteMemo } from "./format
 /** Something that the user can do about a row. `invoice` is a stuck payment's hash if it has none. */
 export type RowAction =
   | { readonly kind: "pay" | "expire" | "settle" | "cancel"; readonly invoice: string }
+  | { readonly kind: "collect" | "collectPart" | "lose"; readonly invoice: string }
   | { readonly kind: "openChannel" | "start"; readonly node: string }
   | { readonly kind: "show" };
 
@@ -107,7 +109,7 @@ function toInvoiceRow(record: NetworkInvoice, appNode: string, nowUnixMs: number
   const isOwn = payee === appNode;
   const kind = invoice === "" ? "Keysend" : "Invoice";
   const subject = isOwn ? kind : `${payee}’s ${kind.toLowerCase()}`;
-  const isPaid = record.state === "settled" || record.state === "held";
+  const isPaid = ["held", "released", "settled"].includes(record.state);
   return {
     key: `invoice ${payee} ${paymentHash}`,
     unixMs,
@@ -144,15 +146,34 @@ function describeInvoiceState(record: NetworkInvoice, isOwn: boolean, nowUnixMs:
         tone: "waiting",
         actions: offer(...(canSettle ? [action("settle")] : []), action("cancel")),
       };
+    case "released":
+      return describeReleased(record);
     case "settled":
       return payer === null
         ? { state: "Paid.", tone: "good" }
         : { state: "Paid", detail: `by ${payer}.`, tone: "good" };
     case "canceled":
+      if (record.isReleased) return describeLoss(record);
       return { state: "Canceled.", detail: "A payment to it fails.", tone: "plain" };
     case "expired":
       return { state: "Expired.", tone: "plain" };
   }
+}
+
+function describeReleased({ canCollect, invoice, paymentHash }: NetworkInvoice): RowState {
+  // A keysend is never split, so it cannot be collected in part.
+  const kinds = ["collect", ...(invoice === "" ? [] : ["collectPart" as const]), "lose"] as const;
+  return {
+    state: "Released.",
+    detail: "The preimage is out, but the money has not arrived.",
+    tone: "waiting",
+    actions: canCollect ? kinds.map((kind) => ({ kind, invoice: paymentHash })) : [],
+  };
+}
+
+function describeLoss({ paidSatoshis }: NetworkInvoice): RowState {
+  const state = paidSatoshis > 0 ? `Only ${formatSatoshis(paidSatoshis)} sat collected.` : "Lost.";
+  return { state, detail: "The preimage is out, but your app sees", code: "CANCELED", tone: "bad" };
 }
 
 function toPaymentRow(

@@ -34,7 +34,10 @@ export function summarizeCall(call: LabCall): string {
   }
   if (/^Add(Hold)?Invoice$/.test(name)) return describeInvoice(request);
   if (call.response === null) return "";
-  if (name.startsWith("LookupInvoice")) return `${describeInvoice(response)}: ${response["state"]}`;
+  if (name.startsWith("LookupInvoice")) {
+    const isReleased = response["preimage_released"] === true && response["state"] !== "SETTLED";
+    return `${describeInvoice(response)}: ${response["state"]}${isReleased ? ", preimage released" : ""}`;
+  }
   if (name.endsWith("PaymentV2")) return `${sat(response["value_sat"])}: ${response["status"]}`;
   if (name === "GetInfo") return `Block ${response["block_height"]}`;
   if (name === "WalletBalance") return `${sat(response["confirmed_balance"])} confirmed`;

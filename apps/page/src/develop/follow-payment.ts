@@ -29,7 +29,7 @@ export function followInterruptedPayment(lab: FollowContext, text: string): stri
   const own = payments.find(({ paymentHash }) => paymentHash === invoice.paymentHash);
   // The lab does not list a peer's payments, so any HTLC may be this one.
   const isInFlight = own ? own.status !== "failed" : channels.some(({ inFlight }) => inFlight > 0);
-  if (invoice.state === "held" || isInFlight)
+  if (invoice.state === "held" || invoice.state === "released" || isInFlight)
     return `${start}, and may still go through. Don’t pay again yet.`;
   const absent = nodes.find(
     (node) => !node.isOnline && (!node.isPeer || node.name === invoice.payee),
@@ -45,6 +45,9 @@ export function followHeldPayment(lab: FollowContext, payment: Payment): string 
   const [invoice, own] = [lab.network.invoices.find(isSame), lab.network.payments.find(isSame)];
   if (invoice === undefined) return "";
   if (invoice.state === "held") return describePayment(payment);
+  if (invoice.state === "released") return describePayment({ ...payment, status: "released" });
+  if (invoice.state === "canceled" && invoice.isReleased)
+    return `The payment of ${describeTerms(payment)} was not collected in full.`;
   return invoice.state === "settled"
     ? describePayment({ ...payment, status: "settled", feeMsat: own?.feeMsat ?? null })
     : `The payment of ${describeTerms(payment)} was canceled. Nothing was paid.`;

@@ -52,6 +52,8 @@ export function describeFee(feeMsat: number | null): string {
 export function describePayment(payment: Payment): string {
   const route = `${payment.from ?? "a customer"} → ${payment.to ?? "the payee"}`;
   const fee = payment.feeMsat === null ? "" : `, ${describeFee(payment.feeMsat)}`;
+  if (payment.status === "released")
+    return `Sent ${describeTerms(payment)}: ${route}. The payee has yet to collect it.`;
   return payment.status === "held"
     ? `Sent ${describeTerms(payment)}: ${route}. The payee is holding it.`
     : `Paid ${describeTerms(payment)}: ${route}${fee}.`;

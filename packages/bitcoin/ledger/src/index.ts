@@ -47,6 +47,7 @@ export type {
   HtlcAmount,
   HtlcKey,
   HtlcProgress,
+  KeptPayment,
   SentPayment,
   StuckPayment,
 } from "./htlcs/htlc-progress.ts";

@@ -23,6 +23,7 @@ import { findOutdatedChannels } from "./network/outdated-channels.ts";
 import { Payments } from "./network/payments.ts";
 import { Peers } from "./network/peers.ts";
 import { Processes } from "./network/processes.ts";
+import { ReleasedHtlcs } from "./network/released-htlcs.ts";
 import { type BuildRouteRequest, buildRoute } from "./routes/build-route.ts";
 import { type FoundRoute, findRoute, type RouteOrder } from "./routes/find-route.ts";
 import { type RecordChange, type SavedRecord, StateRecords } from "./state/state-records.ts";
@@ -39,6 +40,8 @@ const noScripts: ReadonlySet<string> = new Set();
 export class Ledger extends LedgerFunctions {
   readonly chain: Chain;
   readonly payments: Payments;
+  /** @internal */
+  readonly released: ReleasedHtlcs;
   readonly peers = new Peers();
   /** Each node's view of the channel graph. */
   readonly gossip: Gossip;
@@ -97,8 +100,10 @@ export class Ledger extends LedgerFunctions {
       height: () => this.chain.tip.height,
       isFrozen,
       getForwarder: (identity) => getOnline(identity)?.forwarder,
+      isKept: (payee, hash) => this.released.kept.has(`${payee} ${hash}`),
       onDecided: (channel) => this.#closings.resolve(channel),
     });
+    this.released = new ReleasedHtlcs({ ...deps, channels: this, payments: this.payments });
     this.#openings = new Openings({
       ...deps,
       channels: this.#channels,
@@ -122,6 +127,7 @@ export class Ledger extends LedgerFunctions {
       ...this.gossip.stateTables(),
       ...this.#channels.stateTables(),
       ...this.payments.stateTables(),
+      keptPayments: this.released.kept,
       feeRate: valueTable(
         () => this.fees.rate,
         (rate) => this.fees.setRate(rate),

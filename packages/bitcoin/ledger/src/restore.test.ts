@@ -88,6 +88,7 @@ const story: readonly ((network: TestNetwork) => unknown)[] = [
     const payment = { from: "bob", to: "dave", hash: "5", amountMsat: 1n, request: "" };
     ledger.payments.stuck.set("bob 5", { ...payment, state: "waiting" });
   },
+  ({ ledger }) => ledger.released.kept.set("dave 6", { to: "dave", hash: "6", outcome: "part" }),
   ({ ledger }) => ledger.mine(3, namedScript("miner")),
   ({ ledger }) => ledger.watchScript("alice", namedScript("cold")),
   ({ ledger }) => ledger.disconnect("dave", "alice"),

@@ -4,6 +4,7 @@ export { addressToScript } from "./chain/script.ts";
 export type { DeliveryReport } from "./deliveries/delivery-log.ts";
 export { baseGraceMs, maxGraceMs } from "./deliveries/grace-period.ts";
 export type { MissedEvent } from "./deliveries/tracked-item.ts";
+export type { Collected } from "./htlc/collections.ts";
 export { keysendType, minCustomType } from "./htlc/custom-records.ts";
 export {
   allowsDirectPayments,
@@ -39,6 +40,7 @@ export { createLightningServer, type LightningServerOptions } from "./server/lig
 export { readStateUpdates, type StateUpdate, stateReaders } from "./server/state-updates.ts";
 export { isShutdownStatus } from "./server/stream-shutdown.ts";
 export { listSimulatedMethods } from "./services/list-endpoints.ts";
+export { type InvoiceState, invoiceStates, readInvoiceState } from "./states/invoice-states.ts";
 export {
   type ApiUsage,
   type ApiUse,

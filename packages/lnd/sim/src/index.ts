@@ -8,6 +8,7 @@ export { parseChannelOrder } from "./embedded/channel-notation.ts";
 export { clusterName } from "./embedded/cluster-name.ts";
 export type {
   CallFilter,
+  CollectedInvoice,
   Counterparty,
   Invoice,
   InvoiceOptions,

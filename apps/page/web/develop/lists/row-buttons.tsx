@@ -26,7 +26,17 @@ interface RowButtonsProps {
   readonly focusTarget: RefObject<HTMLElement | null>;
 }
 
-const captions = { pay: "Pay", expire: "Expire", settle: "Settle", cancel: "Cancel", show: "Show" };
+const captions = {
+  pay: "Pay",
+  expire: "Expire",
+  settle: "Settle",
+  cancel: "Cancel",
+  show: "Show",
+  collect: "Collect",
+  collectPart: "Part",
+  lose: "Lose",
+};
+const collectOutcomes = { collect: "all", collectPart: "part", lose: "none" };
 
 /** The actions of an invoice or a payment. */
 export function RowButtons({ row, handlers, progress, focusTarget }: RowButtonsProps) {
@@ -43,7 +53,7 @@ export function RowButtons({ row, handlers, progress, focusTarget }: RowButtonsP
   return row.actions?.map((action) => (
     <Button
       key={action.kind}
-      class={classes(["pay", "settle"].includes(action.kind) && "main")}
+      class={classes(["pay", "settle", "collect"].includes(action.kind) && "main")}
       aria-disabled={progress.isBusy}
       disabled={lab.isOffline}
       onClick={() => run(action)}
@@ -82,6 +92,13 @@ async function perform(action: RowAction, row: ActivityRow, handlers: RowHandler
       return handlers.onOpenChannel(action.node);
     case "start":
       return request(`peers/${action.node}/start`, {});
+    case "collect":
+    case "collectPart":
+    case "lose":
+      return request("invoices/collect", {
+        invoice: action.invoice,
+        outcome: collectOutcomes[action.kind],
+      });
     default:
       return request(`invoices/${action.kind}`, { invoice: action.invoice });
   }

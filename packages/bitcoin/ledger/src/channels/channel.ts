@@ -25,7 +25,7 @@ export interface Htlc {
   readonly expiry: number;
   /** The incoming HTLC that this one forwards. Undefined if the offering side is the payer. */
   readonly origin: { readonly channelId: string; readonly index: number } | undefined;
-  /** Set once the receiver has settled it in a force-closed channel. */
+  /** Set once the receiver has settled it, if it cannot leave the channel at once. */
   readonly preimage?: string;
   /** Whether the receiver has failed it in a force-closed channel. */
   readonly isCanceled?: boolean;
@@ -153,6 +153,16 @@ export class Channel {
   snapshot(): Channel {
     const copies = { htlcs: [...this.htlcs], sentMsat: new Map(this.sentMsat) };
     return Channel.restore({ ...this.save(), ...copies, isActive: this.isActive });
+  }
+
+  /** Returns a copy in which a settled HTLC is still pending, unless its receiver has spent it. */
+  withPending(htlc: Htlc): Channel {
+    if (this.balanceOf(this.peerOf(htlc.from)) < htlc.amountMsat) return this;
+    const copy = this.snapshot();
+    if (htlc.from === this.terms.funder) copy.#fundeeMsat -= htlc.amountMsat;
+    copy.edit(copy.htlcs).push(htlc);
+    copy.edit(copy.sentMsat).set(htlc.from, (this.sentMsat.get(htlc.from) ?? 0n) - htlc.amountMsat);
+    return copy;
   }
 
   /** The funder's CSV delay. See `limitsOf`. */

@@ -278,6 +278,6 @@ function secondLevelOutpoint({ outpoint }: Contract, { txid, inputs }: Transacti
 }
 
 /** Whether an HTLC was spent by its offerer. A claim with the preimage has an earlier locktime. */
-function isTimeout({ raw }: Transaction, { expiry, preimage }: Htlc): boolean {
+export function isTimeout({ raw }: Transaction, { expiry, preimage }: Htlc): boolean {
   return preimage === undefined || RawTx.decode(raw).lockTime >= expiry;
 }

@@ -42,6 +42,17 @@ export interface StuckPayment {
   readonly state: "waiting" | "delivered" | "rejected";
 }
 
+/** A payment that a test keeps from being collected, once its payee has released the preimage. */
+export interface KeptPayment {
+  /** The payee's key. */
+  readonly to: string;
+  readonly hash: string;
+  /** How many of its HTLCs the payee collects, once the test has decided that. */
+  readonly outcome?: "all" | "part" | "none";
+  /** Whether only this process will end it. The next process then lets the payee collect it. */
+  readonly isTemporary?: boolean;
+}
+
 /**
  * Identifies an incoming HTLC. Each side of a channel numbers its HTLCs independently, so the key
  * includes the node.

@@ -87,6 +87,19 @@ export function toHtlcEvent(
   return { kind: "htlc", htlc: { ...circuitAt(attempt, position), type, change } };
 }
 
+/** Returns the event that tells the receiver of an HTLC how it has ended. */
+export function toFinalEvent(
+  { channel, htlc }: Leg,
+  outcome: { readonly isSettled: boolean; readonly isOnChain?: boolean },
+): LedgerEvent {
+  const incoming = { incomingChannel: channel.id, incomingIndex: htlc.index };
+  const circuit = { ...incoming, outgoingChannel: "0", outgoingIndex: 0 };
+  return {
+    kind: "htlc",
+    htlc: { ...circuit, type: "UNKNOWN", change: { kind: "final", ...outcome } },
+  };
+}
+
 /** Whether a leg's channel is closing, is inactive or has a paused side. */
 export function isBlocked(leg: Leg, isFrozen?: (identity: string) => boolean): boolean {
   const { isActive, terms } = leg.channel;

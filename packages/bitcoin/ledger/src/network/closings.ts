@@ -15,6 +15,7 @@ import {
 import type { ChannelPolicy } from "../channels/policy.ts";
 import { listContracts, listDustHtlcs } from "../contracts/list-contracts.ts";
 import { Resolver, type ResolverDeps } from "../contracts/resolver.ts";
+import { toFinalEvent } from "./circuit.ts";
 import type { ChannelChange, LedgerEvent } from "./events.ts";
 import type { LedgerNode } from "./ledger-node.ts";
 import type { Payments } from "./payments.ts";
@@ -61,10 +62,26 @@ export class Closings {
     this.#forceClose(channel, channel.peerOf(side), true);
   }
 
-  /** Force closes the channels in which an online node has offered an expired, unanswered HTLC. */
+  /**
+   * Lets each online node force close the channels in which it is about to lose an HTLC that it has
+   * settled, or has offered an expired, unanswered one.
+   */
   closeExpired(height: number): void {
-    for (const { channel, htlc } of this.#deps.payments.listStuck(height)) {
-      if (this.#deps.getOnlineNode(htlc.from)) this.#forceClose(channel, htlc.from, false);
+    const { channels, payments, getOnlineNode } = this.#deps;
+    const expired = [...payments.listStuck(height)];
+    for (const channel of channels.all) {
+      for (const htlc of channel.htlcs) {
+        if (htlc.preimage === undefined || channel.closing !== undefined) continue;
+        const receiver = channel.peerOf(htlc.from);
+        const delta = getOnlineNode(receiver)?.incomingBroadcastDelta;
+        const hasChannel = !channel.lostBy.has(receiver);
+        if (delta !== undefined && hasChannel && height >= htlc.expiry - delta)
+          this.#forceClose(channel, receiver, false);
+        else if (height >= htlc.expiry) expired.push({ channel, htlc });
+      }
+    }
+    for (const { channel, htlc } of expired) {
+      if (getOnlineNode(htlc.from)) this.#forceClose(channel, htlc.from, false);
     }
   }
 
@@ -169,11 +186,9 @@ export class Closings {
   }
 
   /** Tells the receiver of an HTLC how it has ended on chain. */
-  #notifyResolved(channel: Channel, { from, index }: Htlc, isSettled: boolean): void {
-    const circuit = { incomingChannel: channel.id, outgoingChannel: "0", outgoingIndex: 0 };
-    const change = { kind: "final", isSettled, isOnChain: true } as const;
-    const htlc = { ...circuit, incomingIndex: index, type: "UNKNOWN", change } as const;
-    this.#deps.emit(channel.peerOf(from), { kind: "htlc", htlc });
+  #notifyResolved(channel: Channel, htlc: Htlc, isSettled: boolean): void {
+    const event = toFinalEvent({ channel, htlc }, { isSettled, isOnChain: true });
+    this.#deps.emit(channel.peerOf(htlc.from), event);
   }
 
   /** Plans a cooperative close. If it bumps the fee of an earlier one, evicts that one. */

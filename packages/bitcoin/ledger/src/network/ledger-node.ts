@@ -23,6 +23,8 @@ export interface LedgerNode {
   readonly addresses?: readonly string[];
   /** The confirmations that make its closes final. By default they grow with the capacity. */
   readonly closeConfirmations?: number | undefined;
+  /** How many blocks before a settled incoming HTLC expires it force closes. Default: it never does. */
+  readonly incomingBroadcastDelta?: number | undefined;
   /** Whether its peer's rbf-coop-close may pay a script that is not segwit. */
   readonly acceptsAnyRbfScript?: boolean | undefined;
   /** Responds to a request to open a channel. Rejects if the node declines. */

@@ -12,6 +12,7 @@ const isSaved: Readonly<Record<keyof LedgerNode, boolean>> = {
   ports: true,
   payoutScript: true,
   closeConfirmations: false,
+  incomingBroadcastDelta: false,
   acceptsAnyRbfScript: false,
   wallet: false,
   negotiate: false,

@@ -16,7 +16,6 @@ import type { ChannelLookup } from "../routes/route-graph.ts";
 import { listTable, type StateTables, TrackedMap } from "../state/state-table.ts";
 import { type Attempt, attemptTable, evictOldest, type Leg } from "./attempt-table.ts";
 import {
-  circuitAt,
   describeForward,
   failureAt,
   formatHtlcKey,
@@ -27,6 +26,7 @@ import {
   nodeAt,
   recordDecision,
   resolveKey,
+  toFinalEvent,
   toHtlcEvent,
   zeroAmount,
 } from "./circuit.ts";
@@ -46,6 +46,8 @@ export interface PaymentsDeps {
   readonly getForwarder: (identity: string) => Forwarder | undefined;
   /** @internal */
   readonly isFrozen?: (identity: string) => boolean;
+  /** Whether the last HTLC of a payment stays in its channel after its payee has settled it. */
+  readonly isKept?: (payee: string, hash: string) => boolean;
   readonly height: () => number;
   readonly emit: (to: string, event: LedgerEvent) => void;
   readonly unixNow: () => number;
@@ -172,7 +174,7 @@ export class Payments {
 
   /**
    * Passes on the result of an HTLC that its channel can no longer resolve: a claim with
-   * `preimage`, or else a timeout. Later HTLCs on the route that are still pending fail with it.
+   * `preimage`, or else a timeout. Later HTLCs on the route that have not been settled fail with it.
    */
   resolveOnChain(htlc: Htlc, preimage?: string): void {
     for (const [key, attempt] of this.#waiting) {
@@ -180,8 +182,8 @@ export class Payments {
       const position = legs.findIndex((leg) => leg.htlc === htlc);
       if (position < getFirstPosition(attempt)) continue;
       this.#advance(key, () => {
-        for (const leg of legs.splice(position + 1)) this.#release(leg, undefined);
-        if (!isOnChain(legs[position])) this.#release(legs[position] as Leg, undefined);
+        for (const leg of legs.splice(position + 1)) this.#release(leg, leg.htlc.preimage);
+        if (!isOnChain(legs[position])) this.#release(legs[position] as Leg, preimage);
         const failure = failureAt(attempt, position, "PERMANENT_CHANNEL_FAILURE");
         this.#finish(
           attempt,
@@ -345,12 +347,14 @@ export class Payments {
       this.#notify(attempt, position, change);
       if (isSettled && position > 0) this.#recordForward(attempt, position);
     }
-    for (const leg of legs.slice(stop + 1, from)) this.#release(leg, preimage);
-    for (let position = from; position > stop + 1; position--) {
-      const circuit = { ...circuitAt(attempt, position), outgoingChannel: "0", outgoingIndex: 0 };
-      const htlc = { ...circuit, type: "UNKNOWN", change: { kind: "final", isSettled } } as const;
-      this.#deps.emit(nodeAt(attempt, position), { kind: "htlc", htlc });
-    }
+    const isKept =
+      isSettled && from === legs.length && this.#deps.isKept?.(nodeAt(attempt, from), sent.hash);
+    const kept = isKept ? legs[sent.route.hops.length - 1] : undefined;
+    if (kept) recordDecision(kept, preimage);
+    const removed = legs.slice(stop + 1, from).filter((leg) => leg !== kept);
+    for (const leg of removed) this.#release(leg, preimage);
+    for (const leg of removed.toReversed())
+      this.#deps.emit(leg.channel.peerOf(leg.htlc.from), toFinalEvent(leg, { isSettled }));
     if (blocked === undefined) {
       if (split === undefined) this.onChange({ ...sent, status: outcome.status });
       return outcome;

@@ -171,6 +171,7 @@ export async function startClusterOn(
     const shared = options.lightning ?? (await options.createLightning?.(runtime.clock));
     const lightning = await chooseNetwork({ ...options, lightning: shared }, runtime.clock);
     if (options.history) lightning.deliveries?.start(getAppClock(runtime));
+    if (runtime.time.mode !== "virtual") lightning.collections.start(createRealClock());
     const createsWallet = createWalletPolicy(timeline, request.backend);
     const listLeaderReleases = trackLeaderReleases(timeline, nodes);
     const members = etcd?.members ?? [];

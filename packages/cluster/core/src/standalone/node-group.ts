@@ -64,6 +64,7 @@ export class NodeGroup {
     this.#time = new SocketsTime({ clock, traffic, work: this.#work, hasExternalEtcd: false });
     const timeoutClock = createRealClock();
     lightning.deliveries?.start(timeoutClock);
+    lightning.collections.start(timeoutClock);
     this.directory = new NodeDirectory({
       lightning,
       clock,

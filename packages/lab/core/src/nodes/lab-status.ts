@@ -1,6 +1,6 @@
 import type { ClusterSnapshot } from "@leaderlab/cluster-core";
 import type { ChannelBalances } from "@leaderlab/cluster-core/state";
-import type { NetworkChannel, NetworkStatus } from "@leaderlab/lnd-sim";
+import type { NetworkChannel, NetworkInvoice, NetworkStatus } from "@leaderlab/lnd-sim";
 
 /** Changes to a node's own settings. A missing field stays as it is, and an empty one is reset. */
 export interface NodeChanges {
@@ -52,6 +52,8 @@ export interface LabStatus extends Pick<NetworkStatus, "missedEvents" | "eventCo
   readonly channels: readonly ChannelBalances[];
   /** The channels whose close is unconfirmed, or whose coins have not all been swept. */
   readonly pendingCloses: readonly NetworkChannel[];
+  /** The invoices whose preimage is released, and whose payment is neither collected nor lost yet. */
+  readonly releasedInvoices: readonly NetworkInvoice[];
   /**
    * What your node has gained in its channels and on chain since the lab started, after fees. A loss
    * is negative.

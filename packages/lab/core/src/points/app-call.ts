@@ -77,7 +77,11 @@ export class AppCall implements CallHook {
     if (this.cut) return "lose";
     const updates = readStateUpdates(method, message);
     const fresh = updates.filter((update) => !deps.isStale(update));
-    for (const { state, hash } of fresh) this.#passLost(`${method}:${state}`, hash);
+    for (const { state, hash, isUncollected } of fresh) {
+      // The point `released` stands for these replies, which a slow poller gets only by chance.
+      if (!isUncollected || deps.isArmed(`lost:${method}:${state}`))
+        this.#passLost(`${method}:${state}`, hash);
+    }
     // A response with a state is listed under that state, but can also be armed without it.
     if (updates.length === 0 || method.startsWith("List") || deps.isArmed(`lost:${method}`))
       this.#passLost(method);

@@ -16,7 +16,10 @@ for (const [name, message] of [
   ["before:SendCoins:OPEN", /not a point/],
   ["lost:sendcoins", /Did you mean SendCoins/],
   ["lost:LookupInvoice:CANCELLED", /Did you mean CANCELED/],
-  ["lost:LookupInvoice:PAID", /can only report OPEN, ACCEPTED, SETTLED, CANCELED or an error code/],
+  [
+    "lost:LookupInvoice:PAID",
+    /can only report OPEN, ACCEPTED, PENDING_SETTLE, SETTLED, CANCELED or an error code/,
+  ],
   ["lost:SendPaymentV2:SETTLED", /can only report INITIATED/],
   ["lost:AddInvoice:OPEN", /can only report an error code/],
   ["lost:AddInvoice:OK", /can only report an error code/],

@@ -1,6 +1,5 @@
 import { listSimulatedMethods, stateReaders } from "@leaderlab/lnd-lightning";
-import type { LndRelease } from "@leaderlab/lnd-node";
-import { getRequiredPermissions } from "@leaderlab/lnd-node";
+import { getRequiredPermissions, hasChange, type LndRelease } from "@leaderlab/lnd-node";
 import type { MethodDefinition } from "@leaderlab/proto";
 import { nearest, quoteInput } from "@leaderlab/text";
 import { invalid } from "../messages/refusals.ts";
@@ -30,6 +29,8 @@ function findProblem(point: Point, { releases, hasChannels }: LabTraits): string
   if (number > maxPoints) return `The lab counts only the first ${maxPoints} points.`;
   if (kind === "in-flight" && !hasChannels)
     return "Payments arrive at once in a lab without channels. Open one first.";
+  if (kind === "released" && !releases.some((release) => hasChange(release, "releasedStage")))
+    return "Before 0.22, lnd settles an invoice as it releases the preimage. Choose a newer version.";
   if (method === undefined) return undefined;
   const methods = [...new Set(releases)]
     .flatMap(listSimulatedMethods)

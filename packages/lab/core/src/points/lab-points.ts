@@ -1,6 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import { type ClusterNode, findLeader } from "@leaderlab/cluster-core";
-import type { StuckPayment } from "@leaderlab/ledger";
+import type { KeptPayment, StuckPayment } from "@leaderlab/ledger";
 import { type CallHook, getRequiredPermissions, lndErrors } from "@leaderlab/lnd-node";
 import { type Counterparty, clusterName, parseInvoice } from "@leaderlab/lnd-sim";
 import type { Call } from "@leaderlab/rpc";
@@ -16,6 +16,8 @@ import { isSubscription, type TracedCall } from "./traced-call.ts";
 
 /** How long a payment stays in flight after a fault, unless the app asks about it sooner. */
 const maxInFlightMs = 3000;
+/** How long an invoice stays released after a fault, unless the app looks at it or subscribes sooner. */
+const maxReleasedMs = 1000;
 
 /** Follows an app from point to point, and injects a fault at the one that is armed. */
 export class LabPoints {
@@ -40,6 +42,7 @@ export class LabPoints {
     this.#realClock = realClock;
     for (const node of nodes.cluster.nodes) node.createCallHook = (call) => this.#hook(node, call);
     nodes.deps.lightning.failures.stuck.shouldStick = (payment) => this.#passInFlight(payment);
+    nodes.deps.lightning.collections.shouldKeep = (payment) => this.#passReleased(payment);
   }
 
   get status(): PointsStatus {
@@ -85,6 +88,20 @@ export class LabPoints {
 
   /** Makes the counterparty's `pay` pass the point `unpaid`, and outwait a fault at any point. */
   wrapPay(pay: Counterparty["pay"]): Counterparty["pay"] {
+    const send = this.#passUnpaid(pay);
+    return async (invoice, options) => {
+      const payment = await send(invoice, options);
+      if (payment.status !== "released" || options?.collect === false) return payment;
+      // A fault at the point `released` has kept the payment, and lets it go when it is over.
+      const { collections } = this.#nodes.deps.lightning;
+      const key = { to: this.#identity, hash: payment.paymentHash };
+      if (!collections.getKept(key)) return payment;
+      await this.recovery.catch(() => {});
+      return collections.getKept(key) ? payment : { ...payment, status: "settled" };
+    };
+  }
+
+  #passUnpaid(pay: Counterparty["pay"]): Counterparty["pay"] {
     return (invoice, options) => {
       const send = (wait: boolean) => {
         const payment = pay(invoice, wait ? { wait, ...options } : options);
@@ -140,6 +157,29 @@ export class LabPoints {
       .then(() => lifecycle.waits.poll(hasAsked, { timeoutMs: maxInFlightMs, holdsClock: true }))
       .then(flushResponses)
       .finally(() => deps.lightning.failures.stuck.release(payment, "delivered"));
+    this.#track(recovery);
+    return true;
+  }
+
+  /** Returns whether an invoice has to stay released, because the fault now begins. */
+  #passReleased(payment: KeptPayment): boolean {
+    const injection = payment.to === this.#identity && this.#pass("released", payment.hash);
+    if (!injection) return false;
+    const { deps, lifecycle } = this.#nodes;
+    const { collections } = deps.lightning;
+    if (!injection.fault.kind.sparesCalls) injection.unreportedHash = payment.hash;
+    const hasLooked = () =>
+      injection.unreportedHash === undefined ||
+      injection.later.some(({ method, end }) => method === "SubscribeInvoices" && !end);
+    const collect = async () => {
+      collections.decide(payment, "all");
+      const isFinal = () => collections.getKept(payment) === undefined;
+      await lifecycle.waits.poll(isFinal, { timeoutMs: maxInFlightMs, keepsPace: true });
+    };
+    const recovery = this.#runAfterFlush(injection)
+      .then(() => lifecycle.waits.poll(hasLooked, { timeoutMs: maxReleasedMs, holdsClock: true }))
+      .then(flushResponses)
+      .finally(collect);
     this.#track(recovery);
     return true;
   }

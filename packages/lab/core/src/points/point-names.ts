@@ -11,7 +11,7 @@ import { invalid } from "../messages/refusals.ts";
 
 /** The parts of a point's name. */
 export interface Point {
-  readonly kind: "before" | "lost" | "in-flight" | "unpaid";
+  readonly kind: "before" | "lost" | "in-flight" | "unpaid" | "released";
   readonly method: string | undefined;
   readonly state: string | undefined;
   /** 1 unless the name ends with a number such as `#2`. */
@@ -19,14 +19,14 @@ export interface Point {
 }
 
 const pattern =
-  /^(?:(in-flight|unpaid)|(before):(\w+)|(lost):(\w+)(?::([A-Z\d_]+))?)(?:#([2-9]|[1-9]\d{1,3}))?$/;
+  /^(?:(in-flight|unpaid|released)|(before):(\w+)|(lost):(\w+)(?::([A-Z\d_]+))?)(?:#([2-9]|[1-9]\d{1,3}))?$/;
 
 /** Splits a name such as `lost:LookupInvoice:SETTLED#2`. Throws if it is malformed. */
 export function parsePoint(name: string): Point {
   const match = pattern.exec(name);
   if (match === null) {
     throw invalid(
-      `${quoteInput(name)} is not a point. Use unpaid, in-flight, before:METHOD, lost:METHOD or lost:METHOD:STATE, and append #2 for the second one.`,
+      `${quoteInput(name)} is not a point. Use unpaid, released, in-flight, before:METHOD, lost:METHOD or lost:METHOD:STATE, and append #2 for the second one.`,
     );
   }
   const parts = match.slice(1, -1).filter(Boolean);

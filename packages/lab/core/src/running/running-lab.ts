@@ -189,7 +189,7 @@ export class RunningLab implements LaunchedLab {
     const { network, deps } = this.nodes;
     const { events, before } = this.timeline;
     const state = events.reduce(nextState, before);
-    const { channels, missedEvents, eventCounts } = this.describeNetwork(undefined);
+    const { channels, invoices, missedEvents, eventCounts } = this.describeNetwork(undefined);
     const chainHint =
       network &&
       describeChainLimit(network.height, this.settings.network.mineEveryMs, this.time.speed);
@@ -203,6 +203,7 @@ export class RunningLab implements LaunchedLab {
       nodes: this.nodes.describe(),
       channels: state.channels,
       pendingCloses: channels.filter(({ status }) => status === "closing"),
+      releasedInvoices: invoices.filter(({ state }) => state === "released"),
       gainedMsat: this.sweeps.gainedMsat,
       hints: [deps.bitcoind.obstacle ?? [], chainHint ?? [], deps.logs.hints].flat(),
       missedEvents,

@@ -125,6 +125,7 @@ async function createNetwork(
       ? (stored?.store.lightning ?? (await createChainNetwork(clock, isEmpty ? { height: 0 } : {})))
       : createFolderNetwork(lightningNetworkDir, clock);
   base.deliveries?.start(realClock);
+  base.collections.start(realClock);
   if (feeRate !== undefined) base.ledger?.fees.setRate(feeRate);
   // Set-up scripts dial the ports of their own compose file, which the lab cannot know.
   const ignoresPorts = stored ? stored.manifest.ignoresPeerPorts : isEmpty;

@@ -1,5 +1,5 @@
 import type { Channel } from "@leaderlab/ledger";
-import type { MissedEvent } from "@leaderlab/lnd-lightning";
+import { invoiceStates, type MissedEvent } from "@leaderlab/lnd-lightning";
 import { clusterName } from "@leaderlab/lnd-sim";
 import { isLive } from "../nodes/close-channels.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
@@ -10,7 +10,7 @@ export interface OpenItems {
   readonly missed: readonly MissedEvent[];
   /** The hashes of the app's invoices that hold a payment. */
   readonly held: readonly string[];
-  /** The hashes of all HTLCs in your node's channels. */
+  /** The hashes of all HTLCs in your node's channels, and of its released invoices. */
   readonly inFlight: readonly string[];
 }
 
@@ -63,14 +63,17 @@ export class NodeBooks {
   listOpenItems(): OpenItems {
     const isNew = (hash: string) => !this.#ignored.has(hash);
     const unsent = this.#lightning.deliveries?.logs.get(this.#identity)?.listUnsent() ?? [];
-    const held = this.#activity?.invoices.list().filter(({ state }) => state === "ACCEPTED") ?? [];
+    const invoices = this.#activity?.invoices.list() ?? [];
+    const unresolved = invoices.filter(({ state }) => invoiceStates[state].isUnresolved);
+    const held = unresolved.filter(({ isReleased }) => !isReleased);
+    const released = unresolved.filter(({ isReleased }) => isReleased);
     const sending =
       this.#activity?.payments.list().filter(({ status }) => status === "IN_FLIGHT") ?? [];
     const htlcs = this.#channels.flatMap(({ htlcs }) => htlcs);
     return {
       missed: unsent.filter(({ paymentHash }) => isNew(paymentHash)),
       held: held.map(({ hash }) => hash).filter(isNew),
-      inFlight: [...htlcs, ...sending].map(({ hash }) => hash).filter(isNew),
+      inFlight: [...htlcs, ...sending, ...released].map(({ hash }) => hash).filter(isNew),
     };
   }
 

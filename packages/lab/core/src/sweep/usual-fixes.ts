@@ -14,13 +14,17 @@ export const usualFixes = {
   reconnect: "Connect again after any error, and never give up.",
   resubscribe: "Subscribe again after any end of a stream. A graceful stop ends it with status OK.",
   catchUp:
-    "Look up your open invoices after each reconnect. Don't rely on a replay from your last settle_index: native SQL replays in the wrong order, and index 0 replays nothing.",
+    "After each reconnect, look up every invoice that you have not seen SETTLED or CANCELED. Don't rely on a replay from your last settle_index: native SQL replays in the wrong order, and index 0 replays nothing.",
   trackPayment:
     "Call TrackPaymentV2 until the payment is final, and book its fee. If your payment call was interrupted, don't refund on NOT_FOUND. Retry with the same invoice instead, unless it is an AMP invoice, which lnd would pay again.",
   spendOnce:
     "An interrupted call can take effect after a lookup has found nothing, so make retries idempotent. For a keysend, reuse the preimage. For SendCoins, pass the same outpoints, which needs lnd 0.18.3.",
   resolveHold:
-    "If SubscribeSingleInvoice fails, reopen it or look the invoice up. Retry SettleInvoice or CancelInvoice until the call succeeds. You can also stop once a lookup shows that the invoice is settled, canceled or deleted.",
+    "If SubscribeSingleInvoice fails, reopen it or look the invoice up. Retry SettleInvoice or CancelInvoice until the call succeeds. You can also stop once a lookup shows that the invoice is settled, canceled or deleted. Since lnd 0.22, a successful SettleInvoice is not yet a payment, so book only the final invoice.",
+  awaitFinalInvoice:
+    "Wait until the invoice is SETTLED or CANCELED, however long that takes, and even past its expiry. Since lnd 0.22, every invoice is ACCEPTED or PENDING_SETTLE before that.",
+  bookCollected:
+    "Book the sum of the SETTLED HTLCs once the invoice is SETTLED or CANCELED, and nothing before. Since lnd 0.22, a CANCELED invoice may have collected a part, and SubscribeInvoices does not report it. If it has preimage_released, treat it as used.",
   bookOnce:
     "An interrupted call may have taken effect, and an update may arrive twice. Ask lnd until it answers, and book each hash once.",
 } as const;

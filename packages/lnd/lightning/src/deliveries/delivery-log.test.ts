@@ -100,7 +100,7 @@ test("a cancellation is an event only if the invoice held a payment, whose amoun
   const { log, invoice, listMissed } = createLog();
   invoice("CANCELED");
   assert.deepEqual([listMissed(), log.unresolvedCount], [[], 0]);
-  const htlcs = ["ACCEPTED", "CANCELED", "ACCEPTED"].map((state) => ({
+  const htlcs = (["ACCEPTED", "CANCELED", "ACCEPTED"] as const).map((state) => ({
     state,
     amountMsat: "700000",
   }));

@@ -1,6 +1,8 @@
 import type { Clock } from "@leaderlab/clock";
+import { invoiceStates, paidMsat } from "../states/invoice-states.ts";
 import { explainMiss } from "./explain-miss.ts";
 import { GracePeriod, minIntervalMs, PollDetector } from "./grace-period.ts";
+import { describeInvoiceChange } from "./invoice-change.ts";
 import {
   type AppStream,
   asksForReplay,
@@ -28,7 +30,7 @@ export interface DeliveryReport {
   readonly pendingCount: number;
   /** How many changes have been sent. */
   readonly sentCount: number;
-  /** How many invoices and payments are held or in flight, and so have no outcome yet. */
+  /** How many invoices and payments are held, released or in flight, and so have no outcome yet. */
   readonly unresolvedCount: number;
   /** How many keysend and AMP payments arrived without an invoice. They are not judged. */
   readonly spontaneousCount: number;
@@ -68,7 +70,7 @@ export class DeliveryLog {
     this.#clock = clock;
   }
 
-  /** How many of the app's invoices are held, plus how many of its payments are in flight. */
+  /** How many of the app's invoices are held or released, plus how many of its payments are in flight. */
   get unresolvedCount(): number {
     let count = 0;
     for (const { isUnresolved } of this.#open.values()) if (isUnresolved) count++;
@@ -147,12 +149,10 @@ export class DeliveryLog {
       if (settleIndex > 0) this.#noteUnjudged(`settlement ${settleIndex}`, kind);
       return;
     }
-    item.isUnresolved = state === "ACCEPTED";
-    const paidMsat = htlcs
-      .filter((htlc) => htlc.state !== "CANCELED")
-      .reduce((total, { amountMsat }) => total + Number(amountMsat), 0);
+    item.isUnresolved = invoiceStates[state].isUnresolved;
+    const satoshis = Number(paidMsat(htlcs)) / 1000;
     const note = (state: Change["state"], progress: number, details?: Partial<Change>) => {
-      const change = { state, progress, memo, satoshis: paidMsat / 1000, settleIndex, ...details };
+      const change = { state, progress, memo, satoshis, settleIndex, ...details };
       this.#noteChange(item, change, node);
     };
     if (settledSets !== undefined) {
@@ -161,10 +161,10 @@ export class DeliveryLog {
       const setId = Object.keys(settledSets).find((id) => settledSets[id] === settleIndex);
       const paidBy = this.#unsent.has(toKey("invoice", hash)) ? undefined : setId;
       note("settled", heldProgress + settleIndex, { paidBy });
-    } else if (state === "SETTLED") note("settled", finalProgress, { paidBy: hash });
-    else if (state === "ACCEPTED") note("held", heldProgress);
-    else if (state === "CANCELED" && item.change?.state === "held")
-      note("canceled", finalProgress, { satoshis: item.change.satoshis });
+    } else {
+      const change = describeInvoiceChange(invoice, item);
+      if (change) note(change.state, change.progress, change);
+    }
     if (state === "CANCELED" && !this.#unsent.has(toKey("invoice", hash))) this.#finish(item);
   }
 
@@ -281,7 +281,7 @@ export class DeliveryLog {
 
   #countSent(item: TrackedItem): void {
     this.#sentCount++;
-    if (item.change?.progress === finalProgress) this.#finish(item);
+    if ((item.change?.progress ?? 0) >= finalProgress) this.#finish(item);
   }
 
   #noteChange(item: TrackedItem, change: Change, node: string): void {

@@ -33,7 +33,7 @@ export function explainMiss(
   const { kind, hash } = item;
   const { state, unixMs } = change;
   const outcome = outcomes[kind][state];
-  const suffix = state === "canceled" ? " while it held a payment" : "";
+  const suffix = state === "canceled" ? describeCancellation(change) : "";
   const moment = `It ${outcome} at ${formatTime(unixMs)}, ${describeStreamsAtChange(change)}.`;
   return {
     kind,
@@ -43,6 +43,11 @@ export function explainMiss(
     message: `Your app was never told that ${nameItem(item, change)} ${outcome}${suffix}.`,
     cause: `${moment} ${describeStreamsSince(item, change, formatTime)}`,
   };
+}
+
+function describeCancellation({ collectedSatoshis }: ObservedChange): string {
+  if (collectedSatoshis === undefined) return " while it held a payment";
+  return ` after its preimage was released, with ${collectedSatoshis.toLocaleString("en-US")} sat collected`;
 }
 
 function nameItem({ kind, hash }: TrackedItem, { memo, satoshis }: ObservedChange): string {

@@ -1,3 +1,4 @@
+import type { HtlcState, InvoiceState } from "../states/invoice-states.ts";
 import type { PollDetector } from "./grace-period.ts";
 
 /** Whether an event concerns an invoice or an outgoing payment. */
@@ -40,10 +41,10 @@ export interface StoredInvoice {
   readonly memo: string;
   /** Empty if a keysend or AMP payment has created the invoice. */
   readonly paymentRequest: string;
-  readonly state: "OPEN" | "ACCEPTED" | "SETTLED" | "CANCELED";
+  readonly state: InvoiceState;
   readonly settleIndex: number;
   readonly settledSets?: Readonly<Record<string, number>>;
-  readonly htlcs: readonly { readonly state: string; readonly amountMsat: string }[];
+  readonly htlcs: readonly { readonly state: HtlcState; readonly amountMsat: string }[];
 }
 
 /** The same for a payment record. */
@@ -69,6 +70,8 @@ export interface Change extends Pick<MissedEvent, "state"> {
    * delivering its success also counts as delivering this change.
    */
   readonly paidBy?: string | undefined;
+  /** For an invoice that was canceled after its release, what the node has collected all the same. */
+  readonly collectedSatoshis?: number;
   /** Whether it is the success of a payment to the payer's own wallet. */
   readonly isPaidToSelf?: boolean;
 }
@@ -99,7 +102,7 @@ export interface TrackedItem {
   isUnresolved: boolean;
   change: ObservedChange | undefined;
   /**
-   * The latest state that was sent: 0 for none, 1 for held, and infinity for a final state. An AMP
+   * The latest state that was sent: 0 for none, 1 for held, and `finalProgress` or more for a final state. An AMP
    * invoice is never final, so each of its payments counts as 1 plus its settle index.
    */
   sentProgress: number;
@@ -114,7 +117,12 @@ export interface TrackedItem {
 /** The progress of a held invoice. */
 export const heldProgress = 1;
 /** The progress of a final state. */
-export const finalProgress = Number.POSITIVE_INFINITY;
+export const finalProgress = Number.MAX_SAFE_INTEGER;
+/**
+ * The progress of an invoice that was canceled after its release. It outranks the others, because
+ * an app that was told of a successful SettleInvoice must still learn of the loss.
+ */
+export const lostProgress = Number.POSITIVE_INFINITY;
 
 /** Whether a stream has asked for a replay that includes a change. */
 export const asksForReplay = ({ settleIndex }: AppStream, change: Change): boolean =>

@@ -1,6 +1,7 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Ledger } from "@leaderlab/ledger";
 import { DeliveryTracker } from "../deliveries/delivery-log.ts";
+import { Collections } from "./collections.ts";
 import type { IncomingPayment, PaymentOutcome } from "./incoming-payment.ts";
 import type { NodeActivity } from "./node-activity.ts";
 import { PaymentFailures } from "./payment-failures.ts";
@@ -36,6 +37,11 @@ export interface LightningNetwork {
   readonly replaysByCreation?: boolean | undefined;
   /** Lets a test fail the next payment that a node in this process sends. */
   readonly failures: PaymentFailures;
+  /**
+   * Decides when a node collects a payment whose preimage it has released.
+   * @internal
+   */
+  readonly collections: Collections;
   /** If set, each node keeps its recent invoices and payments here, under its hex public key. */
   readonly activity?: Map<string, NodeActivity> | undefined;
   /**
@@ -91,6 +97,7 @@ export function createLightningNetwork({
     ledger,
     directPayments: ledger === undefined,
     failures: new PaymentFailures(ledger),
+    collections: new Collections(ledger?.released.kept),
     deliveries: new DeliveryTracker(),
     async join(identity, receive) {
       nodes.set(identity, receive);

@@ -1,3 +1,4 @@
+import { type InvoiceState, invoiceStates } from "../states/invoice-states.ts";
 import type { FailureReason, PaymentStatus } from "./payment-record.ts";
 import { RecentRecords } from "./recent-records.ts";
 
@@ -8,12 +9,14 @@ export interface InvoiceSummary {
   readonly request: string;
   readonly memo: string;
   readonly valueMsat: number;
-  /** The total of its accepted and settled HTLCs. */
+  /** The total of its HTLCs that have arrived, or still can. */
   readonly paidMsat: number;
   readonly createdUnixMs: number;
   readonly expiresUnixMs: number;
   /** An invoice stays `OPEN` here after it has expired, until its node next reads it. */
-  readonly state: "OPEN" | "ACCEPTED" | "SETTLED" | "CANCELED";
+  readonly state: InvoiceState;
+  /** Whether its preimage has left the node. */
+  readonly isReleased: boolean;
 }
 
 /** What people want to know about a payment. */
@@ -51,7 +54,9 @@ export interface Deposit {
  * database access, so it neither shows in the node's traffic nor triggers an injected fault.
  */
 export class NodeActivity {
-  readonly invoices = new RecentRecords<InvoiceSummary>(({ state }) => state === "ACCEPTED");
+  readonly invoices = new RecentRecords<InvoiceSummary>(
+    ({ state }) => invoiceStates[state].isUnresolved,
+  );
   readonly payments = new RecentRecords<PaymentSummary>(({ status }) => status === "IN_FLIGHT");
   /** The indexes of the payments that have succeeded, one per write. Unlike `payments`, it drops none. */
   readonly succeededPayments: number[] = [];

@@ -1,4 +1,4 @@
-import { describeFeatures } from "@leaderlab/lnd-node";
+import { describeFeatures, LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { encodeAddress } from "../chain/address.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
@@ -6,8 +6,18 @@ import { describeShare } from "../htlc/amp.ts";
 import { encodeRecords, toRpcRecords } from "../htlc/custom-records.ts";
 import { readTrustedRequest } from "../payment-request/request-fields.ts";
 import { describeRouteHints } from "../payment-request/route-hints.ts";
-import { paidMsat } from "./htlc-sets.ts";
-import { type InvoiceHtlc, type InvoiceRecord, isAmp } from "./invoice-record.ts";
+import { htlcStates, invoiceStates, isReleased, paidMsat } from "../states/invoice-states.ts";
+import { getOverallState, type InvoiceHtlc, type InvoiceRecord, isAmp } from "./invoice-record.ts";
+
+/** How a node reports its invoices. */
+export interface InvoiceFormat {
+  readonly network: NetworkParams;
+  /**
+   * What it does with the states `PENDING_SETTLE` and `FAILED`. It reports them under older names
+   * by default, and a release before 0.22 cannot read them.
+   */
+  readonly newStates: "reported" | "renamed" | "unknown";
+}
 
 /**
  * Converts an invoice to its RPC message. With `setId`, includes only the HTLCs and the state of that
@@ -15,14 +25,16 @@ import { type InvoiceHtlc, type InvoiceRecord, isAmp } from "./invoice-record.ts
  */
 export function describeInvoice(
   invoice: InvoiceRecord,
-  network: NetworkParams,
+  { network, newStates }: InvoiceFormat,
   setId?: string,
 ): lnd.InvoiceInput {
   // The invoice of a spontaneous payment has no payment request.
   const request =
     invoice.paymentRequest === "" ? undefined : readTrustedRequest(invoice.paymentRequest);
   const routeHints = describeRouteHints(request?.routeHints ?? []);
-  const state = invoice.settledSets === undefined ? invoice.state : "SETTLED";
+  const state = getOverallState(invoice);
+  if (newStates === "unknown") rejectNewStates(invoice);
+  const isRenamed = newStates === "renamed";
   const htlcs = invoice.htlcs
     .filter(({ amp }) => setId === undefined || amp === undefined || amp.setId === setId)
     .sort((a, b) => a.htlcIndex - b.htlcIndex);
@@ -48,8 +60,9 @@ export function describeInvoice(
     amt_paid: invoice.amountPaidMsat,
     amt_paid_sat: String(BigInt(invoice.amountPaidMsat) / 1000n),
     amt_paid_msat: invoice.amountPaidMsat,
-    state,
-    htlcs: htlcs.map((htlc) => describeHtlc(htlc, invoice)),
+    state: (isRenamed && invoiceStates[state].legacyState) || state,
+    preimage_released: isReleased(invoice),
+    htlcs: htlcs.map((htlc) => describeHtlc(htlc, invoice, isRenamed)),
     features: describeFeatures(invoice.features),
     payment_addr: Buffer.from(invoice.paymentAddr.padEnd(64, "0"), "hex"),
     is_amp: isAmp(invoice),
@@ -59,7 +72,18 @@ export function describeInvoice(
   };
 }
 
-function describeHtlc(htlc: InvoiceHtlc, invoice: InvoiceRecord): lnd.InvoiceHTLCInput {
+/** Throws as lnd 0.21 does for an invoice that 0.22 has left in their shared database. */
+function rejectNewStates({ state, htlcs }: InvoiceRecord): void {
+  if (invoiceStates[state].legacyState) throw new LndError("unknownInvoiceState");
+  const unknown = htlcs.find((htlc) => htlcStates[htlc.state].legacyState);
+  if (unknown) throw new LndError("unknownHtlcState", unknown.state === "FAILED" ? 4 : 3);
+}
+
+function describeHtlc(
+  htlc: InvoiceHtlc,
+  invoice: InvoiceRecord,
+  isRenamed: boolean,
+): lnd.InvoiceHTLCInput {
   return {
     chan_id: htlc.chanId,
     htlc_index: htlc.htlcIndex,
@@ -68,7 +92,7 @@ function describeHtlc(htlc: InvoiceHtlc, invoice: InvoiceRecord): lnd.InvoiceHTL
     accept_time: htlc.acceptUnix,
     resolve_time: htlc.resolveUnix,
     expiry_height: htlc.expiryHeight,
-    state: htlc.state,
+    state: (isRenamed && htlcStates[htlc.state].legacyState) || htlc.state,
     mpp_total_amt_msat: htlc.totalMsat ?? (invoice.isKeysend === true ? 0 : htlc.amountMsat),
     ...(htlc.amp && {
       amp: {
@@ -93,7 +117,7 @@ function describeSets({
   return Object.fromEntries(
     [...setIds].map((setId) => {
       const set = htlcs.filter(({ amp }) => amp?.setId === setId);
-      const activeHtlc = set.find(({ state }) => state !== "CANCELED");
+      const activeHtlc = set.find(({ state }) => htlcStates[state].countsAsPaid);
       const setState = {
         state: activeHtlc?.state ?? "CANCELED",
         settle_index: settledSets?.[setId] ?? 0,

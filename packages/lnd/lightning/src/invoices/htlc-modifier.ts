@@ -1,10 +1,9 @@
 import { Deferred, LndError } from "@leaderlab/lnd-node";
 import type { invoicesrpc } from "@leaderlab/proto/lnd";
-import type { NetworkParams } from "../chain/network-params.ts";
 import { accountableRecord, toRpcRecords } from "../htlc/custom-records.ts";
 import type { IncomingPayment } from "../htlc/incoming-payment.ts";
 import { ClientSlot } from "../streams/client-slot.ts";
-import { describeInvoice } from "./describe-invoice.ts";
+import { describeInvoice, type InvoiceFormat } from "./describe-invoice.ts";
 import type { InvoiceRecord } from "./invoice-record.ts";
 
 /**
@@ -16,7 +15,7 @@ type ModifyResponse = invoicesrpc.HtlcModifyResponse;
 
 /** Lets one client of Invoices.HtlcModifier inspect each HTLC before its invoice is updated. */
 export class HtlcModifier {
-  readonly #network: NetworkParams;
+  readonly #format: InvoiceFormat;
   readonly #client = new ClientSlot<invoicesrpc.HtlcModifyRequestInput>();
   /** Pending requests. As in lnd, the client gets one at a time. */
   readonly #queue: {
@@ -24,8 +23,8 @@ export class HtlcModifier {
     response: Deferred<ModifyResponse | undefined>;
   }[] = [];
 
-  constructor(network: NetworkParams) {
-    this.#network = network;
+  constructor(format: InvoiceFormat) {
+    this.#format = format;
   }
 
   get isConnected(): boolean {
@@ -57,7 +56,7 @@ export class HtlcModifier {
     const { htlc, amountMsat } = payment;
     if (!this.isConnected) return amountMsat;
     const request = {
-      invoice: describeInvoice(invoice, this.#network),
+      invoice: describeInvoice(invoice, this.#format),
       exit_htlc_circuit_key: { chan_id: htlc.chanId, htlc_id: htlc.htlcIndex },
       exit_htlc_amt: String(amountMsat),
       exit_htlc_expiry: htlc.expiryHeight,

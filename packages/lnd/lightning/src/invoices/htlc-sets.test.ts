@@ -7,8 +7,8 @@ import { networkParams } from "../chain/network-params.ts";
 import { childPreimage, combineShares, sha256Hex } from "../htlc/amp.ts";
 import { type IncomingPayment, toPayeeFailure } from "../htlc/incoming-payment.ts";
 import { describeInvoice } from "./describe-invoice.ts";
-import { addHtlc, cancelInvoice, refuseSet } from "./htlc-sets.ts";
-import type { InvoiceRecord } from "./invoice-record.ts";
+import { addHtlc, cancelInvoice, finalizeHtlcs, refuseSet } from "./htlc-sets.ts";
+import { type InvoiceRecord, listUncollected } from "./invoice-record.ts";
 import { InvoiceRegistry } from "./invoice-registry.ts";
 import { createInvoiceStore } from "./invoice-store.ts";
 import { spontaneousInvoice } from "./spontaneous-invoice.ts";
@@ -142,6 +142,8 @@ for (const [description, invoice, payment, refusal] of [
   });
 }
 
+const format = { network: networkParams("regtest"), newStates: "renamed" } as const;
+
 test("a set for a settled invoice is refused as not open, whatever else is wrong with it", () => {
   assertHas(refuseSet(after(plain, part()), part(), "AMP_ERROR", 0), {
     refusal: "INVOICE_NOT_OPEN",
@@ -161,13 +163,20 @@ test("parts count as paid once their set is complete, and a second keysend keeps
   const held = after({ ...plain, isHold: true }, half(), half());
   assertHas(held, { state: "ACCEPTED", amountPaidMsat: "1000", htlcs: [waiting, waiting] });
   assertHas(cancelInvoice(held, 9000), { state: "CANCELED", amountPaidMsat: "1000" });
-  const settled = after(plain, half(), half());
+  const collect = (invoice: InvoiceRecord, nowMs: number) =>
+    finalizeHtlcs(invoice, listUncollected(invoice), true, nowMs);
+  const released = after(plain, half(), half());
+  assertHas(released, { state: "PENDING_SETTLE", settledUnix: 0, amountPaidMsat: "1000" });
+  const settled = collect(released, 7000);
   assertHas(settled, {
     state: "SETTLED",
     settledUnix: 7,
     htlcs: [{ resolveUnix: 7 }, { resolveUnix: 7 }],
   });
-  assertHas(addHtlc({ ...settled, isHold: true }, part(keysend), 9000).changed, {
+  const repeated =
+    addHtlc({ ...settled, isHold: true }, part(keysend), 9000).changed ?? assert.fail();
+  assertHas(repeated, { state: "SETTLED", htlcs: [{}, {}, { state: "PENDING_SETTLE" }] });
+  assertHas(collect(repeated, 9000), {
     state: "SETTLED",
     settledUnix: 7,
     amountPaidMsat: "2000",
@@ -181,11 +190,11 @@ test("each set of an AMP invoice has its own state; an unsettled one has Go's ze
   const before = after(amp, ampParts(waiting)[0], lone, ...ampParts(settled));
   const invoice = refuseSet(before, last, "AMP_ERROR", 0).changed ?? assert.fail();
   const unsettled = { settle_index: 0, settle_time: -62_135_596_800 };
-  assertHas(describeInvoice(invoice, networkParams("regtest"), settled), {
+  assertHas(describeInvoice(invoice, format, settled), {
     amt_paid_msat: "1500",
     htlcs: [{ state: "SETTLED" }, { state: "SETTLED" }],
   });
-  assertHas(describeInvoice(invoice, networkParams("regtest")), {
+  assertHas(describeInvoice(invoice, format), {
     amp_invoice_state: {
       [waiting]: { ...unsettled, state: "ACCEPTED", amt_paid_msat: "500" },
       [refused]: { ...unsettled, state: "CANCELED", amt_paid_msat: "0" },

@@ -3,7 +3,15 @@ import type { InvoiceRefusal } from "@leaderlab/ledger";
 import { childPreimage, combineShares, sha256Hex } from "../htlc/amp.ts";
 import { keysendType } from "../htlc/custom-records.ts";
 import type { IncomingPayment } from "../htlc/incoming-payment.ts";
-import { type InvoiceHtlc, type InvoiceRecord, isAmp } from "./invoice-record.ts";
+import { htlcStates, invoiceStates, paidMsat } from "../states/invoice-states.ts";
+import {
+  type InvoiceHtlc,
+  type InvoiceRecord,
+  isAmp,
+  isPending,
+  isSameHtlc,
+  listUncollected,
+} from "./invoice-record.ts";
 
 /** A node rejects an HTLC that expires in fewer blocks than this. */
 export const rejectDelta = 19;
@@ -24,20 +32,17 @@ export function findHtlc(
   invoice: InvoiceRecord,
   { htlc }: IncomingPayment,
 ): InvoiceHtlc | undefined {
-  return invoice.htlcs.find(
-    (item) => item.chanId === htlc.chanId && item.htlcIndex === htlc.htlcIndex,
-  );
+  return invoice.htlcs.find((item) => isSameHtlc(item, htlc));
+}
+
+/** Returns whether an HTLC exists, and has been neither settled nor canceled. */
+export function isHeld(htlc: InvoiceHtlc | undefined): htlc is InvoiceHtlc & { state: "ACCEPTED" } {
+  return htlc !== undefined && htlcStates[htlc.state].isHeld;
 }
 
 /** Returns the unresolved HTLCs of one AMP set, or of a regular invoice if `setId` is omitted. */
 function pendingSet(invoice: InvoiceRecord, setId?: string): readonly InvoiceHtlc[] {
-  return invoice.htlcs.filter(({ state, amp }) => state === "ACCEPTED" && amp?.setId === setId);
-}
-
-/** Returns the total of the HTLCs that are not canceled. */
-export function paidMsat(htlcs: readonly InvoiceHtlc[]): bigint {
-  const activeHtlcs = htlcs.filter(({ state }) => state !== "CANCELED");
-  return activeHtlcs.reduce((sum, { amountMsat }) => sum + BigInt(amountMsat), 0n);
+  return invoice.htlcs.filter(({ state, amp }) => htlcStates[state].isHeld && amp?.setId === setId);
 }
 
 /** Returns whether an HTLC carries the preimage of its own hash. */
@@ -47,7 +52,7 @@ export function isValidKeysend({ records, hash }: IncomingPayment): boolean {
 }
 
 /**
- * Adds an HTLC to an invoice. If the HTLC completes its set, the invoice is settled, or moves to
+ * Adds an HTLC to an invoice. If the HTLC completes its set, the preimage is released, or the invoice moves to
  * ACCEPTED if it is a hold invoice.
  */
 export function addHtlc(
@@ -75,10 +80,10 @@ export function addHtlc(
     const changed = settleAmpSet(withNewHtlc, amp.setId, nowMs);
     return changed ? { changed } : refuseSet(invoice, payment, "AMP_RECONSTRUCTION", nowMs);
   }
-  if (invoice.isHold && invoice.state !== "SETTLED") {
+  if (invoice.isHold && !invoiceStates[invoice.state].isReleased) {
     return { changed: withHtlcs({ ...withNewHtlc, state: "ACCEPTED" }, withNewHtlc.htlcs) };
   }
-  return { changed: settleInvoice(withNewHtlc, invoice.preimage, nowMs) };
+  return { changed: releaseInvoice(withNewHtlc, invoice.preimage) };
 }
 
 /** Rejects a new HTLC and cancels the earlier ones in its set. */
@@ -95,15 +100,36 @@ export function refuseSet(
   };
 }
 
-/** Settles an invoice and its pending HTLCs. */
-export function settleInvoice(
+/** Gives out an invoice's preimage for the HTLCs that it holds. A settled invoice stays settled. */
+export function releaseInvoice(invoice: InvoiceRecord, preimage: string): InvoiceRecord {
+  const htlcs = invoice.htlcs.map(
+    (htlc): InvoiceHtlc =>
+      htlcStates[htlc.state].isHeld ? { ...htlc, state: "PENDING_SETTLE" } : htlc,
+  );
+  const state = invoiceStates[invoice.state].isFinal ? invoice.state : "PENDING_SETTLE";
+  return withHtlcs({ ...invoice, preimage, state }, htlcs);
+}
+
+/**
+ * Records that released HTLCs were collected or lost. With the last one, the invoice is settled, or
+ * canceled if any was lost.
+ */
+export function finalizeHtlcs(
   invoice: InvoiceRecord,
-  preimage: string,
+  ended: readonly InvoiceHtlc[],
+  isCollected: boolean,
   nowMs: number,
 ): InvoiceRecord {
-  const settledUnix = invoice.settledUnix || Math.floor(nowMs / 1000);
-  const htlcs = invoice.htlcs.map((htlc) => resolve(htlc, { state: "SETTLED" }, nowMs));
-  return withHtlcs({ ...invoice, preimage, state: "SETTLED", settledUnix }, htlcs);
+  const resolveUnix = Math.floor(nowMs / 1000);
+  const state = isCollected ? "SETTLED" : "FAILED";
+  const htlcs = invoice.htlcs.map(
+    (htlc): InvoiceHtlc => (ended.includes(htlc) ? { ...htlc, state, resolveUnix } : htlc),
+  );
+  const changed = withHtlcs(invoice, htlcs);
+  if (!isPending(changed) || listUncollected(changed).length > 0) return changed;
+  return htlcs.some((htlc) => htlc.state === "FAILED")
+    ? { ...changed, state: "CANCELED" }
+    : { ...changed, state: "SETTLED", settledUnix: resolveUnix };
 }
 
 /** Cancels an invoice and its pending HTLCs. */
@@ -147,7 +173,7 @@ function settleAmpSet(
 }
 
 function resolve(htlc: InvoiceHtlc, result: Partial<InvoiceHtlc>, nowMs: number): InvoiceHtlc {
-  if (htlc.state !== "ACCEPTED") return htlc;
+  if (!htlcStates[htlc.state].isHeld) return htlc;
   return { ...htlc, ...result, resolveUnix: Math.floor(nowMs / 1000) };
 }
 
@@ -213,7 +239,7 @@ export function expirePart(
   nowMs: number,
 ): HtlcEffect {
   const htlc = findHtlc(invoice, payment);
-  if (htlc?.state !== "ACCEPTED" || invoice.state === "ACCEPTED") return {};
+  if (!isHeld(htlc) || invoiceStates[invoice.state].isUnresolved) return {};
   if (invoice.state === "CANCELED") return { changed: cancelInvoice(invoice, nowMs) };
   return { changed: cancelHtlcs(invoice, [htlc], "MPP_INVOICE_TIMEOUT", nowMs) };
 }

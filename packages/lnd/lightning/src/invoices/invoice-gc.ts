@@ -1,11 +1,15 @@
 import type { Clock } from "@leaderlab/clock";
-import { applyExpiry, type InvoiceRecord } from "./invoice-record.ts";
+import { htlcStates } from "../states/invoice-states.ts";
+import { applyExpiry, type InvoiceHtlc, type InvoiceRecord } from "./invoice-record.ts";
 import type { InvoiceStore } from "./invoice-store.ts";
 
-/** Whether a canceled invoice holds nothing that is still needed: no pending or settled HTLC. */
+const isNeeded = ({ state }: InvoiceHtlc) =>
+  htlcStates[state].isHeld || htlcStates[state].isReleased;
+
+/** Whether a canceled invoice holds nothing that is still needed: no HTLC that is held or was released. */
 function isGarbage(invoice: InvoiceRecord, nowMs: number): boolean {
   const { state, htlcs } = applyExpiry(invoice, nowMs);
-  return state === "CANCELED" && htlcs.every((htlc) => htlc.state === "CANCELED");
+  return state === "CANCELED" && !htlcs.some(isNeeded);
 }
 
 /** Deletes all canceled and expired invoices, as `--gc-canceled-invoices-on-startup` does. */

@@ -1,8 +1,11 @@
 import type { InvoiceRefusal } from "@leaderlab/ledger";
 import type { AmpShare } from "../htlc/amp.ts";
-
-/** The state of an invoice. */
-export type InvoiceState = "OPEN" | "SETTLED" | "CANCELED" | "ACCEPTED";
+import {
+  type HtlcState,
+  htlcStates,
+  type InvoiceState,
+  invoiceStates,
+} from "../states/invoice-states.ts";
 
 /** An HTLC that pays an invoice, fully or in part. */
 export interface InvoiceHtlc {
@@ -22,7 +25,7 @@ export interface InvoiceHtlc {
   readonly acceptUnix: number;
   /** When the HTLC was resolved, or 0 while it is pending. */
   readonly resolveUnix: number;
-  readonly state: "ACCEPTED" | "SETTLED" | "CANCELED";
+  readonly state: HtlcState;
   /** The HTLC's custom records by TLV type, in hex. */
   readonly records?: Readonly<Record<string, string>>;
 }
@@ -61,7 +64,23 @@ export type NewInvoice = Omit<InvoiceRecord, "addIndex">;
 
 /** Returns whether an invoice is neither settled nor canceled. */
 export function isPending({ state }: InvoiceRecord): boolean {
-  return state === "OPEN" || state === "ACCEPTED";
+  return !invoiceStates[state].isFinal;
+}
+
+/** Returns the HTLCs whose preimage is released, and that are neither collected nor lost yet. */
+export function listUncollected({ htlcs }: InvoiceRecord): readonly InvoiceHtlc[] {
+  return htlcs.filter(({ state }) => htlcStates[state].isUncollected);
+}
+
+/** Identifies an HTLC among all that a node has received. */
+export type HtlcId = Pick<InvoiceHtlc, "chanId" | "htlcIndex">;
+
+export const isSameHtlc = (a: HtlcId, b: HtlcId): boolean =>
+  a.chanId === b.chanId && a.htlcIndex === b.htlcIndex;
+
+/** Returns an invoice's state. An AMP invoice stays open, but counts as settled after a payment. */
+export function getOverallState({ state, settledSets }: InvoiceRecord): InvoiceState {
+  return settledSets === undefined ? state : "SETTLED";
 }
 
 /** Returns whether an invoice is an AMP invoice, which can be paid several times. */

@@ -1,26 +1,34 @@
 import type { Clock, Timer } from "@leaderlab/clock";
 import { createBroadcast, KeyedQueue, LndError } from "@leaderlab/lnd-node";
 import type { IncomingPayment, PaymentOutcome } from "../htlc/incoming-payment.ts";
+import { htlcStates, invoiceStates, isReleased } from "../states/invoice-states.ts";
 import type { InvoiceStoreRules } from "../stores/store-rules.ts";
+import type { InvoiceFormat } from "./describe-invoice.ts";
+import { followInvoice } from "./follow-invoice.ts";
 import {
   addHtlc,
   cancelHtlcs,
   cancelInvoice,
   expirePart,
+  finalizeHtlcs,
   findHtlc,
   type HtlcEffect,
+  isHeld,
   refuseSet,
-  settleInvoice,
+  releaseInvoice,
 } from "./htlc-sets.ts";
 import {
   applyExpiry,
   expiresAtUnixMs,
   getSettleIndex,
+  type HtlcId,
   type InvoiceEvent,
   type InvoiceHtlc,
   type InvoiceRecord,
   type InvoiceUpdate,
   isPending,
+  isSameHtlc,
+  listUncollected,
   type NewInvoice,
 } from "./invoice-record.ts";
 import { type Indexes, notifyAfter, replayAdded, replaySettled } from "./invoice-replay.ts";
@@ -32,18 +40,27 @@ const htlcHoldMs = 120_000;
 /** The metadata key with which leaderlab asks CancelInvoice to expire the invoice instead. */
 export const expireCallKey = "leaderlab-expire";
 
+/** The options of an `InvoiceRegistry`. */
+export interface RegistryOptions {
+  /** Returns the height up to which held HTLCs are too close to their expiry. */
+  readonly holdCutoff?: () => number;
+  /** Called with an invoice after each update, before its subscribers and HTLCs hear of it. */
+  readonly onUpdate?: (invoice: InvoiceRecord) => void;
+  /** With `unknown`, the default, an HTLC counts as collected as soon as it is released. */
+  readonly newStates?: InvoiceFormat["newStates"];
+}
+
 /** The node's invoices and their subscribers. Mirrors: lnd invoices.InvoiceRegistry. */
 export class InvoiceRegistry {
   readonly #store: InvoiceStore;
   readonly #clock: Pick<Clock, "unixNow" | "setTimer">;
   readonly #serverStarted: Promise<void>;
-  /** Returns the height up to which held HTLCs are too close to their expiry. */
-  readonly #holdCutoff: () => number;
-  readonly #onUpdate: ((invoice: InvoiceRecord) => void) | undefined;
+  readonly #options: RegistryOptions;
   readonly #events = createBroadcast<InvoiceEvent>();
   readonly #queue = new KeyedQueue();
   /** HTLCs that are waiting for the rest of their set, or for a hold invoice to be resolved. */
   readonly #heldHtlcs = new Set<IncomingPayment>();
+  #streamCount = 0;
 
   /**
    * Notifications wait until `serverStarted` resolves. A change made before then is stored
@@ -53,11 +70,9 @@ export class InvoiceRegistry {
     store: InvoiceStore,
     clock: Pick<Clock, "unixNow" | "setTimer">,
     serverStarted: Promise<void> = Promise.resolve(),
-    holdCutoff: () => number = () => 0,
-    onUpdate?: (invoice: InvoiceRecord) => void,
+    options: RegistryOptions = {},
   ) {
-    this.#onUpdate = onUpdate;
-    this.#holdCutoff = holdCutoff;
+    this.#options = options;
     this.#store = store;
     this.#clock = clock;
     this.#serverStarted = serverStarted;
@@ -65,6 +80,16 @@ export class InvoiceRegistry {
 
   get rules(): InvoiceStoreRules {
     return this.#store.rules;
+  }
+
+  /** Whether a client has a stream open. */
+  get hasSubscribers(): boolean {
+    return this.#streamCount > 0;
+  }
+
+  /** Whether an HTLC is waiting in `receive`, which will pass its outcome on. */
+  isReceiving(htlc: HtlcId): boolean {
+    return this.#heldHtlcs.values().some((payment) => isSameHtlc(payment.htlc, htlc));
   }
 
   /** Adds an invoice. Rejects with an `LndError` if its hash already exists. */
@@ -109,11 +134,11 @@ export class InvoiceRegistry {
 
   /**
    * Cancels an invoice, unless it is already canceled. Rejects with an `LndError` if the invoice is
-   * settled or missing.
+   * released, settled or missing.
    */
   async cancel(hash: string): Promise<void> {
     const found = await this.#update(hash, (invoice) => {
-      if (invoice.state === "SETTLED") throw new LndError("invoiceSettled");
+      if (invoiceStates[invoice.state].isReleased) throw new LndError("invoiceSettled");
       if (invoice.settledSets !== undefined) throw new LndError("htlcSettled");
       return isPending(invoice) ? cancelInvoice(invoice, this.#clock.unixNow()) : undefined;
     });
@@ -132,17 +157,18 @@ export class InvoiceRegistry {
     });
   }
 
-  /** Deletes a canceled invoice. Rejects with an `LndError` if it is missing or not canceled. */
+  /** Deletes a canceled invoice. Rejects with an `LndError` if it is missing, not canceled or was released. */
   async deleteCanceled(hash: string): Promise<void> {
     const invoice = await this.find(hash);
     if (invoice === undefined)
       throw new LndError((await this.isEmpty()) ? "noInvoices" : "invoiceNotFound");
     if (invoice.state !== "CANCELED") throw new LndError("invoiceNotCanceled");
+    if (isReleased(invoice)) throw new LndError("deleteAfterRelease");
     await this.#queue.run(hash, () => this.#store.delete(hash));
   }
 
   /**
-   * Settles an accepted hold invoice, unless it is already settled. Rejects with an `LndError` if
+   * Releases an accepted hold invoice, unless that has been done. Rejects with an `LndError` if
    * the invoice is open, canceled or missing.
    */
   async settle(hash: string, preimage: string): Promise<void> {
@@ -150,11 +176,18 @@ export class InvoiceRegistry {
       const invoice = this.#withExpiry(stored) ?? stored;
       if (invoice.state === "OPEN") throw new LndError("invoiceStillOpen");
       if (invoice.state === "CANCELED") throw new LndError("invoiceCanceled");
-      return isPending(invoice)
-        ? settleInvoice(invoice, preimage, this.#clock.unixNow())
-        : undefined;
+      return isReleased(invoice) ? undefined : releaseInvoice(invoice, preimage);
     });
     if (found === undefined) throw new LndError("invoiceNotFound");
+  }
+
+  /** Records that a released HTLC was collected or lost. Resolves with undefined if the invoice is gone. */
+  finalize(hash: string, htlc: HtlcId, isCollected: boolean): Promise<InvoiceRecord | undefined> {
+    return this.#update(hash, (invoice) => {
+      const ended = listUncollected(invoice).filter((each) => isSameHtlc(each, htlc));
+      if (ended.length === 0) return undefined;
+      return finalizeHtlcs(invoice, ended, isCollected, this.#clock.unixNow());
+    });
   }
 
   /**
@@ -174,7 +207,7 @@ export class InvoiceRegistry {
       const htlc = accepted && findHtlc(accepted, payment);
       if (accepted === undefined || htlc === undefined)
         return { outcome: "refused", detail: refusal };
-      if (htlc.state !== "ACCEPTED") return toOutcome(accepted, htlc);
+      if (!htlcStates[htlc.state].isHeld) return toOutcome(accepted, htlc);
       if (accepted.state === "OPEN") {
         const untilMs = Math.min(htlc.acceptUnix * 1000 + htlcHoldMs, expiresAtUnixMs(accepted));
         const expire = () => {
@@ -189,7 +222,7 @@ export class InvoiceRegistry {
       }
       for await (const { invoice } of events) {
         const current = invoice.hash === accepted.hash ? findHtlc(invoice, payment) : undefined;
-        if (current !== undefined && current.state !== "ACCEPTED")
+        if (current !== undefined && !htlcStates[current.state].isHeld)
           return toOutcome(invoice, current);
       }
       // If the timeout could not be stored, this rejects, and the HTLC stays in flight.
@@ -214,7 +247,7 @@ export class InvoiceRegistry {
   async cancelHtlc(payment: IncomingPayment): Promise<void> {
     await this.#apply(payment, (invoice, nowMs) => {
       const htlc = findHtlc(invoice, payment);
-      if (htlc?.state !== "ACCEPTED") return {};
+      if (!isHeld(htlc)) return {};
       if (invoice.state !== "OPEN") return { changed: cancelInvoice(invoice, nowMs) };
       return { changed: cancelHtlcs(invoice, [htlc], "INVOICE_CANCELED", nowMs) };
     });
@@ -256,11 +289,16 @@ export class InvoiceRegistry {
     const invoice = await this.#queue.run(hash, () =>
       this.#store.update(hash, (stored) => {
         before = stored;
-        return change(stored);
+        const changed = change(stored);
+        const { newStates = "unknown" } = this.#options;
+        if (changed === undefined || newStates !== "unknown") return changed;
+        const released = listUncollected(changed);
+        if (released.length === 0) return changed;
+        return finalizeHtlcs(changed, released, true, this.#clock.unixNow());
       }),
     );
     if (invoice === undefined) return undefined;
-    this.#onUpdate?.(invoice);
+    this.#options.onUpdate?.(invoice);
     const setId = Object.keys(invoice.settledSets ?? {}).find((id) => !before?.settledSets?.[id]);
     const kind = setId !== undefined || invoice.state !== before?.state ? "state" : "htlcs";
     // Publish even if nothing changed: another node on the same database may have resolved an HTLC
@@ -269,65 +307,31 @@ export class InvoiceRegistry {
     return invoice;
   }
 
-  /**
-   * Yields an invoice's current state and every change, until it is settled or canceled. If it does
-   * not exist yet, waits for it. Mirrors: lnd invoicesrpc SubscribeSingleInvoice.
-   */
+  /** Yields an invoice's current state and its changes. See `followInvoice`. */
   async *subscribe(hash: string, signal: AbortSignal): AsyncIterable<InvoiceRecord> {
-    const events = this.#events.subscribe(signal);
-    let expiry: Timer | undefined;
-    try {
-      let last = await this.find(hash);
-      if (last !== undefined) {
-        yield last;
-        if (!isPending(last)) return;
-        expiry = this.#scheduleExpiry(last);
-      }
-      for await (const { invoice } of events) {
-        // As in lnd, AMP payments are not reported, because they leave the invoice open.
-        if (invoice.hash !== hash || invoice.state === last?.state) continue;
-        last = invoice;
-        yield invoice;
-        if (!isPending(invoice)) return;
-        expiry ??= this.#scheduleExpiry(invoice);
-      }
-    } finally {
-      expiry?.cancel();
-      events.stop();
-    }
-  }
-
-  /**
-   * Schedules a notification for when an invoice expires. Mirrors: lnd
-   * invoices.InvoiceExpiryWatcher.
-   */
-  #scheduleExpiry(invoice: InvoiceRecord): Timer {
-    const getDelayMs = () => expiresAtUnixMs(invoice) - this.#clock.unixNow();
-    const timer = this.#clock.setTimer(getDelayMs(), async () => {
-      // Timers are monotonic, and the wall clock may have been set back.
-      if (getDelayMs() > 0) return timer.reset(Math.max(1, getDelayMs()));
-      // Garbage collection may have deleted the invoice.
-      const current = await this.find(invoice.hash).then(
-        (found) => found ?? this.#withExpiry(invoice),
-        () => undefined,
-      );
-      if (current?.state === "CANCELED") this.#events.publish({ kind: "state", invoice: current });
+    using _stream = this.#countStream();
+    yield* followInvoice(hash, signal, {
+      events: this.#events,
+      clock: this.#clock,
+      find: () => this.find(hash),
+      withExpiry: (invoice) => this.#withExpiry(invoice),
+      reportsRelease: this.#options.newStates === "reported",
     });
-    return timer;
   }
 
   /**
    * Yields invoices as they are added and settled. If an index is non-zero, later entries are
-   * replayed first: additions, then settlements. As in lnd, held and canceled invoices are left out.
+   * replayed first: additions, then settlements. As in lnd, held, released and canceled ones are left out.
    */
   async *subscribeAll(after: Indexes, signal: AbortSignal): AsyncIterable<InvoiceUpdate> {
     const events = this.#events.subscribe(signal);
+    using _stream = this.#countStream();
     let { addIndex, settleIndex } = after;
     try {
       if (addIndex > 0) {
         for await (const invoice of replayAdded((from) => this.list(from), addIndex, this.rules)) {
           addIndex = invoice.addIndex;
-          if (invoice.state === "OPEN" || invoice.state === "SETTLED") yield { invoice };
+          if (invoiceStates[invoice.state].isAnnounced) yield { invoice };
         }
       }
       if (settleIndex > 0) {
@@ -340,6 +344,11 @@ export class InvoiceRegistry {
     } finally {
       events.stop();
     }
+  }
+
+  #countStream(): Disposable {
+    this.#streamCount++;
+    return { [Symbol.dispose]: () => void this.#streamCount-- };
   }
 
   async #publish(event: InvoiceEvent): Promise<void> {
@@ -368,7 +377,7 @@ export class InvoiceRegistry {
     const isTooLate =
       invoice?.state === "ACCEPTED" &&
       invoice.htlcs.some(
-        (htlc) => htlc.state === "ACCEPTED" && htlc.expiryHeight <= this.#holdCutoff(),
+        (htlc) => isHeld(htlc) && htlc.expiryHeight <= (this.#options.holdCutoff?.() ?? 0),
       );
     return isTooLate ? cancelInvoice(invoice, nowMs) : invoice && applyExpiry(invoice, nowMs);
   }
@@ -376,7 +385,7 @@ export class InvoiceRegistry {
 
 /** Converts a resolved HTLC to the reply for its payer. */
 function toOutcome(invoice: InvoiceRecord, htlc: InvoiceHtlc): PaymentOutcome {
-  if (htlc.state === "SETTLED")
+  if (htlcStates[htlc.state].countsAsPaid)
     return { outcome: "settled", preimage: (htlc.amp ?? invoice).preimage };
   return { outcome: "refused", detail: htlc.refusal ?? "INVOICE_CANCELED" };
 }

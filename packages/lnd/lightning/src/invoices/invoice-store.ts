@@ -16,6 +16,7 @@ import {
   type InvoiceRecord,
   type InvoiceUpdate,
   listSettledHtlcs,
+  listUncollected,
   type NewInvoice,
 } from "./invoice-record.ts";
 
@@ -25,6 +26,8 @@ const byHash: BucketPath = ["channeldb", "invoices", "paymenthashes"];
 const byAddress: BucketPath = ["channeldb", "pay-addr-index"];
 const bySettleIndex: BucketPath = ["channeldb", "invoices", "invoice-settle-index"];
 const bySetId: BucketPath = ["channeldb", "set-id-index"];
+/** The invoices with an uncollected HTLC. lnd has no such index, and scans all invoices instead. */
+const released: BucketPath = ["channeldb", "invoices", "released"];
 const counters: BucketPath = ["channeldb", "invoices", "counters"];
 
 /** How many invoices are read per page. */
@@ -66,6 +69,8 @@ export interface InvoiceStore {
   list(from: ListCursor): AsyncIterable<InvoiceRecord>;
   /** Iterates over settled invoices in order of settlement. */
   listSettled(afterSettleIndex: number): AsyncIterable<InvoiceUpdate>;
+  /** Returns the invoices with an HTLC that is released, but neither collected nor lost. */
+  listReleased(): Promise<readonly InvoiceRecord[]>;
 }
 
 /** Computes an invoice's new state. It may be called more than once. */
@@ -104,6 +109,7 @@ export function createInvoiceStore(store: KeyValueStore, rules = keyValueInvoice
     delete: (hash) => updateBuckets(store, (tx) => deleteInvoice(tx, hash)),
     list: (from) => listInvoices(store, from),
     listSettled: (after) => listSettled(store, after),
+    listReleased: () => listReleased(store),
   };
 }
 
@@ -163,6 +169,11 @@ async function updateInvoice(
       const index = await takeSettleIndex(count);
       after = { ...after, settledSets: { ...after.settledSets, [setId]: index } };
     }
+  }
+  const isReleased = listUncollected(after).length > 0;
+  if (isReleased !== listUncollected(before).length > 0) {
+    if (isReleased) await putIndexEntry(released, number);
+    else tx.delete(released, number);
   }
   await tx.put(invoices, number, writeRecord(after));
   return after;
@@ -226,4 +237,17 @@ async function* listSettled(store: KeyValueStore, after: number): AsyncIterable<
     }
     if (page.length < pageSize || from === first) return;
   }
+}
+
+async function listReleased(store: KeyValueStore): Promise<readonly InvoiceRecord[]> {
+  const range = {
+    from: numberKey(0, 4),
+    to: numberKey(maxInvoiceNumber, 4),
+    limit: maxInvoiceNumber,
+  };
+  const records = await viewBuckets(store, async (view) => {
+    const found = await view.scan(released, range);
+    return Promise.all(found.map(({ value }) => view.get(invoices, value.toString("latin1"))));
+  });
+  return records.flatMap((bytes) => readRecord<InvoiceRecord>(bytes, "addIndex") ?? []);
 }

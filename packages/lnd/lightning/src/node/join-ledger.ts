@@ -37,6 +37,8 @@ export interface JoinLedgerDeps extends ChannelServices {
   readonly forwarder: HtlcInterceptor;
   /** The ports of `--listen`. */
   readonly peerPorts: readonly number[];
+  /** See `LedgerNode`. */
+  readonly incomingBroadcastDelta: number;
   readonly network: NetworkParams;
   readonly streams: NodeStreams;
   readonly clock: Clock;
@@ -89,6 +91,7 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<void> {
     },
     wallet: coins.forSweeper,
     closeConfirmations: deps.channelSettings.closeConfirmations,
+    incomingBroadcastDelta: deps.incomingBroadcastDelta,
     acceptsAnyRbfScript: deps.channelSettings.acceptsAnyRbfScript,
     negotiate: (proposal) => acceptChannel(proposal, deps),
     forwarder: {

@@ -2,6 +2,7 @@ import type { Clock, Random } from "@leaderlab/clock";
 import type { HtlcNotice, Ledger } from "@leaderlab/ledger";
 import {
   createNodeKeys,
+  finalCltvRejectDelta,
   hasChange,
   type KeyValueStore,
   type LndConfig,
@@ -135,7 +136,12 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     // A shared database gets every write at once, because its traffic is part of what is simulated.
     batchClock: config.db.backend === "bolt" ? clock : undefined,
     onBlock: paymentServices.expireHtlcs,
-    onHtlc: (htlc: HtlcNotice) => paymentServices.finalHtlcs?.record(htlc),
+    onHtlc(htlc: HtlcNotice) {
+      paymentServices.finalHtlcs?.record(htlc);
+      paymentServices.collector.onHtlc(htlc);
+    },
+    // lnd rejects an HTLC three blocks before it would have to go on chain for it.
+    incomingBroadcastDelta: finalCltvRejectDelta(release) - 3,
     forwarder: paymentServices.htlcInterceptor,
   };
   if (ledger && connections) {

@@ -1,6 +1,7 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import {
   finalCltvRejectDelta,
+  hasChange,
   KeyedQueue,
   type KeyValueStore,
   type LndConfig,
@@ -12,7 +13,9 @@ import type { DeliveryLog } from "../deliveries/delivery-log.ts";
 import { FinalHtlcs } from "../htlc/final-htlcs.ts";
 import type { ReceivePayment } from "../htlc/lightning-network.ts";
 import type { NodeActivity } from "../htlc/node-activity.ts";
+import type { InvoiceFormat } from "../invoices/describe-invoice.ts";
 import { HtlcModifier } from "../invoices/htlc-modifier.ts";
+import { InvoiceCollector } from "../invoices/invoice-collector.ts";
 import { deletingCanceledInvoices } from "../invoices/invoice-gc.ts";
 import { InvoiceRegistry } from "../invoices/invoice-registry.ts";
 import { createInvoiceStore, type InvoiceStore } from "../invoices/invoice-store.ts";
@@ -30,6 +33,8 @@ import { resumeAndLoad, trackInvoices, trackPayments } from "./track-activity.ts
 /** A node's services for sending, forwarding and receiving payments. */
 export interface PaymentServices {
   readonly invoices: InvoiceRegistry;
+  readonly invoiceFormat: InvoiceFormat;
+  readonly collector: InvoiceCollector;
   readonly payments: PaymentRegistry;
   readonly paths: Pathfinder;
   readonly missionControl: MissionControl;
@@ -43,7 +48,7 @@ export interface PaymentServices {
   readonly createReceiver: (connected: AbortSignal) => ReceivePayment;
   /** What the wallet's nodes have sent to the app, if a lab records that. */
   readonly deliveries: DeliveryLog | undefined;
-  /** Resumes the payments that the last process left in flight. */
+  /** Resumes the payments that the last process left in flight or uncollected. */
   readonly resumePayments: () => Promise<void>;
   /** Fails held HTLCs that are about to expire. Called for each new block. */
   readonly expireHtlcs: (height: number) => void;
@@ -78,6 +83,12 @@ function openInvoiceStore(deps: PaymentServicesDeps): InvoiceStore {
     : invoices;
 }
 
+function selectInvoiceFormat(config: PaymentServicesDeps["config"]): InvoiceFormat {
+  const network = networkParams(config.network);
+  if (!hasChange(config.release, "releasedStage")) return { network, newStates: "unknown" };
+  return { network, newStates: config.payments.usesPendingSettleStatus ? "reported" : "renamed" };
+}
+
 function openPaymentStore({ store, config, blockHeight, activity }: PaymentServicesDeps) {
   const rules = selectStoreRules(config).payments;
   const untracked = createPaymentStore(selectPaymentsStore(store, config.db), blockHeight, rules);
@@ -100,13 +111,25 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
   const { ledger } = deps.network;
   const holdCutoff = () => deps.blockHeight() + config.holdExpiryDelta;
   const invoiceStore = openInvoiceStore(deps);
-  const invoices = new InvoiceRegistry(
-    invoiceStore,
-    clock,
-    deps.serverStarted,
+  const invoiceFormat = selectInvoiceFormat(config);
+  const { newStates } = invoiceFormat;
+  const invoices = new InvoiceRegistry(invoiceStore, clock, deps.serverStarted, {
     holdCutoff,
-    (invoice) => deliveries?.noteInvoice(invoice, config.cluster.id),
-  );
+    newStates,
+    onUpdate(invoice) {
+      deliveries?.noteInvoice(invoice, config.cluster.id);
+      collector.onUpdate(invoice);
+    },
+  });
+  const finalizes = newStates !== "unknown";
+  const { collections } = deps.network;
+  const collector: InvoiceCollector = new InvoiceCollector({
+    ...deps,
+    invoices,
+    ledger,
+    collections,
+    finalizes,
+  });
   const paths = new Pathfinder(deps, config.payments.routing);
   const missionControl = new MissionControl(identity, clock, config.payments.routing?.estimator);
   const rejectDelta = finalCltvRejectDelta(config.release);
@@ -117,7 +140,7 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
     config: config.payments,
     signal,
   });
-  const htlcModifier = new HtlcModifier(networkParams(config.network));
+  const htlcModifier = new HtlcModifier(invoiceFormat);
   const onFault = (error: unknown) => log("ERR", "INVC", String(error));
   const keysendTimers = new KeysendTimers({ invoices, clock, signal, onFault });
   const payments = new PaymentRegistry({
@@ -140,9 +163,18 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
     usesInitiatedStatus: config.payments.usesInitiatedStatus ?? false,
     payments,
     deliveries,
-    resumePayments: () => resumeAndLoad(payments, invoiceStore, { activity, ledger, identity }),
-    createReceiver: (connected) =>
-      createPaymentReceiver(connected, {
+    invoiceFormat,
+    collector,
+    async resumePayments() {
+      const adopt = async () => {
+        for (const invoice of await invoiceStore.listReleased()) collector.adopt(invoice);
+      };
+      const resuming = resumeAndLoad(payments, invoiceStore, { activity, ledger, identity });
+      await Promise.all([resuming, finalizes && adopt()]);
+    },
+    createReceiver(connected) {
+      collector.onConnected(connected);
+      return createPaymentReceiver(connected, {
         ...deps,
         invoices,
         ledger,
@@ -154,9 +186,11 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
         keysendTimers,
         log,
         onFault,
-      }),
+      });
+    },
     expireHtlcs(height) {
       htlcInterceptor.failExpiring(height);
+      collector.reviewAll();
       invoices.cancelHeld(height + config.holdExpiryDelta).catch(onFault);
     },
   };

@@ -9,11 +9,16 @@ import {
   type WalletBalance,
 } from "../htlc/node-activity.ts";
 import { type PaymentRecord, routeFeeMsat } from "../htlc/payment-record.ts";
-import { expiresAtUnixMs, type InvoiceRecord } from "../invoices/invoice-record.ts";
+import {
+  expiresAtUnixMs,
+  getOverallState,
+  type InvoiceRecord,
+} from "../invoices/invoice-record.ts";
 import type { InvoiceStore } from "../invoices/invoice-store.ts";
 import type { Coins } from "../onchain/coins.ts";
 import type { PaymentRegistry } from "../payments/payment-registry.ts";
 import type { PaymentStore } from "../payments/payment-store.ts";
+import { invoiceStates, isReleased, paidMsat } from "../states/invoice-states.ts";
 
 const maxDeposits = 100;
 
@@ -48,7 +53,7 @@ export async function resumeAndLoad(
   const newestFirst = invoices.list({ offset: 0, isReversed: true });
   if (await activity.invoices.loadLatest(newestFirst, summarizeInvoice)) {
     // An older invoice may still hold a payment.
-    const held = activity.invoices.list().filter(({ state }) => state === "ACCEPTED");
+    const held = activity.invoices.list().filter(({ state }) => invoiceStates[state].isUnresolved);
     for (const hash of new Set([
       ...held.map(({ hash }) => hash),
       ...listIncomingHashes(ledger, identity),
@@ -141,18 +146,17 @@ function sumBalance(coins: Coins, ledger: Ledger | undefined): WalletBalance {
 }
 
 function summarizeInvoice(invoice: InvoiceRecord): InvoiceSummary {
-  const paid = invoice.htlcs.filter(({ state }) => state !== "CANCELED");
   return {
     hash: invoice.hash,
     index: invoice.addIndex,
     request: invoice.paymentRequest,
     memo: invoice.memo,
     valueMsat: Number(invoice.valueMsat),
-    paidMsat: paid.reduce((total, { amountMsat }) => total + Number(amountMsat), 0),
+    paidMsat: Number(paidMsat(invoice.htlcs)),
     createdUnixMs: invoice.createdUnixMs,
     expiresUnixMs: expiresAtUnixMs(invoice),
-    // An AMP invoice stays open for more payments, but lnd reports it as settled after the first.
-    state: invoice.settledSets === undefined ? invoice.state : "SETTLED",
+    state: getOverallState(invoice),
+    isReleased: isReleased(invoice),
   };
 }
 

@@ -5,6 +5,7 @@ import type { Clock } from "@leaderlab/clock";
 import { requirePosix } from "@leaderlab/files/system";
 import { makeFolder, socketNameDigits } from "@leaderlab/lnd-node";
 import { DeliveryTracker } from "../deliveries/delivery-log.ts";
+import { Collections } from "../htlc/collections.ts";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
 import { PaymentFailures } from "../htlc/payment-failures.ts";
 import { dial, handlePayment, sendPayment } from "./payment-socket.ts";
@@ -28,6 +29,7 @@ export function createFolderNetwork(folder: string, clock: Clock): LightningNetw
   return {
     directPayments: true,
     failures: new PaymentFailures(),
+    collections: new Collections(),
     deliveries: new DeliveryTracker(),
     async join(identity, receive) {
       requirePosix("a Lightning network in a folder");

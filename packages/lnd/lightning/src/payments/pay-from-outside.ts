@@ -13,6 +13,8 @@ export interface ExternalPayment {
   readonly records?: CustomRecords | undefined;
   /** The amount to pay. Default: the amount in the payment request. */
   readonly amountMsat?: bigint | undefined;
+  /** The total of all parts, if this is one of several. */
+  readonly totalMsat?: bigint | undefined;
   readonly blockHeight: number;
   /** Must be unique per payment, because the payee treats a repeated index as a replay. */
   readonly htlcIndex: number;
@@ -25,7 +27,7 @@ export interface ExternalPayment {
  */
 export async function payFromOutside(
   network: LightningNetwork,
-  { decoded, records, amountMsat, blockHeight, htlcIndex }: ExternalPayment,
+  { decoded, records, amountMsat, totalMsat, blockHeight, htlcIndex }: ExternalPayment,
   signal: AbortSignal,
 ): Promise<string> {
   const { pubKey, paymentAddr } = findPayee(decoded);
@@ -40,6 +42,7 @@ export async function payFromOutside(
       ...(decoded.features.includes(30) && { amp, hash: sha256Hex(childPreimage(share, amp)) }),
       paymentAddr,
       amountMsat: amountMsat ?? decoded.amountMsat ?? 0n,
+      totalMsat: totalMsat?.toString(),
       records,
       wireRecords: accountableRecord,
       htlc: {

@@ -47,6 +47,11 @@ export class ScriptedPayments implements LightningNetwork {
   }
 
   /** @internal */
+  get collections(): LightningNetwork["collections"] {
+    return this.#network.collections;
+  }
+
+  /** @internal */
   get deliveries(): LightningNetwork["deliveries"] {
     return this.#network.deliveries;
   }

@@ -5,6 +5,7 @@ import {
   type KeyValueStore,
   LndError,
   type Log,
+  labClientKey,
   type NodeContext,
   type Server,
   type ServerHooks,
@@ -91,6 +92,10 @@ export function createLightningServer(
     endStreams: () => shutdown.endOpenStreams(),
     routerOptions: () => ({
       interceptors: [
+        (call) => {
+          if (call.metadata(labClientKey).includes("lncli")) lightning?.collections.noteLncli();
+          return undefined;
+        },
         (call) =>
           lightning?.deliveries?.isRecording
             ? observeCall(call, () => services?.deliveries, node)

@@ -8,6 +8,7 @@ import {
   heldProgress,
   type ItemKind,
   isRefusal,
+  lostProgress,
 } from "../deliveries/tracked-item.ts";
 import { sha256Hex } from "../htlc/amp.ts";
 import { maxRequestLength } from "../payment-request/payment-request.ts";
@@ -60,10 +61,11 @@ function readPaymentHash({ payment_request, payment_hash, payment_hash_string }:
 }
 
 /** Maps an update to a `sentProgress` value, or to undefined if it is not held or final. */
-function getProgress({ state, ampSettleIndex }: StateUpdate): number | undefined {
+function getProgress({ state, ampSettleIndex, isUncollected }: StateUpdate): number | undefined {
   if (state === "SETTLED" && ampSettleIndex !== undefined) return heldProgress + ampSettleIndex;
-  if (state === "ACCEPTED") return heldProgress;
-  return /^(SETTLED|CANCELED|SUCCEEDED|FAILED)$/.test(state) ? finalProgress : undefined;
+  if (state === "ACCEPTED" || isUncollected) return heldProgress;
+  if (state === "CANCELED") return lostProgress;
+  return /^(SETTLED|SUCCEEDED|FAILED)$/.test(state) ? finalProgress : undefined;
 }
 
 const readInvoice: MethodRule = { kind: "invoice", role: "read" };

@@ -1,6 +1,7 @@
 /** Reads the states of invoices, payments, transactions and channels from lnd's responses. */
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { ItemKind } from "../deliveries/tracked-item.ts";
+import { invoiceStates, readInvoiceState } from "../states/invoice-states.ts";
 
 /** One state that a response reports. */
 export interface StateUpdate {
@@ -12,6 +13,8 @@ export interface StateUpdate {
   readonly item?: { readonly kind: ItemKind; readonly index: number };
   /** The settle index of an AMP invoice's latest payment. */
   readonly ampSettleIndex?: number;
+  /** Set for an invoice in the released stage, under either of its names. */
+  readonly isUncollected?: true;
 }
 
 /** How a method's responses report states. */
@@ -29,6 +32,7 @@ function readInvoice(invoice: lnd.InvoiceInput): StateUpdate {
     state: String(state),
     hash: Buffer.from(r_hash).toString("hex"),
     item: { kind: "invoice", index: Number(add_index) },
+    ...(readInvoiceState(invoice) === "PENDING_SETTLE" && { isUncollected: true }),
     ...(sets.length > 0 && { ampSettleIndex: Math.max(...sets) }),
   };
 }
@@ -39,7 +43,7 @@ function readPayment({ status, payment_hash = "", payment_index }: lnd.PaymentIn
 }
 
 const invoice: StateReader = {
-  states: ["OPEN", "ACCEPTED", "SETTLED", "CANCELED"],
+  states: Object.keys(invoiceStates),
   hasHashes: true,
   read: (response) => [readInvoice(response)],
 };

@@ -34,24 +34,28 @@ export function createInvoicesService({ getServices }: HandlerDeps): Implementat
       await getServices().invoices[action](readHash(payment_hash).toString("hex"));
       return {};
     },
-    async LookupInvoiceV2(request) {
-      const { invoices, network } = getServices();
+    async LookupInvoiceV2(request, call) {
+      const { invoices, invoiceFormat, collector } = getServices();
       const found = await findByReference(request, invoices);
       if (found === undefined) {
         throw new LndError((await invoices.isEmpty()) ? "noInvoices" : "invoiceNotLocated");
       }
       const setId = selectSetId(request);
-      const invoice = describeInvoice(found, network, setId);
+      collector.onLookup(found, call);
+      const invoice = describeInvoice(found, invoiceFormat, setId);
       return setId === "" && invoices.rules.sumsAmpFromHtlcs ? withoutAmpAmounts(invoice) : invoice;
     },
     HtlcModifier: (responses, call) => getServices().htlcModifier.serve(responses, call.signal),
     async *SubscribeSingleInvoice({ r_hash }, call) {
-      const { invoices, network } = getServices();
+      const { invoices, invoiceFormat, collector } = getServices();
+      let isFirst = true;
       for await (const invoice of invoices.subscribe(
         readHash(r_hash).toString("hex"),
         call.signal,
       )) {
-        yield describeInvoice(invoice, network);
+        if (isFirst && invoice.state !== "OPEN") collector.onLookup(invoice, call);
+        isFirst = false;
+        yield describeInvoice(invoice, invoiceFormat);
       }
     },
   });

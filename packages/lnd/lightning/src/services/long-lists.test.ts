@@ -15,7 +15,8 @@ const count = 1000;
 const clock = createVirtualClock();
 const store = createInvoiceStore(createMemoryStore());
 const invoices = new InvoiceRegistry(store, clock);
-const getServices = () => ({ invoices, network: networkParams("regtest") }) as NodeServices;
+const invoiceFormat = { network: networkParams("regtest"), newStates: "renamed" };
+const getServices = () => ({ invoices, invoiceFormat }) as NodeServices;
 const handlers = invoiceHandlers({ getServices } as HandlerDeps);
 
 before(async () => {

@@ -15,6 +15,8 @@ export interface PaymentConfig {
   readonly requiresInterceptor: boolean;
   /** Whether a payment without attempts has the status INITIATED. Default: false. */
   readonly usesInitiatedStatus?: boolean;
+  /** `--invoices.usestatuspendingsettle`: report the states `PENDING_SETTLE` and `FAILED`. */
+  readonly usesPendingSettleStatus?: boolean;
   /** Whether the resolutions of incoming HTLCs are stored. Default: false. */
   readonly storesFinalHtlcs?: boolean;
   /** When canceled invoices are deleted. Default: never. */
@@ -30,6 +32,7 @@ export function readPaymentConfig(values: FlagValues): PaymentConfig {
     rejectsForwards: values.get("rejecthtlc"),
     allowsCircularRoutes: values.get("allow-circular-route"),
     requiresInterceptor: values.get("requireinterceptor"),
+    usesPendingSettleStatus: values.get("invoices.usestatuspendingsettle"),
     usesInitiatedStatus: values.get("routerrpc.usestatusinitiated"),
     storesFinalHtlcs: values.get("store-final-htlc-resolutions"),
     invoiceGc: {

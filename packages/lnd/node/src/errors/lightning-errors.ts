@@ -82,6 +82,12 @@ export const lightningErrors = {
   zeroPreimage: goError("cannot use hash of all-zeroes preimage"),
   htlcSettled: goError("htlc already settled"),
   invoiceNotCanceled: goError("invoice not canceled"),
+  deleteAfterRelease: codedError(
+    "FAILED_PRECONDITION",
+    "cannot delete invoice after preimage release",
+  ),
+  unknownInvoiceState: goError("unknown invoice state Unknown"),
+  unknownHtlcState: goError((state: number) => `unknown state ${state}`),
   noInvoiceHash: goError("invoice hash must be provided"),
   hashTextLength: goError((length: number) => `invalid hash string length of ${length}, want 64`),
   invoiceStillOpen: goError("invoice still open"),

@@ -3,6 +3,7 @@ import { announcedChanges } from "./announced-changes.ts";
 import { databaseChanges } from "./database-changes.ts";
 import { defaultChanges } from "./default-changes.ts";
 import { electionChanges } from "./election-changes.ts";
+import { invoiceChanges } from "./invoice-changes.ts";
 import { operationChanges } from "./operation-changes.ts";
 import { refusalChanges } from "./refusal-changes.ts";
 import { responseChanges } from "./response-changes.ts";
@@ -12,6 +13,7 @@ const table = {
   ...electionChanges,
   ...refusalChanges,
   ...responseChanges,
+  ...invoiceChanges,
   ...operationChanges,
   ...databaseChanges,
   ...defaultChanges,

@@ -1,5 +1,6 @@
 import {
   createFolderNetwork,
+  createLightningNetwork,
   type LightningNetwork,
   reportingCounters,
 } from "@leaderlab/lnd-lightning";
@@ -46,11 +47,13 @@ export async function startLndNode(config: LndConfig, options: LndNodeParts): Pr
     : unprotected;
   const folder = config.lightningNetworkDir;
   const network =
-    lightning ?? (folder === "" ? undefined : createFolderNetwork(folder, rest.clock));
+    lightning ??
+    (folder === "" ? createLightningNetwork() : createFolderNetwork(folder, rest.clock));
+  if (lightning === undefined) network.collections.start(rest.clock);
   return startHostedNode(config, {
     ...rest,
     counters: [...(rest.counters ?? []), ...reportingCounters(config.release)],
     machine: { openLocalStore, ...machine },
-    ...(network && { lightning: network }),
+    lightning: network,
   });
 }

@@ -40,6 +40,12 @@ export const payInvoiceRoute = route("POST /api/invoices/pay", {
       .optional()
       .describe('The TLV records of a keysend, by type: text, or bytes such as {"hex":"00ff"}.'),
     wait: z.boolean().optional().describe("Waits until your node serves. Default false."),
+    collect: z
+      .boolean()
+      .optional()
+      .describe(
+        "With false, the invoice stays released until it is collected. It needs lnd 0.22. Default true.",
+      ),
   }),
   bodyName: "InvoicePayment",
   reply: ref("Payment"),
@@ -104,6 +110,20 @@ export const counterpartyRoutes = [
     handle: ({ counterparty }, options) => counterparty.createInvoice(options),
   }),
   payInvoiceRoute,
+  route("POST /api/invoices/collect", {
+    summary: "Ends a payment that was kept released, given its invoice or its hash.",
+    body: z.object({
+      invoice,
+      outcome: z
+        .enum(["all", "part", "none"])
+        .optional()
+        .describe("How much of it the payee collects. Default all."),
+    }),
+    reply: ref("CollectedInvoice"),
+    errors: [404, 409],
+    handle: ({ counterparty }, { invoice, outcome }) =>
+      counterparty.collectPayment(invoice, outcome),
+  }),
   invoiceRoute("lookup", "Decodes an invoice, and asks its payee for its state."),
   invoiceRoute(
     "settle",

@@ -3,10 +3,20 @@ import { boolean, described, listOf, number, object, oneOf, orNull, text } from 
 
 const macaroon = object({ path: text, hex: orNull(text) });
 
+const invoiceFields = {
+  invoice: text,
+  paymentHash: text,
+  satoshis: orNull(number),
+  memo: text,
+  descriptionHash: orNull(text),
+  payee: orNull(text),
+  state: oneOf("open", "held", "released", "settled", "canceled", "expired", "unknown"),
+};
+
 /** The schemas of the counterparty's routes and of the connection details, by name. */
 export const counterpartySchemas = {
   Payment: object({
-    status: oneOf("settled", "held"),
+    status: oneOf("settled", "held", "released"),
     paymentHash: text,
     preimage: orNull(text),
     satoshis: number,
@@ -15,14 +25,10 @@ export const counterpartySchemas = {
     from: orNull(text),
     to: orNull(text),
   }),
-  Invoice: object({
-    invoice: text,
-    paymentHash: text,
-    satoshis: orNull(number),
-    memo: text,
-    descriptionHash: orNull(text),
-    payee: orNull(text),
-    state: oneOf("open", "held", "settled", "canceled", "expired", "unknown"),
+  Invoice: object(invoiceFields),
+  CollectedInvoice: object({
+    ...invoiceFields,
+    collectedSatoshis: described(number, "The sum of its settled HTLCs."),
   }),
   PeerStatus: object({ name: text, isRunning: boolean }),
   Call: object(

@@ -42,6 +42,7 @@ export const labSchemas = {
     nodes: listOf(nodeDetails),
     channels: listOf(channel),
     pendingCloses: listOf({ $ref: "#/components/schemas/NetworkChannel" }),
+    releasedInvoices: listOf({ $ref: "#/components/schemas/NetworkInvoice" }),
     gainedMsat: number,
     hints: listOf(text),
     ...deliveryFields,

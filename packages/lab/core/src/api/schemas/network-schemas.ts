@@ -45,13 +45,18 @@ const invoice = object({
   memo: text,
   payee: text,
   state: described(
-    oneOf("open", "held", "settled", "canceled", "expired"),
+    oneOf("open", "held", "released", "settled", "canceled", "expired"),
     "It is held while a payment to it is stuck, too.",
   ),
   unixMs: number,
   expiresUnixMs: number,
   paidSatoshis: number,
   payer: orNull(text),
+  canCollect: described(
+    boolean,
+    "Whether it stays released until it is collected through the API.",
+  ),
+  isReleased: described(boolean, "Whether its preimage has left the node."),
   canSettle: described(boolean, "False if it is not held, or only your app has the preimage."),
 });
 

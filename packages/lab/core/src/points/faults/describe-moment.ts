@@ -16,6 +16,7 @@ export function describeMoment(point: string, node = "it"): string {
     before: `before ${method} took effect`,
     lost: `after ${node} had handled ${method}, and ${reply} was lost`,
     "in-flight": "with a payment in flight",
+    released: "after an invoice's preimage was released, and before its payment was collected",
     unpaid: "just before the customer went to pay",
   }[kind];
 }

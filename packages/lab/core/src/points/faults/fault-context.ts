@@ -11,7 +11,7 @@ export interface FaultContext {
   readonly realClock: Clock;
   /** The app's calls that the leader had open when the fault began. */
   readonly calls: readonly AppCall[];
-  /** The call that has reached the point, unless that is `unpaid` or `in-flight`. */
+  /** The call that has reached the point, unless that is `unpaid`, `released` or `in-flight`. */
   readonly trigger: AppCall | undefined;
   /** The counterparty's payments that are under way. */
   readonly payments: Iterable<Promise<unknown>>;

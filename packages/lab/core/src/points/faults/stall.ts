@@ -8,11 +8,17 @@ import type { FaultKind } from "./fault-kind.ts";
 export const stall: FaultKind<"stall"> = {
   name: "stall",
   sparesCalls: true,
-  restriction: { test: ({ method }) => method === undefined, text: "at in-flight and unpaid" },
+  restriction: {
+    test: ({ method }) => method === undefined,
+    text: "at in-flight, unpaid and released",
+  },
   run: (context) => waitFor(context, context.injection.fault.durationMs),
   describe({ fault }) {
     const duration = formatSeconds(fault.durationMs);
-    return parsePoint(fault.point).kind === "unpaid"
+    const { kind } = parsePoint(fault.point);
+    if (kind === "released")
+      return `The invoice's preimage was released, and its payment was collected ${duration} later.`;
+    return kind === "unpaid"
       ? `The customer waited ${duration} before paying.`
       : `The payment stayed in flight for ${duration}.`;
   },

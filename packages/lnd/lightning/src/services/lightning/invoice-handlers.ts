@@ -1,11 +1,12 @@
 import { mapInTurns } from "@leaderlab/clock";
 import { LndError, readHex } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { describeInvoice } from "../../invoices/describe-invoice.ts";
+import { describeInvoice, type InvoiceFormat } from "../../invoices/describe-invoice.ts";
 import { draftInvoice, readPreimage } from "../../invoices/draft-invoice.ts";
 import { type InvoiceRecord, isPending } from "../../invoices/invoice-record.ts";
 import type { ListCursor } from "../../invoices/invoice-store.ts";
 import { describePaymentRequest } from "../../payment-request/describe-payment-request.ts";
+import { invoiceStates } from "../../states/invoice-states.ts";
 import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 
 /** The page size if a list request sets none. */
@@ -30,17 +31,18 @@ export function invoiceHandlers({ getServices, release }: HandlerDeps): Lightnin
         payment_addr: Buffer.from(added.paymentAddr, "hex"),
       };
     },
-    async LookupInvoice({ r_hash_str, r_hash }) {
+    async LookupInvoice({ r_hash_str, r_hash }, call) {
       const hash = r_hash_str === "" ? r_hash : readHex(r_hash_str);
       if (hash.length !== 0 && hash.length !== 32) {
         throw new LndError("lookupHashLength", hash.length);
       }
-      const { invoices, network } = getServices();
+      const { invoices, invoiceFormat, collector } = getServices();
       const found = hash.length === 0 ? undefined : await invoices.find(hash.toString("hex"));
       if (found === undefined) {
         throw new LndError((await invoices.isEmpty()) ? "noInvoicesFound" : "invoiceNotLocated");
       }
-      return describeInvoice(found, network);
+      collector.onLookup(found, call);
+      return describeInvoice(found, invoiceFormat);
     },
     async DeleteCanceledInvoice({ invoice_hash: text }) {
       if (text === "") throw new LndError("noInvoiceHash");
@@ -49,22 +51,23 @@ export function invoiceHandlers({ getServices, release }: HandlerDeps): Lightnin
       await getServices().invoices.deleteCanceled(hash);
       return { status: `canceled invoice deleted successfully: invoice hash ${hash}` };
     },
-    async ListInvoices(request) {
-      const { invoices, network } = getServices();
+    async ListInvoices(request, call) {
+      const { invoices, invoiceFormat, collector } = getServices();
       const cursor = readListCursor(request, invoices.rules);
-      const found = await collectPage(invoices.list(cursor), request);
+      const found = await collectPage(invoices.list(cursor), request, invoiceFormat);
+      for (const invoice of found) collector.onLookup(invoice, call);
       if (request.reversed) found.reverse();
       return {
-        invoices: await mapInTurns(found, (invoice) => describeInvoice(invoice, network)),
+        invoices: await mapInTurns(found, (invoice) => describeInvoice(invoice, invoiceFormat)),
         first_index_offset: found.at(0)?.addIndex ?? 0,
         last_index_offset: found.at(-1)?.addIndex ?? 0,
       };
     },
     async *SubscribeInvoices({ add_index, settle_index }, call) {
-      const { invoices, network } = getServices();
+      const { invoices, invoiceFormat } = getServices();
       const after = { addIndex: Number(add_index), settleIndex: Number(settle_index) };
       for await (const { invoice, setId } of invoices.subscribeAll(after, call.signal)) {
-        yield describeInvoice(invoice, network, setId);
+        yield describeInvoice(invoice, invoiceFormat, setId);
       }
     },
     DecodePayReq: ({ pay_req }) => describePaymentRequest(pay_req, getServices().network, release),
@@ -97,6 +100,7 @@ export function checkDateRange(request: {
 async function collectPage(
   invoices: AsyncIterable<InvoiceRecord>,
   request: lnd.ListInvoiceRequest,
+  { newStates }: InvoiceFormat,
 ): Promise<InvoiceRecord[]> {
   checkDateRange(request);
   const max = Number(request.num_max_invoices) || defaultListLength;
@@ -104,7 +108,8 @@ async function collectPage(
   const found: InvoiceRecord[] = [];
   for await (const invoice of invoices) {
     const createdUnix = Math.floor(invoice.createdUnixMs / 1000);
-    if (request.pending_only && !isPending(invoice)) continue;
+    const isUnknown = newStates === "unknown" && invoiceStates[invoice.state].legacyState;
+    if (request.pending_only && (!isPending(invoice) || isUnknown)) continue;
     if (createdUnix < start || (end !== 0 && createdUnix > end)) continue;
     found.push(invoice);
     if (found.length >= max) break;

@@ -18,12 +18,21 @@ export interface PayOptions {
    * before most apps have subscribed again. Default false.
    */
   readonly wait?: boolean | undefined;
+  /**
+   * With false, the invoice stays released until `collectPayment`: the payer has the preimage, but
+   * the payee has not got the money. A hold invoice gets there when your app settles it. The payment
+   * is sent in two parts, of three quarters and one quarter. It needs lnd 0.22. Default true.
+   */
+  readonly collect?: boolean | undefined;
 }
 
 /** A payment that has reached its payee. */
 export interface Payment {
-  /** `held` means that a hold invoice has accepted the payment, or that it is stuck. */
-  readonly status: "settled" | "held";
+  /**
+   * `held` means that a hold invoice has accepted the payment, or that it is stuck. `released` means
+   * that the payer has the preimage, and the payee has yet to collect the money.
+   */
+  readonly status: "settled" | "held" | "released";
   readonly paymentHash: string;
   /** The preimage in hex, or null while the payment is held. */
   readonly preimage: string | null;
@@ -69,7 +78,7 @@ export interface InvoiceOptions {
 
 /** An invoice and its current state. */
 export interface Invoice {
-  /** The BOLT 11 payment request. It is empty for a released keysend, which has none. */
+  /** The BOLT 11 payment request. It is empty for a keysend, which has none. */
   readonly invoice: string;
   readonly paymentHash: string;
   /** The amount, or null if the payer chooses it. */
@@ -80,7 +89,13 @@ export interface Invoice {
   /** The node that created the invoice, or null if it is not one of the lab's running nodes. */
   readonly payee: string | null;
   /** The state at the payee. It is `unknown` if the payee cannot be asked or has no such invoice. */
-  readonly state: "open" | "held" | "settled" | "canceled" | "expired" | "unknown";
+  readonly state: "open" | "held" | "released" | "settled" | "canceled" | "expired" | "unknown";
+}
+
+/** A final invoice whose payment was kept released. */
+export interface CollectedInvoice extends Invoice {
+  /** The sum of its settled HTLCs, which is what your app should book. */
+  readonly collectedSatoshis: number;
 }
 
 /** Whether a peer is running. */
@@ -128,6 +143,18 @@ export interface Counterparty {
    * await counterparty.pay("lnd", { satoshis: 21, customRecords: { 696969: "alice" } });
    */
   pay(target: string, options?: PayOptions): Promise<Payment>;
+  /**
+   * Ends a payment that `pay` with `collect: false` has kept released, and resolves when its invoice
+   * is final. What the payee does not collect goes back to its peer, and the channel stays open.
+   *
+   * @param invoice The invoice, or the payment's hash.
+   * @param outcome With `all`, the default, the invoice is settled. With `part`, the smaller HTLC is
+   * lost, and with `none` both are. Either cancels the invoice.
+   * @example
+   * await counterparty.pay(invoice, { collect: false });
+   * const { collectedSatoshis } = await counterparty.collectPayment(invoice, "part");
+   */
+  collectPayment(invoice: string, outcome?: "all" | "part" | "none"): Promise<CollectedInvoice>;
   /**
    * Redeems an LNURL for a withdrawal: creates an invoice, by default for the largest amount, and
    * hands it to your app. Resolves when your app has paid it, or with the outcome `fail`, accepted

@@ -7,6 +7,7 @@ import { maxLoggedCalls } from "../call-log.ts";
 import { isLabRefusal } from "../lab-network.ts";
 import { judgeEvents } from "../status/judge-events.ts";
 import { invalidArgument, parseFailure, requireInteger, requireString } from "./arguments.ts";
+import { collectPayment } from "./collect-payment.ts";
 import type { CallFilter, Counterparty, InvoiceOptions, PeerStatus } from "./counterparty.ts";
 import { CounterpartyError, interrupted, unavailable } from "./errors.ts";
 import { createChainOperations } from "./lab-chain.ts";
@@ -21,7 +22,14 @@ import { pay } from "./pay-invoice.ts";
 
 /** The option names of each method that has options. */
 const optionNames = {
-  pay: { from: true, satoshis: true, amountMsat: true, customRecords: true, wait: true },
+  pay: {
+    from: true,
+    satoshis: true,
+    amountMsat: true,
+    customRecords: true,
+    wait: true,
+    collect: true,
+  },
   createInvoice: {
     satoshis: true,
     amountMsat: true,
@@ -42,6 +50,7 @@ const optionNames = {
 const timeoutHints: Readonly<Record<string, string>> = {
   pay: "the payment may still be in flight, so look up the invoice before you pay it again",
   "pay with wait": "look up the invoice if a node has served meanwhile",
+  collectPayment: "a hold invoice has to be settled first, and its node has to be running",
   settleInvoice: "the invoice has to be paid first, and every node on the route has to be running",
   default:
     "check that a node is SERVER_ACTIVE, and that none is paused or cut off from its database",
@@ -80,6 +89,8 @@ export function createCounterparty(source: CounterpartyDeps | NodeDirectory): Co
       const name = options.wait === true ? "pay with wait" : "pay";
       return run(name, (signal) => pay(target, options, directory, signal));
     },
+    collectPayment: (invoice, outcome = "all") =>
+      run("collectPayment", (signal) => collectPayment(invoice, outcome, directory, signal)),
     async redeem(lnurl, options = {}) {
       checkOptions("redeem", options, optionNames.createInvoice);
       return runLnurl("redeem", wallet, directory.deps, (deps) =>

@@ -42,6 +42,11 @@ export async function explainInvoice(
     const message = "payment refused: the invoice already holds a payment; settle or cancel it";
     return new PaymentError("in_flight", message, rejectedCode);
   }
+  if (state === "released") {
+    const message =
+      "payment refused: the invoice is paid, and waits for that payment to be collected; create a new one";
+    return new PaymentError("already_paid", message, rejectedCode);
+  }
   if (isPastExpiry(invoice, directory)) return new PaymentError("expired", expiredText);
   if (state === "expired") return new PaymentError("expired", expiredText, rejectedCode);
   if (state === "canceled") {

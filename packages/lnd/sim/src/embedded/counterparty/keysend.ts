@@ -1,5 +1,10 @@
 /** Payments without an invoice: those that the counterparty sends, and those that a node holds. */
-import { keysendType, minCustomType, networkParams } from "@leaderlab/lnd-lightning";
+import {
+  keysendType,
+  minCustomType,
+  networkParams,
+  readInvoiceState,
+} from "@leaderlab/lnd-lightning";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
@@ -7,7 +12,7 @@ import { invalidArgument } from "./arguments.ts";
 import type { Invoice, PayOptions } from "./counterparty.ts";
 import { CounterpartyError, onlyForKeysend, PaymentError } from "./errors.ts";
 import { describeOffline, type NodeDirectory } from "./node-directory.ts";
-import { findInvoice, type ParsedInvoice } from "./read-invoice.ts";
+import { findInvoice, type ParsedInvoice, stateNames } from "./read-invoice.ts";
 
 /** Enough blocks for lnd to hold the payment for a while, and for its default minimum. */
 const finalCltvDelta = 80;
@@ -103,9 +108,9 @@ export async function resolveHeldKeysend(
           if (!(error instanceof RpcError) || signal.aborted) throw error;
         });
       if (!invoice?.is_keysend) return undefined;
-      const current = String(invoice.state).toLowerCase();
-      if (current === state) return invoice;
-      if (current !== "accepted")
+      const current = stateNames[readInvoiceState(invoice)];
+      if (current === state || (verb === "settle" && current === "released")) return invoice;
+      if (current !== "held")
         throw new CounterpartyError("conflict", `cannot ${verb} the keysend: it is ${current}`);
       await (verb === "settle"
         ? client.unary(SettleInvoice, { preimage: invoice.r_preimage }, settings)
@@ -113,9 +118,17 @@ export async function resolveHeldKeysend(
       return invoice;
     });
     if (found === undefined) continue;
+    const to = (await directory.identify(node, signal)) ?? "";
+    const isFinal = await directory.deps.lightning.collections.finish({ to, hash: paymentHash });
     const satoshis = Number(found.value_msat) / 1000;
     const blank = { invoice: "", memo: "", descriptionHash: null };
-    return { ...blank, paymentHash, satoshis, payee: node.name, state };
+    return {
+      ...blank,
+      paymentHash,
+      satoshis,
+      payee: node.name,
+      state: isFinal ? state : "released",
+    };
   }
   const message = "no stuck payment or held keysend has this hash; pass the invoice instead";
   throw new CounterpartyError("notFound", message);

@@ -79,14 +79,18 @@ export class LabInvoices {
     if (hash !== undefined) return this.#releaseByHash(hash, "delivered", signal);
     const { invoice, payee } = await this.#findIn(
       "settle",
-      ["open", "held", "settled"],
+      ["open", "held", "released", "settled"],
       text,
       signal,
     );
     const wasStuck = await this.#deliverStuck(invoice, payee, signal);
     const { payeeKey, addIndex, decoded } = invoice;
     const preimage = findHoldPreimage(payeeKey, addIndex, decoded.paymentHash);
-    if (invoice.state === "settled" || (wasStuck && preimage === undefined))
+    if (
+      invoice.state === "settled" ||
+      invoice.state === "released" ||
+      (wasStuck && preimage === undefined)
+    )
       return this.lookup(text, signal);
     if (preimage === undefined) {
       throw new CounterpartyError(
@@ -158,6 +162,7 @@ export class LabInvoices {
     const { request } = payment;
     if (request !== "" && state === "delivered") return this.settle(request, signal);
     await releasePayments([payment], state, this.#directory, signal);
+    await this.#directory.deps.lightning.collections.finish(payment);
     return request === ""
       ? describeSpontaneous(payment, this.#directory, signal)
       : this.lookup(request, signal);

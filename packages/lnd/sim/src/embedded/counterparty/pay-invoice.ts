@@ -1,14 +1,15 @@
 import { poll } from "@leaderlab/clock";
 import type { Ledger } from "@leaderlab/ledger";
-import { allowsDirectPayments } from "@leaderlab/lnd-lightning";
+import { allowsDirectPayments, readInvoiceState } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
 import { invalidArgument, readMsat } from "./arguments.ts";
+import { keepPayment } from "./collect-payment.ts";
 import type { Payment, PayOptions } from "./counterparty.ts";
 import { CounterpartyError } from "./errors.ts";
 import { checkAmount, explainInvoice, outboundMsat } from "./explain-failure.ts";
 import { planKeysend } from "./keysend.ts";
 import { type CounterpartyNode, type NodeDirectory, pollIntervalMs } from "./node-directory.ts";
-import { findInvoice, type ParsedInvoice, parseInvoice } from "./read-invoice.ts";
+import { findInvoice, type ParsedInvoice, parseInvoice, toIncomingKey } from "./read-invoice.ts";
 import { findStuckPayments } from "./release-payment.ts";
 import { payeeStopped, type Settlement, sendPayment } from "./send-payment.ts";
 
@@ -19,12 +20,13 @@ export async function pay(
   directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<Payment> {
-  const { from, wait = false } = options;
+  const { from, wait = false, collect = true } = options;
   const keysend = await planKeysend(text, options, directory, signal);
   const parsed = keysend ?? parseInvoice(text, directory.deps.network());
   const named = from === undefined ? undefined : directory.node("from", from);
   const offeredMsat = readMsat(options, ["satoshis", "amountMsat"], { minMsat: 1 });
   if (typeof wait !== "boolean") throw invalidArgument("wait", wait, "true or false");
+  if (typeof collect !== "boolean") throw invalidArgument("collect", collect, "true or false");
   if (wait) {
     // `waitUntilReady` waits for the app's node, and for longer than `waitUntilStarted` does.
     if (named?.isPeer) await named.waitUntilStarted?.(signal);
@@ -44,15 +46,24 @@ export async function pay(
     ? directory.node("from", named.name)
     : await choosePayer(invoice, amountMsat, directory, signal);
   payer?.requireBackend?.();
+  const { collections } = directory.deps.lightning;
+  const key = toIncomingKey(invoice);
+  // An earlier payment that was to be kept may have failed after its call had returned.
+  if (collect) collections.forget(key);
+  else keepPayment(invoice, directory);
   const stuck = directory.deps.lightning.failures.stuck;
   const getsStuck = stuck.isArmed;
   // A held payment outlives this operation. A node keeps it in flight on its own, but a payment
   // from outside has to keep waiting until the lab stops.
   const sending = sendPayment(
-    { invoice, amountMsat, payer },
+    { invoice, amountMsat, payer, isSplit: !collect },
     directory,
     payer ? signal : directory.deps.signal,
   );
+  sending.catch((error) => {
+    const hasFailed = error instanceof CounterpartyError && !error.isInterrupted;
+    if (!collect && hasFailed && !signal.aborted) collections.forget(key);
+  });
   const held = payee?.isServing ? waitUntilHeld(invoice, payee, directory, signal) : undefined;
   // A payment that is stuck or held has no settlement yet, and `pay` does not wait for one.
   const settlement: Settlement | undefined = await Promise.race([
@@ -60,8 +71,9 @@ export async function pay(
     ...(getsStuck ? [waitUntilIgnored(invoice, directory, signal)] : []),
     ...(held ? [held.then((isHeld) => (isHeld ? undefined : sending))] : []),
   ]);
+  const isFinal = settlement && (await collections.finish(key));
   return {
-    status: settlement ? "settled" : "held",
+    status: settlement ? (isFinal ? "settled" : "released") : "held",
     paymentHash: decoded.paymentHash.toString("hex"),
     preimage: settlement?.preimage ?? null,
     satoshis: Number(amountMsat) / 1000,
@@ -118,8 +130,11 @@ export async function payAndSettle(
 ): Promise<string> {
   const invoice = parseInvoice(text, directory.deps.network());
   const amountMsat = checkAmount(invoice, offeredMsat);
-  const send = async (payer: CounterpartyNode | undefined) =>
-    (await sendPayment({ invoice, amountMsat, payer }, directory, signal)).preimage;
+  const send = async (payer: CounterpartyNode | undefined) => {
+    const { preimage } = await sendPayment({ invoice, amountMsat, payer }, directory, signal);
+    await directory.deps.lightning.collections.finish(toIncomingKey(invoice));
+    return preimage;
+  };
   if (allowsDirectPayments(directory.deps.lightning)) return send(undefined);
   const node = directory.node("name", name);
   if ((await directory.identify(node, signal)) !== invoice.payeeKey) return send(node);
@@ -192,11 +207,8 @@ export async function waitUntilHeld(
     return await directory.call(payee, signal, async (client, settings) => {
       const { SubscribeSingleInvoice } = lnd.invoices.methods;
       const request = { r_hash: decoded.paymentHash };
-      for await (const { state } of client.serverStream(
-        SubscribeSingleInvoice,
-        request,
-        settings,
-      )) {
+      for await (const invoice of client.serverStream(SubscribeSingleInvoice, request, settings)) {
+        const state = readInvoiceState(invoice);
         if (state !== "OPEN") return state === "ACCEPTED";
       }
       throw payeeStopped();

@@ -2,7 +2,9 @@ import {
   type DecodedRequest,
   decodePaymentRequest,
   findPayee,
+  type InvoiceState,
   networkParams,
+  readInvoiceState,
 } from "@leaderlab/lnd-lightning";
 import { latestRelease, type Network } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
@@ -73,7 +75,42 @@ export function isPastExpiry({ decoded }: ParsedInvoice, { deps }: NodeDirectory
   return deps.clock.unixNow() > (decoded.timestampUnix + decoded.expirySeconds) * 1000;
 }
 
-/** Asks an invoice's payee for its state. */
+/** Identifies the payment to an invoice at its payee. */
+export function toIncomingKey({ payeeKey, decoded }: ParsedInvoice) {
+  return { to: payeeKey, hash: decoded.paymentHash.toString("hex") };
+}
+
+/** The lab's name for each state of an invoice. */
+export const stateNames = {
+  OPEN: "open",
+  ACCEPTED: "held",
+  PENDING_SETTLE: "released",
+  SETTLED: "settled",
+  CANCELED: "canceled",
+} as const satisfies Record<InvoiceState, Invoice["state"]>;
+
+/** Names the state of an invoice as its payee has reported it. */
+export function describeState(stored: lnd.Invoice, { deps }: NodeDirectory): Invoice["state"] {
+  const state = stateNames[readInvoiceState(stored)];
+  const expiresAtMs = (Number(stored.creation_date) + Number(stored.expiry)) * 1000;
+  const hasExpired = !stored.preimage_released && deps.clock.unixNow() >= expiresAtMs;
+  return state === "canceled" && hasExpired ? "expired" : state;
+}
+
+/** Looks an invoice up at a node. */
+export function readStoredInvoice(
+  node: CounterpartyNode,
+  hash: string,
+  directory: NodeDirectory,
+  signal: AbortSignal,
+): Promise<lnd.Invoice> {
+  const request = { r_hash: Buffer.from(hash, "hex") };
+  return directory.call(node, signal, (client, settings) =>
+    client.unary(lnd.lightning.methods.LookupInvoice, request, settings),
+  );
+}
+
+/** Asks an invoice's payee for its state. If it is about to be collected, waits for that. */
 export async function findInvoice(
   parsed: ParsedInvoice,
   directory: NodeDirectory,
@@ -83,20 +120,17 @@ export async function findInvoice(
   const unknown = { ...parsed, payee, state: "unknown", addIndex: 0 } as const;
   if (payee === undefined || !payee.isServing) return unknown;
   try {
-    const stored = await directory.call(payee, signal, (client, settings) => {
-      const request = { r_hash: parsed.decoded.paymentHash };
-      return client.unary(lnd.lightning.methods.LookupInvoice, request, settings);
-    });
-    const expiresAtMs = (Number(stored.creation_date) + Number(stored.expiry)) * 1000;
-    const canceled = directory.deps.clock.unixNow() >= expiresAtMs ? "expired" : "canceled";
-    const states = {
-      OPEN: "open",
-      ACCEPTED: "held",
-      SETTLED: "settled",
-      CANCELED: canceled,
-    } as const;
-    const state = states[stored.state as keyof typeof states];
-    return { ...unknown, state, addIndex: Number(stored.add_index) };
+    const key = toIncomingKey(parsed);
+    let stored = await readStoredInvoice(payee, key.hash, directory, signal);
+    if (readInvoiceState(stored) === "PENDING_SETTLE") {
+      await directory.deps.lightning.collections.finish(key);
+      stored = await readStoredInvoice(payee, key.hash, directory, signal);
+    }
+    return {
+      ...unknown,
+      state: describeState(stored, directory),
+      addIndex: Number(stored.add_index),
+    };
   } catch (error) {
     if (error instanceof RpcError && !signal.aborted) return unknown;
     throw error;

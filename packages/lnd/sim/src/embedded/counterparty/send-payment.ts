@@ -19,6 +19,8 @@ export interface PaymentOrder {
   readonly amountMsat: bigint;
   /** The node that pays. Without one, the payment comes from outside and moves no balance. */
   readonly payer: CounterpartyNode | undefined;
+  /** Whether to send it in two parts if it can be, so that the payee can lose one of them. */
+  readonly isSplit?: boolean;
 }
 
 /** A settled payment. */
@@ -84,21 +86,30 @@ interface Failure {
   readonly text?: string;
 }
 
+/** Returns the smaller part of a payment in whole satoshis, or 0 if it is sent in one piece. */
+function getSecondPartMsat({ invoice, amountMsat, isSplit }: PaymentOrder): bigint {
+  return isSplit && !invoice.keysendRecords ? (amountMsat / 4000n) * 1000n : 0n;
+}
+
 async function sendFromOutside(
-  { invoice, amountMsat }: PaymentOrder,
+  order: PaymentOrder,
   directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<Settlement | Failure> {
+  const { invoice, amountMsat } = order;
   const { lightning } = directory.deps;
   const injected = lightning.failures.take();
   if (injected !== undefined) return { code: injected };
   const payment = {
     decoded: invoice.decoded,
     records: invoice.keysendRecords && toHexRecords(invoice.keysendRecords),
-    amountMsat,
+    totalMsat: amountMsat,
     blockHeight: lightning.ledger?.chain.tip.height ?? 1,
-    htlcIndex: directory.nextHtlcIndex(),
   };
+  const secondMsat = getSecondPartMsat(order);
+  const parts = [amountMsat - secondMsat, secondMsat]
+    .filter((msat) => msat > 0n)
+    .map((msat) => ({ ...payment, amountMsat: msat, htlcIndex: directory.nextHtlcIndex() }));
   const stuck = lightning.failures.stuck;
   const key = { from: "", hash: invoice.decoded.paymentHash.toString("hex") };
   stuck.onStart({ ...key, to: invoice.payeeKey, amountMsat, request: invoice.request });
@@ -106,7 +117,10 @@ async function sendFromOutside(
     await stuck.waitForRelease(key, signal);
     signal.throwIfAborted();
     if (stuck.get(key)?.state === "rejected") return { code: rejectedCode };
-    return { preimage: await payFromOutside(lightning, payment, signal), feeMsat: 0 };
+    const [preimage = ""] = await Promise.all(
+      parts.map((part) => payFromOutside(lightning, part, signal)),
+    );
+    return { preimage, feeMsat: 0 };
   } catch (error) {
     const reply = (error as Error).cause as { outcome?: string; detail?: string } | undefined;
     if (reply?.outcome === "lost" || signal.aborted) throw payeeStopped();
@@ -126,9 +140,14 @@ async function sendFromNode(
   signal: AbortSignal,
 ): Promise<Settlement | Failure> {
   const isInjected = directory.deps.lightning.failures.next !== undefined;
-  const send = (maxParts: number) =>
+  const send = (maxParts: number, maxPartMsat = 0n) =>
     directory.call(payer, signal, async (client, settings): Promise<Settlement | Failure> => {
-      const request = { ...toRequest(order), max_parts: maxParts, no_inflight_updates: true };
+      const request = {
+        ...toRequest(order),
+        max_parts: maxParts,
+        max_shard_size_msat: String(maxPartMsat),
+        no_inflight_updates: true,
+      };
       const { ResetMissionControl, SendPaymentV2 } = lnd.router.methods;
       // A peer must not avoid a route because it failed earlier. The app's node is left as it is.
       if (payer.isPeer) await client.unary(ResetMissionControl, {}, settings);
@@ -140,6 +159,8 @@ async function sendFromNode(
       throw new RpcError("UNAVAILABLE", "the stream ended early");
     });
   try {
+    if (getSecondPartMsat(order) > 0n)
+      return await send(16, order.amountMsat - getSecondPartMsat(order));
     const result = await send(1);
     // A split payment that finds routes for only some parts hangs for two minutes, so it is tried
     // only if one part fails and several channels together have the liquidity.

@@ -1,8 +1,9 @@
 import type { InvoiceSummary, LightningNetwork, PaymentSummary } from "@leaderlab/lnd-lightning";
 import { findHoldPreimage } from "../counterparty/lab-invoices.ts";
+import { stateNames } from "../counterparty/read-invoice.ts";
 import type { NetworkInvoice, NetworkPayment, NetworkStatus } from "./network-status.ts";
 
-/** How many invoices of the other nodes are listed, besides held ones. */
+/** How many invoices of the other nodes are listed, besides held and released ones. */
 const maxOtherInvoices = 20;
 
 interface ActivityOptions {
@@ -47,7 +48,7 @@ export function listActivity(
   const others = invoices.filter(({ payee }) => payee !== names.get(chosen));
   const kept = new Set([
     ...others.slice(0, maxOtherInvoices),
-    ...others.filter(({ state }) => state === "held"),
+    ...others.filter(({ state }) => state === "held" || state === "released"),
   ]);
   return {
     invoices: invoices.filter((each) => each.payee === names.get(chosen) || kept.has(each)),
@@ -65,28 +66,27 @@ interface Parties {
 function describeInvoice(
   invoice: InvoiceSummary,
   { payee, payer = "", stuckMsat }: Parties,
-  { names, nowUnixMs }: ActivityOptions,
+  { lightning, names, nowUnixMs }: ActivityOptions,
 ): NetworkInvoice {
   const isExpired = nowUnixMs >= invoice.expiresUnixMs;
   const isStuck = stuckMsat !== undefined && invoice.state === "OPEN" && !isExpired;
-  const states = {
-    OPEN: isExpired ? "expired" : "open",
-    ACCEPTED: "held",
-    SETTLED: "settled",
-    CANCELED: isExpired ? "expired" : "canceled",
-  } as const;
+  const state = stateNames[invoice.state];
+  const kept = lightning.collections.getKept({ to: payee, hash: invoice.hash });
+  const canExpire = state === "open" || (state === "canceled" && !invoice.isReleased);
   return {
     invoice: invoice.request,
     paymentHash: invoice.hash,
     satoshis: invoice.valueMsat === 0 ? null : invoice.valueMsat / 1000,
     memo: invoice.memo,
     payee: names.get(payee) ?? "",
-    state: isStuck ? "held" : states[invoice.state],
+    state: isStuck ? "held" : isExpired && canExpire ? "expired" : state,
     unixMs: Math.round(invoice.createdUnixMs),
     expiresUnixMs: Math.round(invoice.expiresUnixMs),
     paidSatoshis: (isStuck ? Number(stuckMsat) : invoice.paidMsat) / 1000,
     payer: names.get(payer) ?? null,
     canSettle: isStuck || (invoice.state === "ACCEPTED" && knowsPreimage(invoice, payee)),
+    canCollect: state === "released" && kept !== undefined && !kept.isTemporary,
+    isReleased: invoice.isReleased,
   };
 }
 

@@ -57,12 +57,16 @@ export interface NetworkInvoice extends Omit<Invoice, "descriptionHash"> {
   /** When it was created, in Unix milliseconds on the lab's clock. */
   readonly unixMs: number;
   readonly expiresUnixMs: number;
-  /** The amount that has been paid or is being held. */
+  /** The amount that has been paid, or is held or released. */
   readonly paidSatoshis: number;
   /** The node that paid it or is paying it, if the lab still knows. */
   readonly payer: string | null;
   /** Whether the lab can settle it now. It cannot if only your app has the preimage. */
   readonly canSettle: boolean;
+  /** Whether it stays released until `collectPayment`. */
+  readonly canCollect: boolean;
+  /** Whether its preimage has left the node. If it is canceled all the same, money was lost. */
+  readonly isReleased: boolean;
 }
 
 /** A payment that one of the lab's nodes has sent. */
@@ -92,7 +96,7 @@ export interface NetworkStatus {
   readonly nodes: readonly NetworkNode[];
   /** Oldest first, at most the latest 500. */
   readonly channels: readonly NetworkChannel[];
-  /** Newest first: the chosen node's latest 100, the other nodes' latest 20, and held ones. */
+  /** Newest first: the chosen node's latest 100, the other nodes' latest 20, and held or released ones. */
   readonly invoices: readonly NetworkInvoice[];
   /** Newest first: the chosen node's latest 100, and those in flight. */
   readonly payments: readonly NetworkPayment[];
@@ -104,7 +108,7 @@ export interface NetworkStatus {
   readonly eventCounts: {
     readonly sent: number;
     readonly pending: number;
-    /** How many of its invoices and payments are held or in flight. */
+    /** How many of its invoices and payments are held, released or in flight. */
     readonly unresolved: number;
     /** How many keysend and AMP payments arrived without an invoice. They are not judged. */
     readonly spontaneous: number;

@@ -40,8 +40,11 @@ export async function payLnurl(
       `your app's invoice has ${found} description hash; set description_hash to the SHA-256 of the exact metadata string, ${hash}`,
     );
   }
-  const { from, wait } = options;
-  return { ...(await deps.wallet.pay(invoice.invoice, { from, wait })), memo: description };
+  const { from, wait, collect } = options;
+  return {
+    ...(await deps.wallet.pay(invoice.invoice, { from, wait, collect })),
+    memo: description,
+  };
 }
 
 function readMetadata(terms: Reply, isAddress: boolean) {

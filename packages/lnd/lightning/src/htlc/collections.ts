@@ -1,0 +1,116 @@
+import type { Clock } from "@leaderlab/clock";
+import type { KeptPayment } from "@leaderlab/ledger";
+
+/** Identifies an incoming payment by its payee and its hash. */
+export type IncomingKey = Pick<KeptPayment, "to" | "hash">;
+
+/** How many of a kept payment's HTLCs its payee collects. */
+export type Collected = NonNullable<KeptPayment["outcome"]>;
+
+/** The key of `ReleasedHtlcs.kept` in the ledger. */
+const formatKey = ({ to, hash }: IncomingKey) => `${to} ${hash}`;
+
+/** The part of a running node that finalizes its released invoices. */
+export interface Collector {
+  /** False if the node's release has no released stage. */
+  readonly finalizes: boolean;
+  /** Looks for the outcomes of an invoice's HTLCs again. */
+  review(hash: string): void;
+  /** See `Collections.finish`. */
+  finish(hash: string): Promise<boolean>;
+}
+
+/** Decides when the nodes of a network collect the payments whose preimage they have released. */
+export class Collections {
+  /** Decides whether a payment is kept for a while, as its payee releases the preimage. */
+  shouldKeep: ((payment: IncomingKey) => boolean) | undefined;
+  readonly #kept: Map<string, KeptPayment>;
+  readonly #collectors = new Map<Collector, string>();
+  #clock: Clock | undefined;
+  #lncliMs = Number.NEGATIVE_INFINITY;
+
+  /** `kept` is the ledger's table if there is one, so that a stored lab keeps its payments. */
+  constructor(kept = new Map<string, KeptPayment>()) {
+    this.#kept = kept;
+    for (const payment of [...kept.values()]) if (payment.isTemporary) this.decide(payment, "all");
+  }
+
+  /** The clock of the apps that call the nodes. Without one, a node finalizes an invoice as soon as it can. */
+  get clock(): Clock | undefined {
+    return this.#clock;
+  }
+
+  /** Makes the released stage last long enough for an app to meet it. `clock` must never be paused. */
+  start(clock: Clock): void {
+    this.#clock ??= clock;
+  }
+
+  /** How long ago lncli last called one of the nodes. */
+  get msSinceLncli(): number {
+    return (this.#clock?.now() ?? 0) - this.#lncliMs;
+  }
+
+  noteLncli(): void {
+    this.#lncliMs = this.#clock?.now() ?? 0;
+  }
+
+  /** Registers a process of the node `identity` until the signal aborts. */
+  join(identity: string, collector: Collector, signal: AbortSignal): void {
+    if (signal.aborted) return;
+    this.#collectors.set(collector, identity);
+    signal.addEventListener("abort", () => this.#collectors.delete(collector), { once: true });
+  }
+
+  /** Whether a node is running, and with a release that has the released stage. */
+  canKeep(key: IncomingKey): boolean {
+    const collectors = this.#find(key);
+    return collectors.length > 0 && collectors.every(({ finalizes }) => finalizes);
+  }
+
+  /** The kept payments whose invoices are not final yet. */
+  listKept(): readonly KeptPayment[] {
+    return [...this.#kept.values()];
+  }
+
+  getKept(key: IncomingKey): KeptPayment | undefined {
+    return this.#kept.get(formatKey(key));
+  }
+
+  /** Keeps a payment uncollected until `decide`. Call it before its preimage is released. */
+  keep(payment: KeptPayment): void {
+    this.#kept.set(formatKey(payment), payment);
+  }
+
+  /** Lets the payee end a kept payment. */
+  decide(key: IncomingKey, outcome: Collected): void {
+    const payment = this.getKept(key);
+    if (payment === undefined || payment.outcome !== undefined) return;
+    this.keep({ ...payment, outcome });
+    for (const collector of this.#find(key)) collector.review(key.hash);
+  }
+
+  /** Called when an invoice is released. Keeps its payment if `shouldKeep` asks for that. */
+  onRelease(key: IncomingKey): void {
+    if (!this.getKept(key) && this.shouldKeep?.(key)) this.keep({ ...key, isTemporary: true });
+  }
+
+  /** Called when a payment has failed, or its invoice is final. */
+  forget(key: IncomingKey): void {
+    if (this.getKept(key)) this.#kept.delete(formatKey(key));
+  }
+
+  /**
+   * Ends an invoice's released stage as early as the app's polling allows. Resolves with false if
+   * the invoice stays released: its payment is kept, its channel is down, or its node has stopped.
+   */
+  async finish(key: IncomingKey): Promise<boolean> {
+    const results = await Promise.all(this.#find(key).map((each) => each.finish(key.hash)));
+    return !results.includes(false) && !this.getKept(key);
+  }
+
+  #find({ to }: IncomingKey): readonly Collector[] {
+    return [...this.#collectors].flatMap(([collector, identity]) =>
+      identity === to ? collector : [],
+    );
+  }
+}

@@ -1,0 +1,262 @@
+import { type Clock, LinkedAbortController, untilResumed } from "@leaderlab/clock";
+import type { Channel, HtlcKey, HtlcNotice, Ledger } from "@leaderlab/ledger";
+import { isAppCall, KeyedQueue, type Log, setupCallKey } from "@leaderlab/lnd-node";
+import type { Call } from "@leaderlab/rpc";
+import type { Collected, Collections, Collector } from "../htlc/collections.ts";
+import { htlcStates } from "../states/invoice-states.ts";
+import {
+  type HtlcId,
+  type InvoiceHtlc,
+  type InvoiceRecord,
+  isAmp,
+  isPending,
+  listUncollected,
+} from "./invoice-record.ts";
+import type { InvoiceRegistry } from "./invoice-registry.ts";
+import { ReleaseWindows } from "./release-windows.ts";
+
+/** The backoff after an outcome could not be stored. Mirrors: lnd invoices/settle_finality.go. */
+const retryMs = { first: 1000, max: 60_000 } as const;
+
+/** The dependencies of an `InvoiceCollector`. */
+export interface CollectorDeps {
+  readonly identity: string;
+  readonly invoices: Pick<InvoiceRegistry, "finalize" | "isReceiving" | "hasSubscribers">;
+  readonly ledger: Ledger | undefined;
+  readonly collections: Collections;
+  /** False before lnd 0.22, which leaves alone the released invoices that it finds. */
+  readonly finalizes: boolean;
+  readonly clock: Clock;
+  readonly log: Log;
+  /** Aborts when the node shuts down. */
+  readonly signal: AbortSignal;
+}
+
+/** An invoice with uncollected HTLCs. */
+interface Released {
+  invoice: InvoiceRecord;
+  /** Set while outcomes are being stored. */
+  writing?: Promise<void> | undefined;
+  /** Called when it may no longer be about to end. */
+  readonly waiters: (() => void)[];
+}
+
+const formatId = ({ chanId, htlcIndex }: HtlcId) => `${chanId} ${htlcIndex}`;
+
+/** Finalizes a node's released invoices, as the ledger resolves their HTLCs. */
+export class InvoiceCollector implements Collector {
+  readonly #deps: CollectorDeps;
+  readonly #signal: AbortSignal;
+  readonly #windows: ReleaseWindows;
+  readonly #released = new Map<string, Released>();
+  /** The invoice of each uncollected HTLC. */
+  readonly #hashes = new Map<string, string>();
+  /** As in lnd, outcomes are stored one at a time, so settle indexes follow their order. */
+  readonly #writes = new KeyedQueue();
+  /** Aborts when this process loses its peers. */
+  #connected = AbortSignal.abort();
+
+  constructor(deps: CollectorDeps) {
+    this.#deps = deps;
+    // Node warns if the node's signal gets more than ten listeners.
+    this.#signal = new LinkedAbortController(deps.signal).signal;
+    this.#windows = new ReleaseWindows({
+      ...deps,
+      hasSubscribers: () => deps.invoices.hasSubscribers,
+      onClose: (hash) => this.review(hash),
+    });
+    deps.collections.join(deps.identity, this, this.#signal);
+    this.#signal.addEventListener("abort", () => {
+      this.#windows.clear();
+      for (const released of this.#released.values()) wake(released);
+    });
+  }
+
+  get finalizes(): boolean {
+    return this.#deps.finalizes;
+  }
+
+  /** Called with an invoice as this process has just stored it. */
+  onUpdate(invoice: InvoiceRecord): void {
+    const { identity: to, collections, finalizes } = this.#deps;
+    const { hash } = invoice;
+    if (this.#signal.aborted || isAmp(invoice)) return;
+    if (finalizes && invoice.state === "PENDING_SETTLE" && !this.#released.has(hash)) {
+      collections.onRelease({ to, hash });
+      this.#windows.open(hash);
+    }
+    if (!isPending(invoice)) collections.forget({ to, hash });
+    this.#passOnPreimage(invoice);
+    this.#track(invoice);
+  }
+
+  /** Takes over an invoice that another process may have released. */
+  adopt(invoice: InvoiceRecord): void {
+    if (!this.#released.has(invoice.hash)) this.#track(invoice);
+  }
+
+  /** Called with an invoice that a client is about to be sent in answer to a lookup or a list. */
+  onLookup(invoice: InvoiceRecord, call: Call): void {
+    if (!this.#deps.finalizes) return;
+    this.adopt(invoice);
+    if (call.metadata(setupCallKey).length === 0)
+      this.#windows.noteLookup(invoice, isAppCall(call));
+  }
+
+  onHtlc({ incomingChannel: chanId, incomingIndex: htlcIndex, change }: HtlcNotice): void {
+    const hash = change.kind === "final" && this.#hashes.get(formatId({ chanId, htlcIndex }));
+    if (hash) this.review(hash);
+  }
+
+  /** Called each time that this process gets its peers. The signal aborts when it loses them. */
+  onConnected(connected: AbortSignal): void {
+    this.#connected = connected;
+    this.reviewAll();
+  }
+
+  reviewAll(): void {
+    for (const hash of this.#released.keys()) this.review(hash);
+  }
+
+  review(hash: string): void {
+    const released = this.#released.get(hash);
+    if (released === undefined || released.writing || this.#signal.aborted) return;
+    // The ledger may be in the middle of an update, which must end first.
+    released.writing = Promise.resolve().then(() => this.#collect(released));
+  }
+
+  async finish(hash: string): Promise<boolean> {
+    const released = this.#released.get(hash);
+    if (released === undefined) return true;
+    this.#windows.hurry(hash);
+    this.review(hash);
+    const isEnding = () => released.writing || this.#isDue(released.invoice);
+    while (this.#released.get(hash) === released && !this.#signal.aborted && isEnding())
+      await new Promise<void>((resolve) => released.waiters.push(resolve));
+    return !this.#released.has(hash);
+  }
+
+  /** Returns a channel as the node reports it: an HTLC is pending for as long as its invoice says so. */
+  view(channel: Channel): Channel {
+    if (channel.closing !== undefined) return channel;
+    const from = channel.peerOf(this.#deps.identity);
+    let view = channel;
+    for (const [hash, { invoice }] of this.#released) {
+      if (!this.#windows.has(hash) || this.#getKept(invoice)) continue;
+      for (const { chanId, htlcIndex: index, ...htlc } of listUncollected(invoice)) {
+        if (chanId !== channel.id) continue;
+        if (view.htlcs.some((each) => each.from === from && each.index === index)) continue;
+        const [amountMsat, expiry] = [BigInt(htlc.amountMsat), htlc.expiryHeight];
+        view = view.withPending({ from, index, amountMsat, hash, expiry, origin: undefined });
+      }
+    }
+    return view;
+  }
+
+  #track(invoice: InvoiceRecord): void {
+    const { hash } = invoice;
+    const uncollected = this.#deps.finalizes ? listUncollected(invoice) : [];
+    if (uncollected.length === 0) {
+      this.#untrack(hash);
+      return;
+    }
+    this.#untrackHtlcs(hash);
+    for (const htlc of uncollected) this.#hashes.set(formatId(htlc), hash);
+    const released = this.#released.get(hash) ?? { invoice, waiters: [] };
+    this.#released.set(hash, Object.assign(released, { invoice }));
+    this.review(hash);
+  }
+
+  #untrackHtlcs(hash: string): void {
+    for (const htlc of this.#released.get(hash)?.invoice.htlcs ?? [])
+      this.#hashes.delete(formatId(htlc));
+  }
+
+  #untrack(hash: string): void {
+    const released = this.#released.get(hash);
+    this.#untrackHtlcs(hash);
+    this.#released.delete(hash);
+    if (released) wake(released);
+  }
+
+  /** Settles the HTLCs in the ledger whose payers are not waiting for an answer, because they are offline. */
+  #passOnPreimage({ htlcs, preimage }: InvoiceRecord): void {
+    const { ledger, invoices } = this.#deps;
+    if (ledger === undefined || this.#connected.aborted) return;
+    for (const htlc of htlcs) {
+      const key = this.#toKey(htlc);
+      if (!htlcStates[htlc.state].isReleased || !ledger.payments.has(key)) continue;
+      if (!invoices.isReceiving(htlc)) ledger.payments.settle(key, preimage);
+    }
+  }
+
+  /** Stores each outcome that is known, and retries until the node shuts down. */
+  async #collect(released: Released): Promise<void> {
+    const { invoices, ledger, clock, log } = this.#deps;
+    const { hash } = released.invoice;
+    for (let delayMs: number = retryMs.first; this.#released.get(hash) === released;) {
+      try {
+        await untilResumed(clock, this.#signal);
+        this.#signal.throwIfAborted();
+        const { invoice } = released;
+        this.#passOnPreimage(invoice);
+        const htlc = listUncollected(invoice).find((each) => this.#hasOutcome(invoice, each));
+        if (htlc === undefined || this.#windows.has(hash)) break;
+        const isCollected = this.#findOutcome(invoice, htlc) === true;
+        ledger?.released.end(this.#toKey(htlc), isCollected);
+        const stored = await this.#writes.run("", () => invoices.finalize(hash, htlc, isCollected));
+        if (stored === undefined) this.#untrack(hash);
+      } catch (error) {
+        if (this.#signal.aborted) break;
+        log("ERR", "INVC", `Unable to finalize htlc, retrying in ${delayMs / 1000}s: ${error}`);
+        await clock.sleep(delayMs, this.#signal).catch(() => {});
+        delayMs = Math.min(2 * delayMs, retryMs.max);
+      }
+    }
+    released.writing = undefined;
+    wake(released);
+  }
+
+  /** Whether only its window keeps an invoice from being finalized. */
+  #isDue(invoice: InvoiceRecord): boolean {
+    return (
+      this.#windows.has(invoice.hash) &&
+      listUncollected(invoice).every((htlc) => this.#hasOutcome(invoice, htlc))
+    );
+  }
+
+  #hasOutcome(invoice: InvoiceRecord, htlc: InvoiceHtlc): boolean {
+    return this.#findOutcome(invoice, htlc) !== undefined;
+  }
+
+  /** Returns whether an HTLC is collected, or undefined while that is open. */
+  #findOutcome(invoice: InvoiceRecord, htlc: InvoiceHtlc): boolean | undefined {
+    const released = this.#deps.ledger?.released;
+    const [key, kept] = [this.#toKey(htlc), this.#getKept(invoice)];
+    if (kept && !released?.isOnChain(key))
+      return kept.outcome && isChosen(htlc, invoice, kept.outcome);
+    // A payment without a channel has arrived at once.
+    return released ? released.isCollected(key) : true;
+  }
+
+  #getKept({ hash }: InvoiceRecord) {
+    return this.#deps.collections.getKept({ to: this.#deps.identity, hash });
+  }
+
+  #toKey({ chanId, htlcIndex }: HtlcId): Required<HtlcKey> {
+    return { node: this.#deps.identity, channelId: chanId, htlcIndex };
+  }
+}
+
+function wake({ waiters }: Released): void {
+  for (const resolve of waiters.splice(0)) resolve();
+}
+
+/** Whether a test lets an HTLC be collected. With `part`, the smallest one is lost. */
+function isChosen(htlc: InvoiceHtlc, { htlcs }: InvoiceRecord, outcome: Collected): boolean {
+  if (outcome !== "part") return outcome === "all";
+  const [smallest] = htlcs
+    .filter(({ state }) => htlcStates[state].isReleased)
+    .sort((a, b) => Number(a.amountMsat) - Number(b.amountMsat));
+  return htlc !== smallest;
+}

@@ -1,0 +1,46 @@
+/** The interval that is assumed of an app that has looked up an open invoice only once. */
+const guessedIntervalMs = 100;
+/** Lookups that are closer together than this are concurrent requests, and not a poll. */
+const minIntervalMs = 5;
+/** Nobody waits for an app that polls more slowly. It would rarely meet the stage on real lnd either. */
+const maxIntervalMs = 2000;
+/** How late a poll may be. A lookup this soon after a payment is the payer's own check, and not a poll. */
+const slackMs = 200;
+/** How many invoices are remembered. The oldest are dropped, which only delays the forecast. */
+const maxInvoices = 1000;
+
+/** Learns how often an app polls its open invoices, so that a released one can wait for the next poll. */
+export class PollForecast {
+  /** When each open invoice was last looked up, and when its released stage ended. */
+  readonly #invoices = new Map<string, { lookupMs: number; endMs?: number }>();
+  #intervalMs: number | undefined;
+  #hasGuessed = false;
+
+  /** How long it may take until the app looks up an invoice. It is 0 if the app does not poll. */
+  get waitMs(): number {
+    return this.#intervalMs === undefined ? 0 : 1.25 * this.#intervalMs + slackMs;
+  }
+
+  noteLookup(hash: string, isOpen: boolean, nowMs: number): void {
+    const last = this.#invoices.get(hash);
+    if (last && nowMs - last.lookupMs < minIntervalMs) return;
+    if (last && nowMs - (last.endMs ?? Number.NEGATIVE_INFINITY) > slackMs) {
+      const intervalMs = nowMs - last.lookupMs;
+      this.#intervalMs = intervalMs <= maxIntervalMs ? intervalMs : undefined;
+    }
+    this.#invoices.delete(hash);
+    if (!isOpen) return;
+    this.#invoices.set(hash, { lookupMs: nowMs });
+    if (this.#invoices.size > maxInvoices)
+      this.#invoices.delete(this.#invoices.keys().next().value as string);
+    if (!this.#hasGuessed) this.#intervalMs ??= guessedIntervalMs;
+    this.#hasGuessed = true;
+  }
+
+  /** Records that an invoice's released stage has ended without a lookup. If one was due, the app no longer polls. */
+  noteMiss(hash: string, wasDue: boolean, nowMs: number): void {
+    if (wasDue) this.#intervalMs = undefined;
+    const last = this.#invoices.get(hash);
+    if (last) last.endMs = nowMs;
+  }
+}

@@ -1,0 +1,119 @@
+import type { Clock, Timer } from "@leaderlab/clock";
+import type { Collections } from "../htlc/collections.ts";
+import type { InvoiceRecord } from "./invoice-record.ts";
+import { PollForecast } from "./poll-forecast.ts";
+
+/** A window ages in steps, so that it lasts longer while this process is too busy to answer a lookup. */
+const tickMs = 20;
+
+/** How long a window waits for a lookup, in milliseconds. */
+const durations = {
+  default: 400,
+  /** A subscriber is waiting for the outcome. */
+  subscribed: 200,
+  /** The next command of a script has to start a process first. */
+  afterLncli: 2000,
+  /** Concurrent lookups and an immediate retry meet the stage too. lnd batches commitments for 50 ms. */
+  afterLookup: 60,
+} as const;
+
+interface Window {
+  ageMs: number;
+  /** The age at which it closes, unless a poll is due later. */
+  endMs: number;
+  /** The age by which a polling app will have looked the invoice up. */
+  pollMs: number;
+  wasSeen: boolean;
+  /** Whether a call of the lab is waiting for it to close. */
+  isAwaited: boolean;
+}
+
+/** The dependencies of `ReleaseWindows`. */
+export interface ReleaseWindowsDeps {
+  readonly collections: Pick<Collections, "clock" | "msSinceLncli">;
+  /** The node's clock. Advancing it closes the windows too. */
+  readonly clock: Pick<Clock, "setTimer">;
+  readonly hasSubscribers: () => boolean;
+  readonly onClose: (hash: string) => void;
+}
+
+/**
+ * Keeps each released invoice from being finalized for a moment. Real lnd needs that time for an
+ * exchange of commitments, so a lookup right after a payment finds it released. The ledger needs no
+ * time, so a window waits for that lookup instead, and closes soon if none comes.
+ */
+export class ReleaseWindows {
+  readonly #deps: ReleaseWindowsDeps;
+  readonly #windows = new Map<string, Window>();
+  readonly #polls = new PollForecast();
+  #timers: readonly Timer[] = [];
+
+  constructor(deps: ReleaseWindowsDeps) {
+    this.#deps = deps;
+  }
+
+  has(hash: string): boolean {
+    return this.#windows.has(hash);
+  }
+
+  open(hash: string): void {
+    const { collections, hasSubscribers } = this.#deps;
+    if (collections.clock === undefined) return;
+    const usualMs = hasSubscribers() ? durations.subscribed : durations.default;
+    const endMs = collections.msSinceLncli < durations.afterLncli ? durations.afterLncli : usualMs;
+    const pollMs = this.#polls.waitMs;
+    this.#windows.set(hash, { ageMs: 0, endMs, pollMs, wasSeen: false, isAwaited: false });
+    if (this.#timers.length === 0) this.#schedule();
+  }
+
+  /** Records that a client has read an invoice. Only the app's own lookups count as polls. */
+  noteLookup({ hash, state }: InvoiceRecord, isPoll: boolean): void {
+    const nowMs = this.#deps.collections.clock?.now();
+    if (isPoll && nowMs !== undefined) this.#polls.noteLookup(hash, state === "OPEN", nowMs);
+    const window = this.#windows.get(hash);
+    if (window === undefined || window.wasSeen || state !== "PENDING_SETTLE") return;
+    Object.assign(window, {
+      wasSeen: true,
+      pollMs: 0,
+      endMs: window.ageMs + durations.afterLookup,
+    });
+    this.#closeIfOver(hash, window);
+  }
+
+  /** Closes a window as soon as no poll is due. */
+  hurry(hash: string): void {
+    const window = this.#windows.get(hash);
+    if (window === undefined) return;
+    window.isAwaited = true;
+    this.#closeIfOver(hash, window);
+  }
+
+  /** Drops all windows, without reporting them as closed. */
+  clear(): void {
+    this.#windows.clear();
+    this.#schedule();
+  }
+
+  #closeIfOver(hash: string, { ageMs, endMs, pollMs, wasSeen, isAwaited }: Window): void {
+    if (ageMs < Math.max(pollMs, isAwaited ? 0 : endMs)) return;
+    this.#windows.delete(hash);
+    if (!wasSeen) this.#polls.noteMiss(hash, pollMs > 0, this.#deps.collections.clock?.now() ?? 0);
+    if (this.#windows.size === 0) this.#schedule();
+    this.#deps.onClose(hash);
+  }
+
+  /** Schedules the next tick on both clocks, unless there is no window. The first to fire counts. */
+  #schedule(): void {
+    for (const timer of this.#timers) timer.cancel();
+    const clocks = this.#windows.size > 0 ? [this.#deps.collections.clock, this.#deps.clock] : [];
+    this.#timers = clocks.flatMap((clock) => clock?.setTimer(tickMs, () => this.#tick()) ?? []);
+  }
+
+  #tick(): void {
+    this.#schedule();
+    for (const [hash, window] of this.#windows) {
+      window.ageMs += tickMs;
+      this.#closeIfOver(hash, window);
+    }
+  }
+}

@@ -1,0 +1,118 @@
+/** Keeps payments in the released stage of lnd 0.22, and ends them. */
+import { poll } from "@leaderlab/clock";
+import { type Collected, invoiceStates, readInvoiceState } from "@leaderlab/lnd-lightning";
+import type * as lnd from "@leaderlab/proto/lnd";
+import { invalidArgument } from "./arguments.ts";
+import type { CollectedInvoice } from "./counterparty.ts";
+import { CounterpartyError } from "./errors.ts";
+import { type CounterpartyNode, type NodeDirectory, pollIntervalMs } from "./node-directory.ts";
+import {
+  describeState,
+  type FoundInvoice,
+  isAmp,
+  parseInvoice,
+  readStoredInvoice,
+  toIncomingKey,
+} from "./read-invoice.ts";
+import { readHash } from "./release-payment.ts";
+
+/** How many payments may be kept at once. */
+const maxKeptPayments = 10_000;
+
+const conflict = (message: string) => new CounterpartyError("conflict", message);
+
+/** Keeps the next payment to an invoice released. Throws a `CounterpartyError` if it cannot be. */
+export function keepPayment(invoice: FoundInvoice, directory: NodeDirectory): void {
+  const { collections } = directory.deps.lightning;
+  const key = toIncomingKey(invoice);
+  if (invoice.payee === undefined)
+    throw conflict("only a payment to one of this lab's nodes can be kept released");
+  if (!collections.canKeep(key)) {
+    throw conflict(
+      `${invoice.payee.name} runs an lnd before 0.22, which settles an invoice as it releases the preimage; start it with --lnd-version 0.22 (lndVersion: "0.22")`,
+    );
+  }
+  if (isAmp(invoice.decoded))
+    throw conflict("lnd settles an AMP payment as it releases the preimage; use another invoice");
+  if (collections.listKept().length >= maxKeptPayments)
+    throw conflict(`${maxKeptPayments} payments are kept released already; collect some first`);
+  collections.keep(key);
+}
+
+/** Implements `Counterparty.collectPayment`. */
+export async function collectPayment(
+  text: string,
+  outcome: Collected,
+  directory: NodeDirectory,
+  signal: AbortSignal,
+): Promise<CollectedInvoice> {
+  if (!["all", "part", "none"].includes(outcome))
+    throw invalidArgument("outcome", outcome, "all, part or none");
+  const { lightning, timeoutClock } = directory.deps;
+  const hash = readHash(text) ?? toIncomingKey(parseInvoice(text, directory.deps.network())).hash;
+  const kept = lightning.collections
+    .listKept()
+    .find((each) => each.hash === hash && !each.isTemporary);
+  const payee = kept && (await directory.findByIdentity(kept.to, signal));
+  if (kept === undefined || payee === undefined) {
+    const message =
+      "no payment to this invoice is kept released; on lnd 0.22 or newer, pay it with --no-collect (collect: false) first";
+    throw new CounterpartyError("notFound", message);
+  }
+  const waitFor = async (trait: "isReleased" | "isFinal") => {
+    let stored!: lnd.Invoice;
+    const isDone = async () => {
+      const node = await directory.requireOnline(payee, signal);
+      stored = await readStoredInvoice(node, hash, directory, signal);
+      const traits = invoiceStates[readInvoiceState(stored)];
+      return traits[trait] || traits.isFinal;
+    };
+    const timeoutMs = Number.POSITIVE_INFINITY;
+    await poll(timeoutClock, isDone, { timeoutMs, intervalMs: pollIntervalMs, signal });
+    return stored;
+  };
+  // The app may have yet to settle its hold invoice.
+  checkHtlcs(await waitFor("isReleased"), outcome, kept.to, directory);
+  lightning.collections.decide(kept, outcome);
+  await lightning.collections.finish(kept);
+  return describeCollected(await waitFor("isFinal"), payee, directory);
+}
+
+function checkHtlcs(
+  stored: lnd.Invoice,
+  outcome: Collected,
+  node: string,
+  { deps }: NodeDirectory,
+) {
+  if (!stored.preimage_released)
+    throw conflict("cannot collect the payment: its invoice was canceled before it was released");
+  const htlcs = stored.htlcs.filter(({ resolve_time }) => Number(resolve_time) === 0);
+  const isOnChain = htlcs.some(({ chan_id: channelId, htlc_index }) =>
+    deps.lightning.ledger?.released.isOnChain({ node, channelId, htlcIndex: Number(htlc_index) }),
+  );
+  if (isOnChain)
+    throw conflict("cannot collect the payment: its channel is closed; mine until it is swept");
+  if (outcome === "part" && htlcs.length < 2) {
+    throw conflict(
+      "cannot collect a part of a payment that has only one HTLC, such as a keysend or a tiny amount; choose all or none",
+    );
+  }
+}
+
+function describeCollected(
+  stored: lnd.Invoice,
+  payee: CounterpartyNode,
+  directory: NodeDirectory,
+): CollectedInvoice {
+  return {
+    invoice: stored.payment_request,
+    paymentHash: stored.r_hash.toString("hex"),
+    satoshis: Number(stored.value_msat) / 1000 || null,
+    memo: stored.memo,
+    descriptionHash: stored.description_hash.toString("hex") || null,
+    payee: payee.name,
+    state: describeState(stored, directory),
+    // After a release, this is the sum of the settled HTLCs.
+    collectedSatoshis: Number(stored.amt_paid_msat) / 1000,
+  };
+}
