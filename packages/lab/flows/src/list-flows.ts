@@ -8,12 +8,14 @@ import { boundaryFlows } from "./standard/boundary-flows.ts";
 import { depositFlows } from "./standard/deposit-flows.ts";
 import { ownInvoiceFlows } from "./standard/own-invoice-flows.ts";
 import { raceFlows } from "./standard/race-flows.ts";
+import { releasedFlows } from "./standard/released-flows.ts";
 import { restartFlow } from "./standard/restart-flow.ts";
 import { withdrawalFlows } from "./standard/withdrawal-flows.ts";
 
 const standardFlows: Readonly<Record<string, StandardFlow>> = {
   ...basicFlows,
   ...depositFlows,
+  ...releasedFlows,
   ...withdrawalFlows,
   ...ownInvoiceFlows,
   ...raceFlows,

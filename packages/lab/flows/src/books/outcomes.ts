@@ -18,6 +18,8 @@ export interface InvoiceEntry {
   isSettled?: boolean;
   /** Whether the app's node has issued it for another app, which owns what it receives. */
   readonly isOtherApp?: boolean;
+  /** Whether the node has given out its preimage and then canceled it, so that nobody may pay it again. */
+  isSpent?: boolean;
   /** Whether its payee does not exist. */
   readonly isForged?: boolean;
 }
@@ -44,7 +46,8 @@ export function listOutcomes(
   for (const invoice of invoices) {
     const isOwn = invoice.owner !== undefined;
     // The app may have paid one of its own invoices in its books, even if the request has failed.
-    const payers = new Set<number | undefined>(isOwn || invoice.isSettled ? invoice.payers : []);
+    const mayBePaid = isOwn ? !invoice.isSpent : invoice.isSettled;
+    const payers = new Set<number | undefined>(mayBePaid ? invoice.payers : []);
     if (payers.size === 0 || (isOwn && !invoice.isReportedPaid)) payers.add(undefined);
     const next = outcomes.flatMap((outcome) =>
       [...payers].map((payer) => book(outcome, invoice, payer, charge)),

@@ -86,6 +86,32 @@ export class Accounts {
     entry.receivedSats = round(entry.receivedSats + (sats ?? payment.satoshis));
   }
 
+  /** Lets a customer pay an invoice, which stays released. Returns the function that ends the payment. */
+  async sendReleased(
+    invoice: string,
+  ): Promise<(outcome: "all" | "part" | "none") => Promise<void>> {
+    const entry = this.#getEntry(invoice);
+    const { counterparty } = this.#context.lab;
+    const text = `a customer pays ${entry.sats} sat to ${this.#describe(entry)}, and gets the preimage`;
+    await this.log.take("pay", text, () =>
+      counterparty.pay(invoice, { wait: true, collect: false }),
+    );
+    return async (outcome) => {
+      const { state, collectedSatoshis } = await this.log.take(
+        "collectPayment",
+        `the node collects ${outcome} of that payment`,
+        () => counterparty.collectPayment(invoice, outcome),
+      );
+      entry.receivedSats = round(entry.receivedSats + collectedSatoshis);
+      entry.isSpent = state === "canceled";
+    };
+  }
+
+  /** Whether a deposit was collected only in part, which the app may leave to a person. */
+  get hasPartialDeposit(): boolean {
+    return this.invoices.values().some(({ isSpent, receivedSats }) => isSpent && receivedSats > 0);
+  }
+
   /** Like `send`, and waits until the user's balance has changed. */
   async pay(invoice: string, sats?: number): Promise<void> {
     const { settings, app } = this.#context;

@@ -119,7 +119,8 @@ export class Harness {
     run.verified = undefined;
     await this.others.end();
     await run.accounts.lookUpInvoices();
-    const books = await run.accounts.readBooks(this.#gainSats - run.startSats, fault !== undefined);
+    const allowsReview = fault !== undefined || run.accounts.hasPartialDeposit;
+    const books = await run.accounts.readBooks(this.#gainSats - run.startSats, allowsReview);
     // Checking all earlier users after each fault would be slow, so most wait for `audit`.
     await this.audit([...this.#earlier.slice(0, 1), ...this.#earlier.slice(-1)]);
     for (const problem of checkBooks(books)) this.context.known.report(run.flow.name, problem);

@@ -13,7 +13,7 @@ import type { Traffic } from "./traffic.ts";
 const maxHoldMs = 1000;
 
 /** The steps of the standard flows, which have more than those of a user. */
-export interface Steps extends FlowSteps, Pick<Accounts, "record" | "send"> {
+export interface Steps extends FlowSteps, Pick<Accounts, "record" | "send" | "sendReleased"> {
   createInvoice(sats: number, terms?: ForeignTerms): Promise<string>;
   /** Lets the first user withdraw to a hold invoice, and releases the payment. Returns whether it arrived. */
   withdrawHeld(invoice: string, release: Release, timing?: HoldTiming): Promise<boolean>;
@@ -85,6 +85,7 @@ export function createSteps(deps: StepsDeps): Steps {
     record: (invoice, entry) => accounts.record(invoice, entry),
     createInvoice: (sats, terms) => accounts.createInvoice(sats, terms),
     send: (invoice, sats) => accounts.send(invoice, sats),
+    sendReleased: (invoice) => accounts.sendReleased(invoice),
     pay: (invoice, sats) => accounts.pay(invoice, sats),
     mayRefuse: (request) =>
       request.catch((error) => {

@@ -35,8 +35,8 @@ export function chooseFix({ code, sats = 0 }: Problem, evidence: Evidence): stri
   if (code !== "NOT_CREDITED") return fixes[code];
   const advice = "If your app is just slow, raise settings.sweep.patience.";
   return hasMissed
-    ? `lnd has not told your app of the payment. Subscribe to invoices, or poll the open ones. ${advice}`
-    : `lnd has told your app of the payment. Credit amt_paid_msat once the state is SETTLED. ${advice}`;
+    ? `lnd has not told your app of the payment. Subscribe to invoices, or poll each one until it is SETTLED or CANCELED. ${advice}`
+    : `lnd has told your app of the payment. Credit the sum of the SETTLED HTLCs once the invoice is SETTLED or CANCELED. ${advice}`;
 }
 
 function explainExcess(sats: number, { invoices, fees }: Evidence): string {
@@ -60,15 +60,15 @@ function explainExcess(sats: number, { invoices, fees }: Evidence): string {
 
 function explainLoss(sats: number, { invoices }: Evidence): string {
   if (invoices.some((each) => round(each.receivedSats - each.sats) === sats))
-    return "Credit amt_paid_msat, and not the amount that the invoice asks for.";
+    return "Credit the sum of the SETTLED HTLCs, and not the amount that the invoice asks for.";
   if (invoices.some((each) => each.isReportedPaid && each.receivedSats > 0))
-    return "Call CancelInvoice before you pay an own invoice in your books, and refuse one that a customer has paid.";
+    return "Call CancelInvoice before you pay an own invoice in your books, and refuse one that is SETTLED or has preimage_released.";
   const unpaid = invoices.filter((each) => each.payers.length > 0 && !each.isSettled);
   if (unpaid.some((each) => !each.isReportedPaid && sats >= each.sats))
     return "Return the whole reserve when a withdrawal fails or is refused, on every path.";
   if (invoices.some((each) => each.sats > 0 && sats >= each.sats)) return bookOnce;
   const declare = "If the amount is your own fee, declare it in settings.feeSats.";
   if (invoices.every(({ payers }) => payers.length === 0))
-    return `Credit amt_paid_msat. ${declare}`;
+    return `Credit the sum of the SETTLED HTLCs. ${declare}`;
   return `Return the unused part of the fee reserve, on every path that books a payment. ${declare}`;
 }

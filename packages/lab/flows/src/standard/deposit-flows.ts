@@ -6,7 +6,7 @@ import type { StandardFlow, Steps } from "../harness/steps.ts";
 
 const expirySeconds = 3;
 /** How long a flow waits for an expiry that the app has chosen itself. */
-const maxWaitSeconds = 15;
+export const maxWaitSeconds = 15;
 
 export const depositFlows: Readonly<Record<string, StandardFlow>> = {
   "overpaid deposit": {
@@ -28,7 +28,10 @@ export const depositFlows: Readonly<Record<string, StandardFlow>> = {
 };
 
 /** Asks for a deposit that expires soon. Returns undefined unless it does so within `limitSeconds`. */
-async function askForBriefInvoice({ user, lab, mayRefuse, notes }: Steps, limitSeconds: number) {
+export async function askForBriefInvoice(
+  { user, lab, mayRefuse, notes }: Steps,
+  limitSeconds: number,
+) {
   const invoice = await mayRefuse(user.deposit(10_000, { expirySeconds }));
   if (invoice === undefined) return undefined;
   const { expiry } = await callBob<{ expiry: string }>(lab, `/v1/payreq/${invoice}`);
