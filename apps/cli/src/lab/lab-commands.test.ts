@@ -216,6 +216,7 @@ const emptyStatus = {
   nodes: [],
   channels: [],
   pendingCloses: [],
+  releasedInvoices: [],
   missedEvents: [],
   eventCounts: { sent: 0, pending: 0, unresolved: 0, spontaneous: 0, foreign: 0, untracked: 0 },
 };

@@ -195,7 +195,8 @@ describe("three lnds with channels", { timeout }, () => {
       lab.metadata("carol"),
     );
     assert.equal(invoices.at(-1)?.is_keysend, true);
-    assert.equal(invoices.at(-1)?.state, "SETTLED");
+    assert.equal(invoices.at(-1)?.state, "ACCEPTED");
+    assert.equal(invoices.at(-1)?.preimage_released, true);
     const tooMuch = await lab.pay({ dest, amt: 1_500_000, payment_hash: randomBytes(32) });
     assert.deepEqual(
       tooMuch.map(({ failure_reason }) => failure_reason),
