@@ -51,6 +51,13 @@ func TestLightningLab(t *testing.T) {
 	expect("a canceled invoice", reasonOf(lab.Pay(lab.CancelInvoice(addInvoice()).Invoice)), "canceled")
 	expect("the app's calls", len(lab.Calls("AddInvoice")), 3)
 
+	released := addInvoice()
+	payment, _ = lab.Pay(released, PayOptions{NoCollect: true})
+	expect("a payment that is not collected", payment.Status, "released")
+	collected := lab.CollectPayment(released, "part")
+	expect("its invoice", collected.State, "canceled")
+	expect("its collected part", collected.CollectedSatoshis, 1575.0)
+
 	held := lab.CreateInvoice(InvoiceOptions{Satoshis: 500, Outcome: "hold"}).Invoice
 	expect("the injected code", lab.FailNextPayment("timeout"), "FAILURE_REASON_TIMEOUT")
 	expect("the next payment", reasonOf(lab.Pay(held, PayOptions{From: "lnd"})), "injected")

@@ -35,6 +35,11 @@ test(
     );
     const held = (await run("create-invoice", "500", "--outcome=hold")).slice("0 ".length);
     assert.match(await run("pay", held), /^0 lnd paid alice 500 sat; the payee is holding/);
+    const released = await addInvoice(1000);
+    assert.match(
+      await run("pay", released, "--no-collect"),
+      /^0 .*; the payee has yet to collect it/,
+    );
     const invariants = await run("invariants");
     assert.match(invariants, /^2 [\s\S]*this lab has no etcd/);
     assert.doesNotMatch(invariants, /external/);
@@ -44,6 +49,11 @@ test(
     assert.match(await run("pay", paid, "--json"), /^1 [\s\S]*"reason":"already_paid"/);
     assert.equal(await run("lookup-invoice", expired), "0 expired: 1 sat to lnd");
     assert.equal(await run("settle-invoice", held), "0 settled: 500 sat to alice");
+    assert.match(await run("status"), /^released at .*\nlnd +1,000 +collect-payment /m);
+    assert.equal(
+      await run("collect-payment", released, "part"),
+      "0 canceled: lnd collected 750 sat",
+    );
     assert.equal(await run("stop", "alice"), "0 alice is stopped");
     const { payment_request: invoice } = await second.node("lnd-1").addInvoice(7);
     await assert.rejects(second.post("payments", { invoice }), /"reason":"payer_offline"/);
@@ -60,6 +70,22 @@ test(
     );
   },
 );
+
+test("lncli meets the released stage right after a payment", options, async () => {
+  using folder = temporaryFolder();
+  await using lab = await RunningLab.start(folder.path);
+  const lncli = async (...words: readonly string[]) => {
+    await using command = leaderlab(["lncli", "--dir", folder.path, ...words]);
+    await command.ended;
+    return command.output;
+  };
+  const { payment_request, r_hash } = await lab.node("alice").addInvoice(5);
+  assert.match(await lncli("payinvoice", "--force", payment_request), /SUCCEEDED/);
+  const invoice = JSON.parse(
+    await lncli("--node", "alice", "lookupinvoice", r_hash.toString("hex")),
+  );
+  assert.deepEqual([invoice.state, invoice.preimage_released], ["ACCEPTED", true]);
+});
 
 test("lncli's help lists the flags that name a lab", options, async () => {
   await using help = leaderlab(["lncli", "--help"]);

@@ -35,7 +35,8 @@ describe("leaderlab up --dir", { timeout: 300_000, concurrency: 2 }, () => {
     assert.equal(env["LND_CERT_BASE64"], readFileSync(env["LND_CERT_PATH"] ?? "", "base64"));
     const info = await node.getInfo();
     assert.deepEqual([info.synced_to_chain, info.identity_pubkey], [true, env["LND_PUBKEY"]]);
-    assert.equal(await alice.pay((await node.addInvoice(4_000_000)).payment_request), "SUCCEEDED");
+    const { payment_request: toNode } = await node.addInvoice(4_000_000);
+    assert.equal(await alice.pay(toNode), "SUCCEEDED");
     const { payment_request: toAlice } = await alice.addInvoice(8_000_000);
     const paid = await run("lncli", "--dir", dir, "payinvoice", "--force", toAlice);
     assert.match(paid.output, /SUCCEEDED/);
@@ -56,6 +57,8 @@ describe("leaderlab up --dir", { timeout: 300_000, concurrency: 2 }, () => {
     )) {
       if (state === "ACCEPTED") break;
     }
+    // The lab's lookup waits until a released invoice is collected.
+    for (const invoice of [toNode, toAlice]) await first.post("invoices/lookup", { invoice });
     const before = [await node.readState(), await alice.readState(), readCredentials(dir)] as const;
     assert.ok(Number(before[0].wallet.confirmed_balance) > 100_000_000);
     const second = await run("up", "--dir", dir, ...freePortFlags);
@@ -102,6 +105,7 @@ describe("leaderlab up --dir", { timeout: 300_000, concurrency: 2 }, () => {
     await first.process.line(/"node":"lnd-2","state":"SERVER_ACTIVE"/);
     const invoice = await follower.addInvoice(1000);
     assert.equal(await first.node("alice").pay(invoice.payment_request), "SUCCEEDED");
+    await first.post("invoices/lookup", { invoice: invoice.payment_request });
     const before = await follower.readState();
     await first.process.kill("SIGKILL");
 

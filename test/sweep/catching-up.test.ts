@@ -28,13 +28,27 @@ const followStream = (condition: string): Edit[] => [
   [/^for \(const hash in db.deposits\).*/m, ""],
 ];
 
+const partialFlow = "deposit that is collected in part, then paid by another user";
+
 describe("the standard flows", { concurrency: 2 }, () => {
   test("catch a wallet that skips a settle index below its last one", async () => {
     const { code, output } = await runFlows("deposits while the app is down", {
       wallet: followStream("settle_index > (db.settleIndex ?? 0)"),
       adapter: [sweepWith('patience: "4s"')],
     });
-    assert.match(output, /the users lose 6000 sat.*from settle_index [1-9]\..*Usual fix: Look up/s);
+    assert.match(
+      output,
+      /the users lose 6000 sat.*from settle_index [1-9]\..*Usual fix: After each/s,
+    );
+    assert.equal(code, 1, output);
+  });
+
+  test("catch a wallet that never looks up what the stream leaves out", async () => {
+    const { code, output } = await runFlows(partialFlow, {
+      wallet: followStream("true"),
+      adapter: [sweepWith('patience: "4s"')],
+    });
+    assert.match(output, /the users lose 3000 sat.*only a lookup finds that/s);
     assert.equal(code, 1, output);
   });
 
@@ -42,7 +56,7 @@ describe("the standard flows", { concurrency: 2 }, () => {
     // Waiting for this patience even once would exceed the test's own timeout.
     const { code, output } = await runExample(["flows.test.mjs"], {
       wallet: followStream("true"),
-      adapter: [sweepWith('patience: "1h"')],
+      adapter: [sweepWith('patience: "1h"'), ["skip: []", `skip: ["${partialFlow}"]`]],
     });
     assert.match(output, /kill in-flight\n.*passed, after your app had exited and was restarted/);
     assert.doesNotMatch(output, /check failed|late/);

@@ -29,6 +29,7 @@ for (const [bug, [flow, only, fix]] of Object.entries(plantedBugs)) {
 
 const faultsByPoint = {
   unpaid: ["kill", "stop", "reboot", "stall", "outage"],
+  released: ["kill", "stop", "reboot", "stall", "outage"],
   "in-flight": ["kill", "stop", "reboot", "abort", "stall", "outage"],
   "lost:SendPaymentV2:SUCCEEDED": ["kill", "stop", "reboot", "outage"],
 };

@@ -87,7 +87,13 @@ test("polls and earlier invoices add no points, and shift no numbers", options, 
     await lab.counterparty.pay(await addInvoice(lab, value));
     for (let poll = 0; poll < value; poll++) await callRest(lab, "/v1/invoices");
   }
-  const each = ["before:AddInvoice", "lost:AddInvoice", "unpaid", "lost:ListInvoices:SETTLED"];
+  const each = [
+    "before:AddInvoice",
+    "lost:AddInvoice",
+    "unpaid",
+    "released",
+    "lost:ListInvoices:SETTLED",
+  ];
   assert.deepEqual(lab.points().passed, [
     ...each,
     "lost:ListInvoices",

@@ -92,6 +92,71 @@ describe("the standard flows", { concurrency: 3 }, () => {
     );
   });
 
+  const releasedMistakes: readonly [name: string, flow: string, Edit, verdict: RegExp][] = [
+    [
+      "stops asking after a few answers that are not final",
+      "deposit that stays released",
+      [
+        "await retry(() => readFinalInvoice(hash));",
+        "await retry(() => readInvoice(hash).then((i) => (i.state === 'OPEN' ? setTimeout(100) : setTimeout(100).then(() => readInvoice(hash)))));",
+      ],
+      /the users lose 10000 sat.*Keep following it/s,
+    ],
+    [
+      "gives up on an invoice that has expired",
+      "deposit that stays released past its expiry and a restart",
+      [
+        '!["SETTLED", "CANCELED"].includes(invoice.state)',
+        "!invoice.settled && Date.now() / 1000 < +invoice.creation_date + +invoice.expiry",
+      ],
+      /the users lose 10000 sat.*past its expiry\./s,
+    ],
+    [
+      "books every HTLC of a canceled invoice",
+      "deposit that is released, then lost",
+      ['=> state === "SETTLED"', "=> state"],
+      /the app loses 10000 sat.*Book the sum/s,
+    ],
+    [
+      "books nothing for a canceled invoice",
+      "deposit that is collected in part, then paid by another user",
+      ['=> state === "SETTLED"', '=> state && htlcs.every((htlc) => htlc.state === "SETTLED")'],
+      /the users lose 3000 sat.*Book the sum/s,
+    ],
+    [
+      "takes a canceled invoice to be unpaid",
+      "deposit that is collected in part, then paid by another user",
+      ["preimage_released || ", ""],
+      /the wrong user has the money.*Read preimage_released/s,
+    ],
+  ];
+  for (const [name, flow, edit, verdict] of releasedMistakes) {
+    test(`fail a wallet that ${name}`, async () => {
+      const adapter = [sweepWith('patience: "4s"')];
+      const { code, output } = await runFlows(flow, { wallet: [edit], adapter });
+      assert.equal(code, 1, output);
+      assert.match(output, verdict);
+    });
+  }
+
+  test("about released deposits pass on the sample wallet, and are skipped on lnd 0.21", async () => {
+    const pattern = "deposit that (stays|is released|is collected).*";
+    const passing = await runFlows(pattern);
+    assert.deepEqual(
+      [passing.code, passing.output.match(/^✔ deposit/gm)?.length],
+      [0, 4],
+      passing.output,
+    );
+    const { output } = await runFlows(pattern, {
+      adapter: [["lab: {", 'lab: { lndVersion: "0.21",']],
+    });
+    assert.equal(
+      output.match(/^﹣ .*lnd 0.21.8 settles an invoice as it releases/gm)?.length,
+      4,
+      output,
+    );
+  });
+
   const mistakes: readonly [name: string, flow: string, only: string, Edit[], verdict: RegExp][] = [
     [
       "forgets its withdrawals in a crash",

@@ -43,6 +43,13 @@ def app_pays(lab, invoice):
     return lab.rest("/v2/router/send", body)["result"]
 
 
+def test_a_released_payment_is_collected_in_part(shared):
+    invoice = shared.rest("/v1/invoices", {"value": 1000})["payment_request"]
+    assert shared.pay(invoice, collect=False)["status"] == "released"
+    collected = shared.collect_payment(invoice, "part")
+    assert (collected["state"], collected["collectedSatoshis"]) == ("canceled", 750)
+
+
 def test_a_failure_has_its_reason(shared):
     invoice = shared.rest("/v1/invoices", {"value": 1})["payment_request"]
     assert shared.expire_invoice(invoice)["state"] == "expired"

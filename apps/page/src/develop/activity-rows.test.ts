@@ -82,6 +82,26 @@ function summarize({ state, detail, code, actions = [] }: ActivityRow): string {
   return [state, detail, code, ...actions.map(({ kind }) => `[${kind}]`)].filter(Boolean).join(" ");
 }
 
+test("a released invoice waits, and a lost one says what was collected", () => {
+  const describe = (changes: Partial<NetworkInvoice>) => {
+    const status = {
+      invoices: [invoice({ isReleased: true, ...changes })],
+      payments: [],
+      missedEvents: [],
+    };
+    const [row] = listActivityRows(status as unknown as NetworkStatus, "lnd", 0).invoices;
+    return [row?.state, row?.tone, row?.actions?.map(({ kind }) => kind) ?? []];
+  };
+  assert.deepEqual(describe({ state: "released" }), ["Released.", "waiting", []]);
+  assert.deepEqual(describe({ state: "released", canCollect: true })[2], [
+    "collect",
+    "collectPart",
+    "lose",
+  ]);
+  assert.deepEqual(describe({ state: "canceled" }), ["Lost.", "bad", []]);
+  assert.equal(describe({ state: "canceled", paidSatoshis: 3750 })[0], "Only 3,750 sat collected.");
+});
+
 test("an invoice offers only the actions that the lab can carry out", () => {
   const cases: readonly (readonly [Partial<NetworkInvoice>, string])[] = [
     [{}, "Open. Expires in 59 min. [pay] [expire]"],

@@ -59,7 +59,8 @@ export class CaseRunner {
     this.#tally = createTally();
     if (untested + leftOut === 0) return;
     const skipped = [
-      untested > 0 && `${untested} skipped because the app refused or avoided what they test`,
+      untested > 0 &&
+        `${untested} skipped because the app or its lnd refused or avoided what they test`,
       leftOut > 0 && `${leftOut} in settings.skip`,
     ].filter(Boolean);
     const summary = `Flows: ${passed} passed, ${failed} failed, ${skipped.join(", ")}.`;

@@ -114,6 +114,7 @@ test("invoices, macaroons and payments of a killed leader are there on the next 
   const payment = await pay(peer, paidAfter ?? "");
   assert.equal(payment.status, "SUCCEEDED");
   const r_hash = Buffer.from(payment.payment_hash, "hex");
+  await lab.cluster.lightning.collections.finish({ to: identity, hash: payment.payment_hash });
   const settled = await next.client.unary(LookupInvoice, { r_hash }, next.settings);
   assert.equal(settled.r_preimage.toString("hex"), payment.payment_preimage);
   assert.equal(settled.settle_index, "2");

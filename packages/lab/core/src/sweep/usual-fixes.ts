@@ -20,11 +20,11 @@ export const usualFixes = {
   spendOnce:
     "An interrupted call can take effect after a lookup has found nothing, so make retries idempotent. For a keysend, reuse the preimage. For SendCoins, pass the same outpoints, which needs lnd 0.18.3.",
   resolveHold:
-    "If SubscribeSingleInvoice fails, reopen it or look the invoice up. Retry SettleInvoice or CancelInvoice until the call succeeds. You can also stop once a lookup shows that the invoice is settled, canceled or deleted. Since lnd 0.22, a successful SettleInvoice is not yet a payment, so book only the final invoice.",
+    "If SubscribeSingleInvoice fails, reopen it or look the invoice up. Retry SettleInvoice or CancelInvoice until the call succeeds. You can also stop once a lookup shows that the invoice is settled, canceled or deleted. A successful SettleInvoice only releases the preimage, so follow the invoice until it is final.",
   awaitFinalInvoice:
-    "Wait until the invoice is SETTLED or CANCELED, however long that takes, and even past its expiry. Since lnd 0.22, every invoice is ACCEPTED or PENDING_SETTLE before that.",
+    "An invoice is final only when it is SETTLED or CANCELED. Keep following it until then, even if it is ACCEPTED or past its expiry.",
   bookCollected:
-    "Book the sum of the SETTLED HTLCs once the invoice is SETTLED or CANCELED, and nothing before. Since lnd 0.22, a CANCELED invoice may have collected a part, and SubscribeInvoices does not report it. If it has preimage_released, treat it as used.",
+    "Book the sum of the SETTLED entries in htlcs, once the invoice is final. SubscribeInvoices never reports a payment that was collected in part, so only a lookup finds that. Never take CANCELED as proof that the preimage is secret. Read preimage_released too.",
   bookOnce:
     "An interrupted call may have taken effect, and an update may arrive twice. Ask lnd until it answers, and book each hash once.",
 } as const;

@@ -36,7 +36,9 @@ export interface CollectorDeps {
 interface Released {
   invoice: InvoiceRecord;
   /** Set while outcomes are being stored. */
-  writing?: Promise<void> | undefined;
+  isWriting: boolean;
+  /** Set while it waits to repeat a write that has failed. */
+  isRetrying: boolean;
   /** Called when it may no longer be about to end. */
   readonly waiters: (() => void)[];
 }
@@ -95,10 +97,32 @@ export class InvoiceCollector implements Collector {
     if (!this.#released.has(invoice.hash)) this.#track(invoice);
   }
 
-  /** Called with an invoice that a client is about to be sent in answer to a lookup or a list. */
+  /**
+   * Reads invoices for a lookup or a list. An outcome that is already known is stored first, so
+   * that the answer after a restart or a block does not depend on timing.
+   */
+  async lookUp<Found extends InvoiceRecord | InvoiceRecord[] | undefined>(
+    read: () => Promise<Found>,
+    call: Call,
+  ): Promise<Found> {
+    const toList = (found: InvoiceRecord | InvoiceRecord[] | undefined) => [found ?? []].flat();
+    let found = await read();
+    if (!this.#deps.finalizes) return found;
+    const ending = toList(found).flatMap((invoice) => {
+      this.adopt(invoice);
+      const released = this.#released.get(invoice.hash);
+      return released && this.#isEnding(released) ? released : [];
+    });
+    if (ending.length > 0) {
+      await Promise.all(ending.map(waitForWake));
+      found = await read();
+    }
+    for (const invoice of toList(found)) this.onLookup(invoice, call);
+    return found;
+  }
+
+  /** Called with an invoice that a client is about to be sent because it has asked. */
   onLookup(invoice: InvoiceRecord, call: Call): void {
-    if (!this.#deps.finalizes) return;
-    this.adopt(invoice);
     if (call.metadata(setupCallKey).length === 0)
       this.#windows.noteLookup(invoice, isAppCall(call));
   }
@@ -120,9 +144,10 @@ export class InvoiceCollector implements Collector {
 
   review(hash: string): void {
     const released = this.#released.get(hash);
-    if (released === undefined || released.writing || this.#signal.aborted) return;
+    if (released === undefined || released.isWriting || this.#signal.aborted) return;
     // The ledger may be in the middle of an update, which must end first.
-    released.writing = Promise.resolve().then(() => this.#collect(released));
+    released.isWriting = true;
+    queueMicrotask(() => void this.#collect(released));
   }
 
   async finish(hash: string): Promise<boolean> {
@@ -130,9 +155,9 @@ export class InvoiceCollector implements Collector {
     if (released === undefined) return true;
     this.#windows.hurry(hash);
     this.review(hash);
-    const isEnding = () => released.writing || this.#isDue(released.invoice);
-    while (this.#released.get(hash) === released && !this.#signal.aborted && isEnding())
-      await new Promise<void>((resolve) => released.waiters.push(resolve));
+    const mayEnd = () => released.isWriting || this.#isDue(released.invoice);
+    while (this.#released.get(hash) === released && !this.#signal.aborted && mayEnd())
+      await waitForWake(released);
     return !this.#released.has(hash);
   }
 
@@ -162,7 +187,12 @@ export class InvoiceCollector implements Collector {
     }
     this.#untrackHtlcs(hash);
     for (const htlc of uncollected) this.#hashes.set(formatId(htlc), hash);
-    const released = this.#released.get(hash) ?? { invoice, waiters: [] };
+    const released = this.#released.get(hash) ?? {
+      invoice,
+      isWriting: false,
+      isRetrying: false,
+      waiters: [],
+    };
     this.#released.set(hash, Object.assign(released, { invoice }));
     this.review(hash);
   }
@@ -209,12 +239,22 @@ export class InvoiceCollector implements Collector {
       } catch (error) {
         if (this.#signal.aborted) break;
         log("ERR", "INVC", `Unable to finalize htlc, retrying in ${delayMs / 1000}s: ${error}`);
+        released.isRetrying = true;
+        wake(released);
         await clock.sleep(delayMs, this.#signal).catch(() => {});
+        released.isRetrying = false;
         delayMs = Math.min(2 * delayMs, retryMs.max);
       }
     }
-    released.writing = undefined;
+    released.isWriting = false;
     wake(released);
+  }
+
+  /** Whether an outcome of an invoice is being stored. */
+  #isEnding({ invoice, isWriting, isRetrying }: Released): boolean {
+    if (!isWriting || isRetrying || this.#signal.aborted || this.#windows.has(invoice.hash))
+      return false;
+    return listUncollected(invoice).some((htlc) => this.#hasOutcome(invoice, htlc));
   }
 
   /** Whether only its window keeps an invoice from being finalized. */
@@ -246,6 +286,10 @@ export class InvoiceCollector implements Collector {
   #toKey({ chanId, htlcIndex }: HtlcId): Required<HtlcKey> {
     return { node: this.#deps.identity, channelId: chanId, htlcIndex };
   }
+}
+
+function waitForWake({ waiters }: Released): Promise<void> {
+  return new Promise((resolve) => waiters.push(resolve));
 }
 
 function wake({ waiters }: Released): void {

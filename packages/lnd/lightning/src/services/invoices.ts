@@ -36,12 +36,11 @@ export function createInvoicesService({ getServices }: HandlerDeps): Implementat
     },
     async LookupInvoiceV2(request, call) {
       const { invoices, invoiceFormat, collector } = getServices();
-      const found = await findByReference(request, invoices);
+      const found = await collector.lookUp(() => findByReference(request, invoices), call);
       if (found === undefined) {
         throw new LndError((await invoices.isEmpty()) ? "noInvoices" : "invoiceNotLocated");
       }
       const setId = selectSetId(request);
-      collector.onLookup(found, call);
       const invoice = describeInvoice(found, invoiceFormat, setId);
       return setId === "" && invoices.rules.sumsAmpFromHtlcs ? withoutAmpAmounts(invoice) : invoice;
     },

@@ -37,11 +37,11 @@ export function invoiceHandlers({ getServices, release }: HandlerDeps): Lightnin
         throw new LndError("lookupHashLength", hash.length);
       }
       const { invoices, invoiceFormat, collector } = getServices();
-      const found = hash.length === 0 ? undefined : await invoices.find(hash.toString("hex"));
+      const find = () => invoices.find(hash.toString("hex"));
+      const found = hash.length === 0 ? undefined : await collector.lookUp(find, call);
       if (found === undefined) {
         throw new LndError((await invoices.isEmpty()) ? "noInvoicesFound" : "invoiceNotLocated");
       }
-      collector.onLookup(found, call);
       return describeInvoice(found, invoiceFormat);
     },
     async DeleteCanceledInvoice({ invoice_hash: text }) {
@@ -54,8 +54,8 @@ export function invoiceHandlers({ getServices, release }: HandlerDeps): Lightnin
     async ListInvoices(request, call) {
       const { invoices, invoiceFormat, collector } = getServices();
       const cursor = readListCursor(request, invoices.rules);
-      const found = await collectPage(invoices.list(cursor), request, invoiceFormat);
-      for (const invoice of found) collector.onLookup(invoice, call);
+      const list = () => collectPage(invoices.list(cursor), request, invoiceFormat);
+      const found = await collector.lookUp(list, call);
       if (request.reversed) found.reverse();
       return {
         invoices: await mapInTurns(found, (invoice) => describeInvoice(invoice, invoiceFormat)),
