@@ -93,11 +93,7 @@ test("a released invoice waits, and a lost one says what was collected", () => {
     return [row?.state, row?.tone, row?.actions?.map(({ kind }) => kind) ?? []];
   };
   assert.deepEqual(describe({ state: "released" }), ["Released.", "waiting", []]);
-  assert.deepEqual(describe({ state: "released", canCollect: true })[2], [
-    "collect",
-    "collectPart",
-    "lose",
-  ]);
+  assert.deepEqual(describe({ state: "released", canCollect: true })[2], ["collect", "lose"]);
   assert.deepEqual(describe({ state: "canceled" }), ["Lost.", "bad", []]);
   assert.equal(describe({ state: "canceled", paidSatoshis: 3750 })[0], "Only 3,750 sat collected.");
 });

@@ -9,7 +9,7 @@ import { describeFailure, describeFee, formatElapsed, quoteMemo } from "./format
 /** Something that the user can do about a row. `invoice` is a stuck payment's hash if it has none. */
 export type RowAction =
   | { readonly kind: "pay" | "expire" | "settle" | "cancel"; readonly invoice: string }
-  | { readonly kind: "collect" | "collectPart" | "lose"; readonly invoice: string }
+  | { readonly kind: "collect" | "lose"; readonly invoice: string }
   | { readonly kind: "openChannel" | "start"; readonly node: string }
   | { readonly kind: "show" };
 
@@ -160,9 +160,8 @@ function describeInvoiceState(record: NetworkInvoice, isOwn: boolean, nowUnixMs:
   }
 }
 
-function describeReleased({ canCollect, invoice, paymentHash }: NetworkInvoice): RowState {
-  // A keysend is never split, so it cannot be collected in part.
-  const kinds = ["collect", ...(invoice === "" ? [] : ["collectPart" as const]), "lose"] as const;
+function describeReleased({ canCollect, paymentHash }: NetworkInvoice): RowState {
+  const kinds = ["collect", "lose"] as const;
   return {
     state: "Released.",
     detail: "The preimage is out, but the money has not arrived.",

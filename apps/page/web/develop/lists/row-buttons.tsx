@@ -33,10 +33,9 @@ const captions = {
   cancel: "Cancel",
   show: "Show",
   collect: "Collect",
-  collectPart: "Part",
   lose: "Lose",
 };
-const collectOutcomes = { collect: "all", collectPart: "part", lose: "none" };
+const collectOutcomes = { collect: "all", lose: "none" };
 
 /** The actions of an invoice or a payment. */
 export function RowButtons({ row, handlers, progress, focusTarget }: RowButtonsProps) {
@@ -93,7 +92,6 @@ async function perform(action: RowAction, row: ActivityRow, handlers: RowHandler
     case "start":
       return request(`peers/${action.node}/start`, {});
     case "collect":
-    case "collectPart":
     case "lose":
       return request("invoices/collect", {
         invoice: action.invoice,

@@ -78,6 +78,16 @@ test("an invoice settles without a lookup, on either clock", async () => {
   }
 });
 
+test("the stage lasts as long when both clocks run", async () => {
+  const lab = await startPair();
+  await lab.payInvoice();
+  for (let step = 0; step < 15; step++) {
+    await lab.appClock.advance(20);
+    await lab.clock.advance(20);
+  }
+  assert.equal((await lab.lookUp()).state, "ACCEPTED");
+});
+
 test("the stage waits for the next poll of an app that polls", async () => {
   const lab = await startPair();
   await lab.hold();

@@ -17,8 +17,11 @@ const durations = {
   afterLookup: 60,
 } as const;
 
+type ClockName = "app" | "node";
+
 interface Window {
-  ageMs: number;
+  /** Its age in milliseconds on each clock. The greater one counts. */
+  readonly ages: Record<ClockName, number>;
   /** The age at which it closes, unless a poll is due later. */
   endMs: number;
   /** The age by which a polling app will have looked the invoice up. */
@@ -57,13 +60,23 @@ export class ReleaseWindows {
   }
 
   open(hash: string): void {
-    const { collections, hasSubscribers } = this.#deps;
+    const { collections, clock, hasSubscribers } = this.#deps;
     if (collections.clock === undefined) return;
     const usualMs = hasSubscribers() ? durations.subscribed : durations.default;
     const endMs = collections.msSinceLncli < durations.afterLncli ? durations.afterLncli : usualMs;
     const pollMs = this.#polls.waitMs;
-    this.#windows.set(hash, { ageMs: 0, endMs, pollMs, wasSeen: false, isAwaited: false });
-    if (this.#timers.length === 0) this.#schedule();
+    this.#windows.set(hash, {
+      ages: { app: 0, node: 0 },
+      endMs,
+      pollMs,
+      wasSeen: false,
+      isAwaited: false,
+    });
+    if (this.#timers.length > 0) return;
+    this.#timers = [
+      this.#startTicking(collections.clock, "app"),
+      this.#startTicking(clock, "node"),
+    ];
   }
 
   /** Records that a client has read an invoice. Only the app's own lookups count as polls. */
@@ -75,7 +88,7 @@ export class ReleaseWindows {
     Object.assign(window, {
       wasSeen: true,
       pollMs: 0,
-      endMs: window.ageMs + durations.afterLookup,
+      endMs: getAgeMs(window) + durations.afterLookup,
     });
     this.#closeIfOver(hash, window);
   }
@@ -91,29 +104,35 @@ export class ReleaseWindows {
   /** Drops all windows, without reporting them as closed. */
   clear(): void {
     this.#windows.clear();
-    this.#schedule();
+    this.#stopTicking();
   }
 
-  #closeIfOver(hash: string, { ageMs, endMs, pollMs, wasSeen, isAwaited }: Window): void {
-    if (ageMs < Math.max(pollMs, isAwaited ? 0 : endMs)) return;
+  #closeIfOver(hash: string, window: Window): void {
+    const { endMs, pollMs, wasSeen, isAwaited } = window;
+    if (getAgeMs(window) < Math.max(pollMs, isAwaited ? 0 : endMs)) return;
     this.#windows.delete(hash);
     if (!wasSeen) this.#polls.noteMiss(hash, pollMs > 0, this.#deps.collections.clock?.now() ?? 0);
-    if (this.#windows.size === 0) this.#schedule();
+    if (this.#windows.size === 0) this.#stopTicking();
     this.#deps.onClose(hash);
   }
 
-  /** Schedules the next tick on both clocks, unless there is no window. The first to fire counts. */
-  #schedule(): void {
-    for (const timer of this.#timers) timer.cancel();
-    const clocks = this.#windows.size > 0 ? [this.#deps.collections.clock, this.#deps.clock] : [];
-    this.#timers = clocks.flatMap((clock) => clock?.setTimer(tickMs, () => this.#tick()) ?? []);
+  #startTicking(clock: Pick<Clock, "setTimer">, name: ClockName): Timer {
+    const timer = clock.setTimer(tickMs, () => {
+      timer.reset(tickMs);
+      for (const [hash, window] of this.#windows) {
+        window.ages[name] += tickMs;
+        this.#closeIfOver(hash, window);
+      }
+    });
+    return timer;
   }
 
-  #tick(): void {
-    this.#schedule();
-    for (const [hash, window] of this.#windows) {
-      window.ageMs += tickMs;
-      this.#closeIfOver(hash, window);
-    }
+  #stopTicking(): void {
+    for (const timer of this.#timers) timer.cancel();
+    this.#timers = [];
   }
+}
+
+function getAgeMs({ ages }: Window): number {
+  return Math.max(ages.app, ages.node);
 }
