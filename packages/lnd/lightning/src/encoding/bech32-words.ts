@@ -44,7 +44,8 @@ export function decodeBech32(text: string): Bech32 {
   return { prefix, words };
 }
 
-function toChars(words: readonly number[]): string {
+/** Converts 5-bit values to bech32 characters. */
+export function toChars(words: readonly number[]): string {
   return words.map((word) => charset[word]).join("");
 }
 

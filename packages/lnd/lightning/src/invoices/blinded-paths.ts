@@ -31,6 +31,7 @@ interface Relay {
 
 /** The search stops expanding once it has this many candidate paths. */
 const maxCandidates = 2000;
+const routeBlindingBit = 25;
 
 /**
  * Builds an invoice's blinded paths, shortest first. Throws an `LndError` if there are none.
@@ -38,7 +39,7 @@ const maxCandidates = 2000;
  */
 export function buildBlindedPaths(options: BlindedPathOptions): readonly BlindedPaymentPath[] {
   const limits = readLimits(options);
-  const relayPaths = findRelays(options, limits).slice(0, limits.maxPaths);
+  const relayPaths = findRelays(options, limits, routeBlindingBit).slice(0, limits.maxPaths);
   if (relayPaths.length === 0) throw new LndError("noBlindedRoutes");
   const paths = relayPaths.flatMap((relays) => {
     const policies = planBlindedPolicies(
@@ -78,12 +79,13 @@ function readLimits({ config, blinding }: BlindedPathOptions) {
 const maxBlindedHops = 6;
 
 /**
- * Searches backwards from the payee. An introduction node needs a second channel through which
- * payers can reach it.
+ * Searches backwards from the payee, over nodes that announce a feature. An introduction node needs
+ * a second channel through which payers can reach it.
  */
-function findRelays(
-  { identity, ledger, amountMsat }: BlindedPathOptions,
+export function findRelays(
+  { identity, ledger, amountMsat }: Pick<BlindedPathOptions, "identity" | "ledger" | "amountMsat">,
   { realHops, hops, omitted, incomingChannels }: ReturnType<typeof readLimits>,
+  featureBit: number,
 ): readonly (readonly Relay[])[] {
   const graph = ledger?.gossip.viewOf(identity);
   const graphChannels = (node: string) => graph?.channelsOf(node) ?? [];
@@ -103,7 +105,7 @@ function findRelays(
       const policy = graph?.policyOf(channel, node);
       if (!policy || excluded.includes(node) || amountMsat > channel.terms.capacity * 1000n)
         continue;
-      if (graph?.announcementOf(node)?.features.includes(25))
+      if (graph?.announcementOf(node)?.features.includes(featureBit))
         candidates.push([{ node, channel, policy }, ...relays]);
     }
   }

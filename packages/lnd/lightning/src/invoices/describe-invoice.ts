@@ -7,7 +7,7 @@ import { encodeRecords, toRpcRecords } from "../htlc/custom-records.ts";
 import { readTrustedRequest } from "../payment-request/request-fields.ts";
 import { describeRouteHints } from "../payment-request/route-hints.ts";
 import { htlcStates, invoiceStates, isReleased, paidMsat } from "../states/invoice-states.ts";
-import { getOverallState, type InvoiceHtlc, type InvoiceRecord, isAmp } from "./invoice-record.ts";
+import { getOverallState, type InvoiceHtlc, type InvoiceRecord, isAmp, type OfferDetail } from "./invoice-record.ts";
 
 /** How a node reports its invoices. */
 export interface InvoiceFormat {
@@ -69,6 +69,16 @@ export function describeInvoice(
     amp_invoice_state: describeSets(setId ? { ...invoice, htlcs } : invoice),
     is_blinded: invoice.features.includes(262),
     is_keysend: invoice.isKeysend === true,
+    ...(invoice.offer && { bolt12_detail: describeOfferDetail(invoice.offer) }),
+  };
+}
+
+function describeOfferDetail({ offerHash, payerId, quantity, note }: OfferDetail) {
+  return {
+    offer_hash: Buffer.from(offerHash, "hex"),
+    invreq_payer_id: Buffer.from(payerId, "hex"),
+    quantity,
+    payer_note: note,
   };
 }
 

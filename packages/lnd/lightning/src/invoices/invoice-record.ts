@@ -7,6 +7,15 @@ import {
   invoiceStates,
 } from "../states/invoice-states.ts";
 
+/** What the payer of an offer asked for. Bytes are hex strings. */
+export interface OfferDetail {
+  readonly offerHash: string;
+  readonly payerId: string;
+  /** 0 if the offer has no quantity. */
+  readonly quantity: number;
+  readonly note: string;
+}
+
 /** An HTLC that pays an invoice, fully or in part. */
 export interface InvoiceHtlc {
   readonly chanId: string;
@@ -53,6 +62,8 @@ export interface InvoiceRecord {
   readonly isHold: boolean;
   /** Whether a keysend payment created the invoice. */
   readonly isKeysend?: boolean;
+  /** Set if a payment to an offer created the invoice. */
+  readonly offer?: OfferDetail;
   readonly state: InvoiceState;
   readonly htlcs: readonly InvoiceHtlc[];
   /** The settle index of each payment to an AMP invoice, by set id. The invoice itself stays OPEN. */

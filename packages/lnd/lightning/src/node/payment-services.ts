@@ -1,3 +1,4 @@
+import { OfferStore } from "../offers/offer-store.ts";
 import type { Clock, Random } from "@leaderlab/clock";
 import {
   finalCltvRejectDelta,
@@ -35,6 +36,8 @@ export interface PaymentServices {
   readonly invoices: InvoiceRegistry;
   readonly invoiceFormat: InvoiceFormat;
   readonly collector: InvoiceCollector;
+  /** Undefined without `--protocol.bolt12-offers`. */
+  readonly offers: OfferStore | undefined;
   readonly payments: PaymentRegistry;
   readonly paths: Pathfinder;
   readonly missionControl: MissionControl;
@@ -58,7 +61,7 @@ export interface PaymentServices {
 export interface PaymentServicesDeps extends HtlcSenderDeps, PathfinderDeps {
   readonly config: Pick<
     LndConfig,
-    "network" | "acceptsKeysend" | "holdExpiryDelta" | "payments" | "release" | "db" | "cluster"
+    "network" | "acceptsKeysend" | "holdExpiryDelta" | "payments" | "release" | "db" | "cluster" | "channelSettings"
   >;
   readonly store: KeyValueStore;
   readonly clock: Clock;
@@ -130,6 +133,8 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
     collections,
     finalizes,
   });
+  const offers = config.payments.acceptsOffers ? new OfferStore(selectPaymentsStore(store, config.db)) : undefined;
+  const finalCltvDelta = config.channelSettings.policy.timeLockDelta;
   const paths = new Pathfinder(deps, config.payments.routing);
   const missionControl = new MissionControl(identity, clock, config.payments.routing?.estimator);
   const rejectDelta = finalCltvRejectDelta(config.release);
@@ -155,6 +160,7 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
   });
   return {
     invoices,
+    offers,
     paths,
     missionControl,
     htlcInterceptor,
@@ -177,6 +183,7 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
       return createPaymentReceiver(connected, {
         ...deps,
         invoices,
+        offers: offers && { store: offers, network: config.network, finalCltvDelta },
         ledger,
         modifier: htlcModifier,
         rejectDelta,

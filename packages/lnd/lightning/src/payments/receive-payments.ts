@@ -1,3 +1,4 @@
+import { draftOfferInvoice, type OfferDeps, takeOfferRequest } from "../offers/offer-payment.ts";
 import { abortable, type Clock, LinkedAbortController, untilResumed } from "@leaderlab/clock";
 import type { HtlcKey, HtlcNotice, Ledger } from "@leaderlab/ledger";
 import type { Log } from "@leaderlab/lnd-node";
@@ -22,6 +23,8 @@ export const keysendOffText = "Refused a keysend payment, because --accept-keyse
 export interface ReceiveDeps extends SpontaneousSettings {
   readonly identity: string;
   readonly invoices: InvoiceRegistry;
+  /** Undefined if the node has no offers. */
+  readonly offers?: OfferDeps | undefined;
   readonly keysendTimers: KeysendTimers;
   readonly modifier: HtlcModifier;
   /** How many blocks an HTLC must have left. */
@@ -104,17 +107,21 @@ function isTrimmed({ channelId, htlcIndex }: HtlcKey, { ledger, identity }: Rece
 }
 
 /**
- * Passes an HTLC to its invoice. First creates the invoice for a spontaneous payment, and consults
- * the HtlcModifier.
+ * Passes an HTLC to its invoice. First creates the invoice for a spontaneous payment or a payment
+ * to an offer, and consults the HtlcModifier.
  */
 async function processHtlc(
-  payment: IncomingPayment,
+  incoming: IncomingPayment,
   deps: ReceiveDeps,
   signal: AbortSignal,
   wasRemoved: () => boolean,
 ): Promise<PaymentOutcome> {
   const { invoices, modifier } = deps;
-  const spontaneous = spontaneousInvoice(payment, deps, deps.clock.unixNow());
+  const [payment, offerRequest] = takeOfferRequest(incoming);
+  const spontaneous =
+    offerRequest && deps.offers
+      ? await draftOfferInvoice(payment, offerRequest, deps.offers)
+      : spontaneousInvoice(payment, deps, deps.clock.unixNow());
   if (spontaneous === undefined && !modifier.isConnected) return invoices.receive(payment, signal);
   const existing = await invoices.findFor(payment);
   // After a failover the same HTLC is replayed, and it must get the same result.

@@ -1,3 +1,4 @@
+import { createOfferHandlers } from "./offer-handlers.ts";
 import { LndError } from "@leaderlab/lnd-node";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import * as lnd from "@leaderlab/proto/lnd";
@@ -8,11 +9,13 @@ import { expireCallKey } from "../invoices/invoice-registry.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 
 /**
- * Creates lnd's Invoices service: hold invoices, single-invoice subscriptions and the HTLC
- * modifier.
+ * Creates lnd's Invoices service: hold invoices, single-invoice subscriptions, offers and the
+ * HTLC modifier.
  */
-export function createInvoicesService({ getServices }: HandlerDeps): Implementation {
+export function createInvoicesService(deps: HandlerDeps): Implementation {
+  const { getServices } = deps;
   return implement(lnd.invoices, {
+    ...createOfferHandlers(deps),
     async AddHoldInvoice(request) {
       const hash = readHash(request.hash);
       const { invoices, invoiceDeps } = getServices();

@@ -1,3 +1,4 @@
+import { offerCommands } from "./offers.ts";
 import type { Command } from "../core/command.ts";
 import { chainCommands } from "./chain.ts";
 import { channelManagementCommands } from "./channel-management.ts";
@@ -22,6 +23,7 @@ export const commands: readonly Command[] = [
   ...walletCommands,
   ...channelCommands,
   ...invoiceCommands,
+  ...offerCommands,
   ...paymentCommands,
   ...routeCommands,
   ...channelManagementCommands,

@@ -80,6 +80,11 @@ export const lncliTexts = {
 
   // Command arguments. Taken from lnd 0.21's source and compared with its lncli.
   missing: (what: string) => `${what} argument missing`,
+  required: (what: string) => `${what} argument required`,
+  undecodableOfferHash: (reason: string) => `decode offer_hash: ${reason}`,
+  twoExpiries: "use either --expiry or --absolute_expiry, not both",
+  expiryNotPositive: "--expiry must be positive",
+  pathsWithNodeId: "the blinded path flags cannot be used with --public_node_id",
   undecodableAmount: (reason: string) => `unable to decode amt argument: ${reason}`,
   unparsablePreimage: (reason: string) => `unable to parse preimage: ${reason}`,
   unparsableHash: (reason: string) => `unable to parse hash: ${reason}`,

@@ -7,6 +7,8 @@ import type { FlagValues } from "./flag-values.ts";
 export type ConfigCheck = (values: FlagValues) => string | undefined;
 
 const minutes = (count: bigint) => count * 60_000_000_000n;
+/** Leaves room in 16 bits for the 3 blocks that a payment path adds. */
+const maxOfferDelta = 65_532;
 const maxChannelSize = 16_777_215;
 const maxWumboChannelSize = 1_000_000_000;
 
@@ -22,6 +24,7 @@ export const checksBeforeNetwork: readonly ConfigCheck[] = [
   (values) => checkNotNegative(values, "autopilot.minconfs"),
   (values) =>
     values.get("autopilot.conftarget") < 1 ? texts.notPositive("autopilot.conftarget") : undefined,
+  checkOffers,
   checkChannelSizes,
   (values) =>
     values.get("db.no-rev-log-amt-data") && values.get("wtclient.active")
@@ -124,6 +127,15 @@ function checkMaxCltvExpiry(values: FlagValues): string | undefined {
   const [expiry, delta] = [values.get("max-cltv-expiry"), values.get("bitcoin.timelockdelta")];
   if (expiry < delta) return texts.maxCltvExpiry("least", delta);
   return expiry > 65_535 ? texts.maxCltvExpiry("most", 65_535) : undefined;
+}
+
+function checkOffers(values: FlagValues): string | undefined {
+  if (!values.get("protocol.bolt12-offers")) return undefined;
+  if (values.get("protocol.no-onion-messages")) return texts.offersNeed("onion messages");
+  if (values.get("protocol.no-route-blinding")) return texts.offersNeed("route blinding");
+  if (!values.get("db.use-native-sql")) return texts.offersNeed("db.use-native-sql");
+  const isTooLong = values.get("bitcoin.timelockdelta") > maxOfferDelta;
+  return isTooLong ? texts.offersNeed(`bitcoin.timelockdelta of at most ${maxOfferDelta}`) : undefined;
 }
 
 function checkChannelSizes(values: FlagValues): string | undefined {

@@ -6,6 +6,8 @@ export interface PaymentConfig {
   /** Whether finished payments keep their failed attempts. Default: false. */
   readonly keepsFailedAttempts?: boolean;
   readonly acceptsAmp: boolean;
+  /** Whether the node is paid through BOLT 12 offers. Default: false. */
+  readonly acceptsOffers?: boolean;
   /** How long a keysend payment is held before it is canceled. Default: 0, which settles it. */
   readonly keysendHoldMs?: number;
   /** Default: `defaultRoutingConfig`. */
@@ -27,6 +29,7 @@ export function readPaymentConfig(values: FlagValues): PaymentConfig {
   return {
     keepsFailedAttempts: values.get("keep-failed-payment-attempts"),
     acceptsAmp: values.get("accept-amp"),
+    acceptsOffers: values.get("protocol.bolt12-offers"),
     keysendHoldMs: Number(values.get("keysend-hold-time")) / 1e6,
     routing: readRoutingConfig(values),
     rejectsForwards: values.get("rejecthtlc"),

@@ -125,6 +125,7 @@ export const acceptedFlagTexts = {
       `invalid channel size parameters: maximum channel size ${largest} is greater than ` +
         "maximum non-wumbo channel size 0.16777215 BTC",
     ),
+  offersNeed: (what: string) => validating(`protocol.bolt12-offers needs ${what}`),
   revocationLog: validating(
     "revocation log amount data must be stored if the watchtower client is active",
   ),

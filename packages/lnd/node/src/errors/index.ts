@@ -1,3 +1,4 @@
+import { offerErrors } from "./offer-errors.ts";
 import { channelErrors } from "./channel-errors.ts";
 import { coinErrors } from "./coin-errors.ts";
 import type { LndErrorCode } from "./error-definition.ts";
@@ -29,6 +30,7 @@ export const lndErrors = {
   ...coinErrors,
   ...routingErrors,
   ...paymentRequestErrors,
+  ...offerErrors,
   ...lightningErrors,
 } as const;
 

@@ -25,7 +25,12 @@ const permissionTexts: { readonly [service: string]: { readonly [method: string]
   "invoicesrpc.Invoices": {
     AddHoldInvoice: "invoices:write",
     CancelInvoice: "invoices:write",
+    CreateOffer: "invoices:write",
+    DecodeOffer: "invoices:read",
+    DisableOffer: "invoices:write",
+    EnableOffer: "invoices:write",
     HtlcModifier: "invoices:write",
+    ListOffers: "invoices:read",
     LookupInvoiceV2: "invoices:write",
     SettleInvoice: "invoices:write",
     SubscribeSingleInvoice: "invoices:read",
