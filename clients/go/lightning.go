@@ -63,9 +63,11 @@ type CollectedInvoice struct {
 // PayOptions are the options of Pay.
 type PayOptions struct {
 	From          string        `json:"from,omitempty"`          // The default is the peer that is best placed to reach the payee.
-	Satoshis      int64         `json:"satoshis,omitempty"`      // Required unless the invoice or the LNURL fixes the amount.
+	Satoshis      int64         `json:"satoshis,omitempty"`      // Required unless the invoice, the offer or the LNURL fixes the amount.
 	AmountMsat    int64         `json:"amountMsat,omitempty"`    // In place of Satoshis.
 	CustomRecords CustomRecords `json:"customRecords,omitempty"` // Only for a keysend.
+	Quantity      int64         `json:"quantity,omitempty"`      // Only for an offer with a quantity_max. The default is 1.
+	Note          string        `json:"note,omitempty"`          // The payer's note to an offer.
 	Wait          bool          `json:"wait,omitempty"`          // Pays as soon as your node serves.
 	NoCollect     bool          `json:"-"`                       // Keeps the invoice released until CollectPayment. It needs lnd 0.22.
 }
@@ -159,8 +161,8 @@ func unquoteEnv(value string) string {
 	return value[1 : len(value)-1]
 }
 
-// Pay pays as your app's customer, and returns when the payment is settled or held. The target is an invoice, an LNURL or
-// a Lightning address, or for a keysend a node's name or public key. The error is a *PaymentError.
+// Pay pays as your app's customer, and returns when the payment is settled or held. The target is an invoice, an offer,
+// an LNURL or a Lightning address, or for a keysend a node's name or public key. The error is a *PaymentError.
 func (lab *LightningLab) Pay(target string, options ...PayOptions) (payment Payment, err error) {
 	lab.t.Helper()
 	body := struct {

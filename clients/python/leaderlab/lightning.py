@@ -197,17 +197,21 @@ class LightningLab:
         satoshis: int | None = None,
         amount_msat: int | None = None,
         custom_records: Mapping[int, str | bytes] | None = None,
+        quantity: int | None = None,
+        note: str | None = None,
         wait: bool = False,
         collect: bool = True,
     ) -> Any:
         """Pay as your app's customer, and return when the payment is settled or held. Raise PaymentError if it fails.
 
-        `invoice` may also be an LNURL or a Lightning address. For a keysend, it is a node's name or public key, and
-        `custom_records` has text or bytes by type. With wait, pay as soon as your node serves. With collect=False,
-        the invoice stays released until `collect_payment`, which needs lnd 0.22.
+        `invoice` may also be an LNURL, a Lightning address, or a BOLT 12 offer, which takes a `quantity` and a `note`.
+        For a keysend, it is a node's name or public key, and `custom_records` has text or bytes by type. With wait,
+        pay as soon as your node serves. With collect=False, the invoice stays released until `collect_payment`, which
+        needs lnd 0.22.
         """
         records = custom_records and {key: encode_record(value) for key, value in custom_records.items()}
         body = {"invoice": invoice, "from": from_, "satoshis": satoshis, "amountMsat": amount_msat, "wait": wait or None}
+        body |= {"quantity": quantity, "note": note}
         try:
             return self._request("invoices/pay", {**body, "customRecords": records, "collect": collect})
         except PaymentError as error:

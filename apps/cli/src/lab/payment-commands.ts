@@ -2,7 +2,7 @@ import type { CollectedInvoice, Invoice, InvoiceOutcome, Payment } from "@leader
 import { UsageError } from "@leaderlab/options";
 import { quoteInput } from "@leaderlab/text";
 import { parseMs } from "../command-line/duration.ts";
-import { anyString, flag, repeatedFlag, toggle } from "../command-line/flag.ts";
+import { anyString, flag, integerBetween, repeatedFlag, toggle } from "../command-line/flag.ts";
 import { parseAmount } from "./chain-commands.ts";
 import { LabError } from "./lab-api.ts";
 import type { LabCommand } from "./lab-command.ts";
@@ -50,6 +50,12 @@ const payFlags = {
   "no-collect": toggle(
     "Keep the invoice released until collect-payment: the preimage is out, but the money has not arrived. It needs lnd 0.22.",
   ),
+  quantity: flag({
+    placeholder: "N",
+    help: "How many items to buy, if an offer has a quantity_max. Default: 1.",
+    read: integerBetween(1, Number.MAX_SAFE_INTEGER),
+  }),
+  note: flag({ placeholder: "TEXT", help: "The payer's note to an offer.", read: anyString }),
   record: repeatedFlag({
     placeholder: "TYPE=TEXT",
     help: "A custom record of a keysend. Repeatable.",
@@ -65,13 +71,14 @@ const payFlags = {
 /** Implements `leaderlab pay`. */
 export const payCommand: LabCommand<typeof payFlags> = {
   form: "TARGET [AMOUNT]",
-  about: `Pays an invoice, an LNURL or a Lightning address, or sends a keysend. It returns when the payment is settled or held.
+  about: `Pays an invoice, a BOLT 12 offer, an LNURL or a Lightning address, or sends a keysend. It returns when the payment is settled or held.
 
 For a keysend, TARGET is a node's name or public key. AMOUNT is for a target that has none. It is in satoshis, or ends with msat or btc. If the payment fails, the command prints the actual reason and exits with 1.`,
   flags: payFlags,
   examples: [
     "lnbcrt10u1p…",
     "lnbcrt1p… 2100 --from bob",
+    "lno1qgsq… --quantity 2",
     "shop@localhost:3000 1500msat",
     "lnd 21 --record 696969=alice",
   ],
@@ -80,6 +87,8 @@ For a keysend, TARGET is a node's name or public key. AMOUNT is for a target tha
     const invoice = requireInvoice(amount === undefined ? args : args.slice(0, 1));
     const options = {
       from: flags.from,
+      quantity: flags.quantity,
+      note: flags.note,
       ...(flags.wait && { wait: true }),
       ...(flags["no-collect"] && { collect: false }),
       ...parseLightningAmount(amount),

@@ -21,6 +21,10 @@ export {
 export type { InjectedFailure } from "./htlc/payment-failures.ts";
 export type { FailureReason } from "./htlc/payment-record.ts";
 export { expireCallKey } from "./invoices/invoice-registry.ts";
+export { decodeOffer, OfferExpiredError } from "./offers/decode-offer.ts";
+export type { EncodedOffer } from "./offers/offer.ts";
+export { findOfferPayee } from "./offers/offer-paths.ts";
+export { encodeOfferRequest, offerRequestType } from "./offers/offer-payment.ts";
 export {
   type DecodedRequest,
   decodePaymentRequest,

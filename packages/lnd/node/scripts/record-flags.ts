@@ -1,9 +1,11 @@
 /**
  * `npm run lnd-flags -- PROGRAM` records the flags and defaults that a real lnd prints in its help.
+ * A default that depends on the machine is recorded as `LOCAL`.
  * `release-flags.test.ts` compares our tables with them.
  */
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
+import { hostname } from "node:os";
 
 const [program] = process.argv.slice(2);
 if (program === undefined) {
@@ -19,10 +21,10 @@ const entries = run("--help")
   .slice(1);
 const rows = entries.map((entry) => {
   // The help wraps its lines, and hyphenates long words.
-  const text = entry.replace(/-\n +/g, "").replace(/\s+/g, " ");
+  const text = entry.replace(/-\n\s+/g, "").replace(/\s+/g, " ");
   const value = /.*\(default: (.*?)\)/.exec(text)?.[1] ?? "";
-  // A path depends on the user.
-  return [text.split(/[= ]/, 1)[0], value.startsWith("/") ? "PATH" : value].join("\t");
+  const isLocal = value.startsWith("/") || value === hostname();
+  return [text.split(/[= ]/, 1)[0], isLocal ? "LOCAL" : value].join("\t");
 });
 const lines = [`flag\tdefault in ${version}`, ...rows.sort()];
 writeFileSync(

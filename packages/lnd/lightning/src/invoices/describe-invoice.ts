@@ -7,7 +7,13 @@ import { encodeRecords, toRpcRecords } from "../htlc/custom-records.ts";
 import { readTrustedRequest } from "../payment-request/request-fields.ts";
 import { describeRouteHints } from "../payment-request/route-hints.ts";
 import { htlcStates, invoiceStates, isReleased, paidMsat } from "../states/invoice-states.ts";
-import { getOverallState, type InvoiceHtlc, type InvoiceRecord, isAmp, type OfferDetail } from "./invoice-record.ts";
+import {
+  getOverallState,
+  type InvoiceHtlc,
+  type InvoiceRecord,
+  isAmp,
+  type OfferDetail,
+} from "./invoice-record.ts";
 
 /** How a node reports its invoices. */
 export interface InvoiceFormat {

@@ -1,4 +1,3 @@
-import { OfferStore } from "../offers/offer-store.ts";
 import type { Clock, Random } from "@leaderlab/clock";
 import {
   finalCltvRejectDelta,
@@ -21,6 +20,7 @@ import { deletingCanceledInvoices } from "../invoices/invoice-gc.ts";
 import { InvoiceRegistry } from "../invoices/invoice-registry.ts";
 import { createInvoiceStore, type InvoiceStore } from "../invoices/invoice-store.ts";
 import { KeysendTimers } from "../invoices/keysend-timers.ts";
+import { OfferStore } from "../offers/offer-store.ts";
 import { HtlcInterceptor } from "../payments/htlc-interceptor.ts";
 import { HtlcSender, type HtlcSenderDeps } from "../payments/htlc-sender.ts";
 import { PaymentRegistry, type PaymentRegistryDeps } from "../payments/payment-registry.ts";
@@ -61,7 +61,14 @@ export interface PaymentServices {
 export interface PaymentServicesDeps extends HtlcSenderDeps, PathfinderDeps {
   readonly config: Pick<
     LndConfig,
-    "network" | "acceptsKeysend" | "holdExpiryDelta" | "payments" | "release" | "db" | "cluster" | "channelSettings"
+    | "network"
+    | "acceptsKeysend"
+    | "holdExpiryDelta"
+    | "payments"
+    | "release"
+    | "db"
+    | "cluster"
+    | "channelSettings"
   >;
   readonly store: KeyValueStore;
   readonly clock: Clock;
@@ -133,7 +140,9 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
     collections,
     finalizes,
   });
-  const offers = config.payments.acceptsOffers ? new OfferStore(selectPaymentsStore(store, config.db)) : undefined;
+  const offers = config.payments.acceptsOffers
+    ? new OfferStore(selectPaymentsStore(store, config.db))
+    : undefined;
   const finalCltvDelta = config.channelSettings.policy.timeLockDelta;
   const paths = new Pathfinder(deps, config.payments.routing);
   const missionControl = new MissionControl(identity, clock, config.payments.routing?.estimator);

@@ -47,7 +47,7 @@ export function decodeOffer(text: string, network: Network, nowUnixMs: number): 
 }
 
 function* readRecords(reader: ByteReader): Generator<[type: bigint, value: Buffer]> {
-  for (let previous = -1n; reader.remaining > 0; ) {
+  for (let previous = -1n; reader.remaining > 0;) {
     const type = reader.readBigSize();
     if (type <= previous) throw new Error("tlv stream is not canonical");
     const length = reader.readBigSize();
@@ -73,34 +73,42 @@ const readers: Readonly<Record<number, (value: Buffer) => Offer>> = {
   [offerTypes.issuer]: (value) => ({ issuer: value.toString() }),
   [offerTypes.maxQuantity]: (value) => ({ maxQuantity: readTruncated(value) }),
   [offerTypes.issuerId](value) {
-    if (value.length !== 33) throw wrongLength("**secp256k1.PublicKey", "*btcec.PublicKey", value, 33);
+    if (value.length !== 33)
+      throw wrongLength("**secp256k1.PublicKey", "**btcec.PublicKey", value, 33);
     return { issuerId: parsePublicKey(value) };
   },
 };
 
 function wrongLength(got: string, want: string, { length }: Buffer, expected: number): Error {
-  return new Error(`ErrTypeForDecoding want (type: ${want}, length: ${expected}), got (type: ${got}, length: ${length})`);
+  return new Error(
+    `ErrTypeForDecoding want (type: ${want}, length: ${expected}), got (type: ${got}, length: ${length})`,
+  );
 }
 
 function readChains(value: Buffer): string[] {
-  if (value.length % 32 !== 0) throw new Error(`chains length ${value.length} not a multiple of 32`);
+  if (value.length % 32 !== 0)
+    throw new Error(`chains length ${value.length} not a multiple of 32`);
   const chains = value.toString("hex").match(/.{64}/g) ?? [];
   if (chains.length <= maxChains) return chains;
   throw new Error(`offer_chains exceeds maxOfferChains: ${chains.length} > ${maxChains}`);
 }
 
 function readTruncated(value: Buffer): bigint {
-  if (value.length > 8) throw wrongLength("*uint64", "uint64", value, 8);
+  if (value.length > 8) throw wrongLength("*uint64", "*uint64", value, 8);
   if (value[0] === 0) throw new Error("truncated uint not minimally encoded");
   return BigInt(`0x0${value.toString("hex")}`);
 }
 
 /** Finds a record or a feature that the reader must understand, and does not. */
-function findUnknownPart({ features = Buffer.alloc(0) }: Offer, records: Records): string | undefined {
+function findUnknownPart(
+  { features = Buffer.alloc(0) }: Offer,
+  records: Records,
+): string | undefined {
   for (const type of records.keys()) {
     const isAllowed = (type >= 1 && type <= 79) || (type >= 1e9 && type < 2e9);
     if (!isAllowed) return `TLV type outside allowed range: type ${type}`;
-    if (type % 2n === 0n && !(Number(type) in readers)) return `unknown even TLV type: type ${type}`;
+    if (type % 2n === 0n && !(Number(type) in readers))
+      return `unknown even TLV type: type ${type}`;
   }
   for (let bit = 0; bit < 8 * features.length; bit += 2) {
     const isSet = ((features.at(-1 - (bit >> 3)) ?? 0) >> (bit % 8)) & 1;

@@ -14,7 +14,11 @@ const keyBytes = 33;
 const minHopBytes = keyBytes + 2;
 
 export function encodeMessagePath({ introduction, blindingPoint, hops }: MessagePath): Buffer {
-  const encoded = hops.flatMap(({ node, data }) => [node, Buffer.of(data.length >> 8, data.length), data]);
+  const encoded = hops.flatMap(({ node, data }) => [
+    node,
+    Buffer.of(data.length >> 8, data.length),
+    data,
+  ]);
   return Buffer.concat([introduction, blindingPoint, Buffer.of(hops.length), ...encoded]);
 }
 
@@ -29,7 +33,11 @@ export function decodeMessagePaths(bytes: Buffer): MessagePath[] {
     if (length === 0) throw new Error("blinded path with zero hops");
     if (length * minHopBytes > reader.remaining)
       throw new Error(`num_hops ${length} exceeds remaining ${reader.remaining} bytes`);
-    paths.push({ introduction, blindingPoint, hops: Array.from({ length }, () => readHop(reader)) });
+    paths.push({
+      introduction,
+      blindingPoint,
+      hops: Array.from({ length }, () => readHop(reader)),
+    });
   }
   return paths;
 }

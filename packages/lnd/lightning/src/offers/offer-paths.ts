@@ -15,20 +15,27 @@ const maxPaths = 255;
 const onionMessagesBit = 39;
 
 /** Combines a request's settings with the node's. Throws an `LndError` if they are invalid. */
-export function readPathLimits(config: lnd.BlindedPathConfig | null, defaults: BlindedPathOptions["blinding"]) {
+export function readPathLimits(
+  config: lnd.BlindedPathConfig | null,
+  defaults: BlindedPathOptions["blinding"],
+) {
   const {
     min_num_real_hops: realHops = Math.max(1, defaults.minRealHops),
     num_hops: hops = defaults.hops,
     max_num_paths: paths = defaults.maxPaths,
   } = config ?? {};
   try {
-    if (config?.incoming_channel_list.length) throw new Error("offer paths do not support incoming_channel_list");
+    if (config?.incoming_channel_list.length)
+      throw new Error("offer paths do not support incoming_channel_list");
     if (realHops === 0) {
       throw new Error(
         "the minimum number of real hops of an offer path must be at least 1, because a path that starts at the node names it",
       );
     }
-    if (hops > maxHops) throw new Error(`the number of hops (${hops}) of an offer path cannot be greater than ${maxHops}`);
+    if (hops > maxHops)
+      throw new Error(
+        `the number of hops (${hops}) of an offer path cannot be greater than ${maxHops}`,
+      );
     if (realHops > hops) {
       throw new Error(
         `the minimum number of real hops (${realHops}) is greater than the number of hops (${hops}) of an offer path`,
@@ -54,7 +61,8 @@ export function buildOfferPaths(deps: PathDeps, limits: PathLimits): MessagePath
   const randomKey = () => publicKeyOf(deps.random.nextBytes(32));
   return [...byNeighbour.values()].slice(0, limits.maxPaths).map(([relays = []]) => {
     // The hops after the relays are dummies at the payee.
-    const getNode = (position: number) => Buffer.from(relays[position]?.node ?? deps.identity, "hex");
+    const getNode = (position: number) =>
+      Buffer.from(relays[position]?.node ?? deps.identity, "hex");
     const blindingPoint = randomKey();
     const hops = Array.from({ length: limits.hops + 1 }, (_, position) => ({
       node: randomKey(),

@@ -3,8 +3,9 @@
  * never sees. Here the payer sends its request along with the payment, in a record of leaderlab's
  * own. As in lnd, the payee stores the invoice only when that payment arrives.
  */
-import { sha256Hex } from "../htlc/amp.ts";
+
 import type { Network } from "@leaderlab/lnd-node";
+import { sha256Hex } from "../htlc/amp.ts";
 import type { IncomingPayment } from "../htlc/incoming-payment.ts";
 import type { NewInvoice, OfferDetail } from "../invoices/invoice-record.ts";
 import { decodeOffer } from "./decode-offer.ts";
@@ -29,7 +30,9 @@ export function encodeOfferRequest(request: OfferRequest): Buffer {
 }
 
 /** Separates a payment from the request that it carries, if any. */
-export function takeOfferRequest(payment: IncomingPayment): [IncomingPayment, OfferRequest | undefined] {
+export function takeOfferRequest(
+  payment: IncomingPayment,
+): [IncomingPayment, OfferRequest | undefined] {
   const { [offerRequestType]: record, ...records } = payment.records ?? {};
   if (record === undefined) return [payment, undefined];
   try {

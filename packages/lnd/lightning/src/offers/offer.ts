@@ -72,5 +72,8 @@ export function encodeOffer(offer: Offer): EncodedOffer {
 function toHex(value: bigint | string | Buffer): string {
   if (typeof value !== "bigint") return Buffer.from(value).toString("hex");
   // A truncated integer has no leading zero bytes.
-  return value.toString(16).padStart(16, "0").replace(/^(00)+/, "");
+  return value
+    .toString(16)
+    .padStart(16, "0")
+    .replace(/^(00)+/, "");
 }

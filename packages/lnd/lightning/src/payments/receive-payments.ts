@@ -1,4 +1,3 @@
-import { draftOfferInvoice, type OfferDeps, takeOfferRequest } from "../offers/offer-payment.ts";
 import { abortable, type Clock, LinkedAbortController, untilResumed } from "@leaderlab/clock";
 import type { HtlcKey, HtlcNotice, Ledger } from "@leaderlab/ledger";
 import type { Log } from "@leaderlab/lnd-node";
@@ -15,6 +14,7 @@ import type { InvoiceRegistry } from "../invoices/invoice-registry.ts";
 import { isDuplicateInvoice } from "../invoices/invoice-store.ts";
 import type { KeysendTimers } from "../invoices/keysend-timers.ts";
 import { type SpontaneousSettings, spontaneousInvoice } from "../invoices/spontaneous-invoice.ts";
+import { draftOfferInvoice, type OfferDeps, takeOfferRequest } from "../offers/offer-payment.ts";
 
 /** What a node logs when it refuses a keysend payment only because the feature is off. */
 export const keysendOffText = "Refused a keysend payment, because --accept-keysend is not set";

@@ -1,4 +1,3 @@
-import { createOfferHandlers } from "./offer-handlers.ts";
 import { LndError } from "@leaderlab/lnd-node";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import * as lnd from "@leaderlab/proto/lnd";
@@ -7,6 +6,7 @@ import { describeInvoice } from "../invoices/describe-invoice.ts";
 import { draftInvoice, readPreimage } from "../invoices/draft-invoice.ts";
 import { expireCallKey } from "../invoices/invoice-registry.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
+import { createOfferHandlers } from "./offer-handlers.ts";
 
 /**
  * Creates lnd's Invoices service: hold invoices, single-invoice subscriptions, offers and the

@@ -13,7 +13,9 @@ const maxOfferLength = 2 * 1024 * 1024;
 const defaultPageSize = 100;
 
 /** Creates the handlers for BOLT 12 offers. All but DecodeOffer need `--protocol.bolt12-offers`. */
-export function createOfferHandlers({ getServices }: HandlerDeps): Handlers<lnd.invoicesrpc.InvoicesService> {
+export function createOfferHandlers({
+  getServices,
+}: HandlerDeps): Handlers<lnd.invoicesrpc.InvoicesService> {
   const getStore = (): OfferStore => {
     const { offers } = getServices();
     if (offers === undefined) throw new LndError("offersDisabled");
@@ -35,7 +37,10 @@ export function createOfferHandlers({ getServices }: HandlerDeps): Handlers<lnd.
   return {
     async CreateOffer(request) {
       const store = getStore();
-      const { text, hash } = decode(draftOffer(request, getServices()).text, "createdOfferUndecodable");
+      const { text, hash } = decode(
+        draftOffer(request, getServices()).text,
+        "createdOfferUndecodable",
+      );
       const createdUnix = Math.floor(getServices().clock.unixNow() / 1000);
       await store.add({ hash: hash.toString("hex"), text, createdUnix });
       return { offer: text, offer_hash: hash };
@@ -63,7 +68,10 @@ export function createOfferHandlers({ getServices }: HandlerDeps): Handlers<lnd.
 }
 
 /** Checks a request in lnd's order, and returns its offer. */
-function draftOffer(request: lnd.invoicesrpc.CreateOfferRequest, services: NodeServices): EncodedOffer {
+function draftOffer(
+  request: lnd.invoicesrpc.CreateOfferRequest,
+  services: NodeServices,
+): EncodedOffer {
   const { description, public_node_id: isPublic, blinded_path_config: config } = request;
   const { keys, network, clock, random, routing = defaultRoutingConfig } = services.invoiceDeps;
   const [amount, expiryUnix] = [BigInt(request.amount_msat), BigInt(request.absolute_expiry)];
@@ -73,7 +81,8 @@ function draftOffer(request: lnd.invoicesrpc.CreateOfferRequest, services: NodeS
   if (expiryUnix > 0n && expiryUnix <= Math.floor(clock.unixNow() / 1000))
     throw new LndError("offerExpiryPassed");
   const paths = limits && buildOfferPaths({ ...services, random }, limits);
-  if (findDisallowedCharacter(description) !== undefined) throw new LndError("offerDescriptionInvalid");
+  if (findDisallowedCharacter(description) !== undefined)
+    throw new LndError("offerDescriptionInvalid");
   return encodeOffer({
     chains: network.name === "mainnet" ? undefined : [chainHashes[network.name]],
     amount: amount || undefined,

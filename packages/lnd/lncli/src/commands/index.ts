@@ -1,4 +1,3 @@
-import { offerCommands } from "./offers.ts";
 import type { Command } from "../core/command.ts";
 import { chainCommands } from "./chain.ts";
 import { channelManagementCommands } from "./channel-management.ts";
@@ -7,6 +6,7 @@ import { invoiceCommands } from "./invoices.ts";
 import { macaroonCommands } from "./macaroons.ts";
 import { networkCommands } from "./network.ts";
 import { nodeCommands } from "./node.ts";
+import { offerCommands } from "./offers.ts";
 import { onChainCommands } from "./on-chain.ts";
 import { paymentCommands } from "./payments.ts";
 import { psbtCommands } from "./psbt.ts";

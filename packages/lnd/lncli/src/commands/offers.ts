@@ -2,7 +2,10 @@ import type { Command } from "../core/command.ts";
 import { booleanFlag, integerFlag, listFlag, stringFlag } from "../core/flag.ts";
 
 const shared = { category: "Offers", needsMacaroon: true };
-const byHash = { argsUsage: "offer_hash", flags: [stringFlag("offer_hash", "the offer's hash in hex")] };
+const byHash = {
+  argsUsage: "offer_hash",
+  flags: [stringFlag("offer_hash", "the offer's hash in hex")],
+};
 
 /** Commands for BOLT 12 offers. */
 export const offerCommands: readonly Command[] = [
@@ -16,7 +19,11 @@ export const offerCommands: readonly Command[] = [
       integerFlag("unsigned", "amt_msat", "the price of one item; without it, the payer chooses"),
       { names: ["expiry"], kind: "duration", usage: "how long the offer lasts, such as 1h" },
       integerFlag("unsigned", "absolute_expiry", "when the offer expires, in Unix seconds"),
-      integerFlag("unsigned", "quantity_max", "how many items one payment may buy; 0 for any number"),
+      integerFlag(
+        "unsigned",
+        "quantity_max",
+        "how many items one payment may buy; 0 for any number",
+      ),
       booleanFlag("public_node_id", "name the node, instead of hiding it behind blinded paths"),
       integerFlag("unsigned", "min_real_blinded_hops", "the fewest real hops in a path"),
       integerFlag("unsigned", "num_blinded_hops", "the length of each path, with dummy hops"),
@@ -39,7 +46,11 @@ export const offerCommands: readonly Command[] = [
     usage: "Lists the node's offers, oldest first.",
     flags: [
       integerFlag("unsigned", "index_offset", "the index to start from, exclusive"),
-      integerFlag("unsigned", "max_offers", "the maximum number of entries to list; 100 by default"),
+      integerFlag(
+        "unsigned",
+        "max_offers",
+        "the maximum number of entries to list; 100 by default",
+      ),
     ],
     load: async () => (await import("../handlers/offers.ts")).runListOffers,
   },

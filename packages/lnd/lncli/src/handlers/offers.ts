@@ -38,10 +38,16 @@ export const runListOffers = callAndPrint(
 );
 
 /** `lncli disableoffer` */
-export const runDisableOffer = callAndPrint(({ invoices }) => invoices.methods.DisableOffer, readOfferHash);
+export const runDisableOffer = callAndPrint(
+  ({ invoices }) => invoices.methods.DisableOffer,
+  readOfferHash,
+);
 
 /** `lncli enableoffer` */
-export const runEnableOffer = callAndPrint(({ invoices }) => invoices.methods.EnableOffer, readOfferHash);
+export const runEnableOffer = callAndPrint(
+  ({ invoices }) => invoices.methods.EnableOffer,
+  readOfferHash,
+);
 
 function readFlagOrArgument({ flags, args }: CommandContext, name: string): string {
   const value = flags.isSet(name) ? flags.string(name) : args[0];
@@ -50,7 +56,9 @@ function readFlagOrArgument({ flags, args }: CommandContext, name: string): stri
 }
 
 function readOfferHash(call: CommandContext) {
-  return { offer_hash: parseHex(readFlagOrArgument(call, "offer_hash"), lncliTexts.undecodableOfferHash) };
+  return {
+    offer_hash: parseHex(readFlagOrArgument(call, "offer_hash"), lncliTexts.undecodableOfferHash),
+  };
 }
 
 function readExpiry({ flags, terminal }: CommandContext): bigint {
@@ -62,7 +70,8 @@ function readExpiry({ flags, terminal }: CommandContext): bigint {
 }
 
 function readPathConfig({ flags }: CommandContext): lnd.BlindedPathConfigInput | undefined {
-  const read = (field: string, flag: string) => flags.isSet(flag) && { [field]: readUint32(flags, flag) };
+  const read = (field: string, flag: string) =>
+    flags.isSet(flag) && { [field]: readUint32(flags, flag) };
   const omitted = flags.list("blinded_path_omit_node").map((key) => parseHex(key));
   const config = {
     ...read("min_num_real_hops", "min_real_blinded_hops"),

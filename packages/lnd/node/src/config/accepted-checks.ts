@@ -135,7 +135,9 @@ function checkOffers(values: FlagValues): string | undefined {
   if (values.get("protocol.no-route-blinding")) return texts.offersNeed("route blinding");
   if (!values.get("db.use-native-sql")) return texts.offersNeed("db.use-native-sql");
   const isTooLong = values.get("bitcoin.timelockdelta") > maxOfferDelta;
-  return isTooLong ? texts.offersNeed(`bitcoin.timelockdelta of at most ${maxOfferDelta}`) : undefined;
+  return isTooLong
+    ? texts.offersNeed(`bitcoin.timelockdelta of at most ${maxOfferDelta}`)
+    : undefined;
 }
 
 function checkChannelSizes(values: FlagValues): string | undefined {

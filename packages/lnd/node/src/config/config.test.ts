@@ -1,6 +1,6 @@
+import { latestRelease } from "./lnd-release.ts";
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { recommendedReleases } from "@leaderlab/lnd-timing";
 import { parseLndConfig } from "./config.ts";
 import { createFakeEnvironment, type FakeEnvironmentOptions } from "./fake-environment.ts";
 
@@ -216,9 +216,9 @@ test("the wallet's password file must exist", () => {
 });
 
 test("version and help go to stdout with exit code 0, before any check", () => {
-  const deployed = `${recommendedReleases.lnd}-beta`;
+  const newest = `${latestRelease.version}-beta`;
   const version = exit(["-V", "--rpclisten=bad:bad"]);
-  assert.deepEqual(version.stdout, [`lnd version ${deployed} commit=v${deployed}`]);
+  assert.deepEqual(version.stdout, [`lnd version ${newest} commit=v${newest}`]);
   assert.equal(version.exitCode, 0);
   const help = exit(["-h", "--nope"]);
   assert.match(help.stdout.join("\n"), /^Usage:\n {2}lnd \[OPTIONS\]\n/);

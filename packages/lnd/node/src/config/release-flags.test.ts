@@ -48,7 +48,7 @@ test("every default is the one that lnd's help prints", () => {
   const differences = recorded.flatMap(([name, value = ""]) => {
     const row = [helpRow, ...lndFlagRows].find((candidate) => candidate.name === name);
     // go-flags does not print the default of a switch, and prints a map in braces.
-    if (value === "PATH" || row?.type === "bool") return [];
+    if (value === "LOCAL" || row?.type === "bool") return [];
     const expected = value.replace(/^\{(.*)\}$/, "$1");
     return row?.default === expected ? [] : [`${name}: ${row?.default} instead of ${expected}`];
   });

@@ -1,10 +1,10 @@
-import { offerErrors } from "./offer-errors.ts";
 import { channelErrors } from "./channel-errors.ts";
 import { coinErrors } from "./coin-errors.ts";
 import type { LndErrorCode } from "./error-definition.ts";
 import { lightningErrors } from "./lightning-errors.ts";
 import { macaroonErrors } from "./macaroon-errors.ts";
 import { middlewareErrors } from "./middleware-errors.ts";
+import { offerErrors } from "./offer-errors.ts";
 import { paymentRequestErrors } from "./payment-request-errors.ts";
 import { routingErrors } from "./routing-errors.ts";
 import { rpcErrors } from "./rpc-errors.ts";

@@ -6,17 +6,25 @@ export const offerErrors = {
     "FAILED_PRECONDITION",
     "BOLT 12 offers are disabled: start lnd with --protocol.bolt12-offers and --db.use-native-sql",
   ),
-  offerDescriptionMissing: codedError("INVALID_ARGUMENT", "an offer with an amount requires a description"),
+  offerDescriptionMissing: codedError(
+    "INVALID_ARGUMENT",
+    "an offer with an amount requires a description",
+  ),
   offerPathsUnwanted: codedError(
     "INVALID_ARGUMENT",
     "an offer with public_node_id has no blinded paths to configure",
   ),
-  offerPathConfig: codedError("INVALID_ARGUMENT", (reason: string) => `invalid offer path config: ${reason}`),
+  offerPathConfig: codedError(
+    "INVALID_ARGUMENT",
+    (reason: string) => `invalid offer path config: ${reason}`,
+  ),
   offerExpiryPassed: codedError("INVALID_ARGUMENT", "absolute expiry is not in the future"),
   noOfferPaths: goError(
     "build offer paths: build message paths: could not find any routes to self for blinded message path construction",
   ),
-  offerDescriptionInvalid: goError("encode offer: validate offer: invalid UTF-8: offer_description"),
+  offerDescriptionInvalid: goError(
+    "encode offer: validate offer: invalid UTF-8: offer_description",
+  ),
   offerUndecodable: codedError("INVALID_ARGUMENT", (reason: string) => `decode offer: ${reason}`),
   createdOfferUndecodable: goError((reason: string) => `decode offer: ${reason}`),
   offerTooLarge: codedError("INVALID_ARGUMENT", "offer string is too large"),

@@ -1,5 +1,5 @@
 import { PaymentError } from "@leaderlab/lnd-sim";
-import { onlyForKeysend, parseLnurl } from "@leaderlab/lnd-sim/lnurl";
+import { onlyForKeysend, onlyForOffer, parseLnurl } from "@leaderlab/lnd-sim/lnurl";
 import * as z from "zod";
 import { flag, fromDigits } from "../http/read-input.ts";
 import { listOf, object, oneOf, text } from "../schemas/json-schema.ts";
@@ -24,10 +24,10 @@ const recordValue = z.union(
 
 export const payInvoiceRoute = route("POST /api/invoices/pay", {
   summary:
-    "Pays an invoice, or sends a keysend. If the payment fails, the error has a reason and a code.",
+    "Pays an invoice or an offer, or sends a keysend. If the payment fails, the error has a reason and a code.",
   body: z.object({
     invoice: invoice.describe(
-      "A BOLT 11 payment request, or a lightning: URI. For a keysend, a node's name or public key.",
+      "A BOLT 11 payment request, a BOLT 12 offer, or a lightning: URI. For a keysend, a node's name or public key.",
     ),
     from: z
       .string()
@@ -39,6 +39,11 @@ export const payInvoiceRoute = route("POST /api/invoices/pay", {
       .record(z.string(), recordValue)
       .optional()
       .describe('The TLV records of a keysend, by type: text, or bytes such as {"hex":"00ff"}.'),
+    quantity: z
+      .number()
+      .optional()
+      .describe("How many items to buy, if an offer has a quantity_max. Default 1."),
+    note: z.string().optional().describe("The payer's note to an offer."),
     wait: z.boolean().optional().describe("Waits until your node serves. Default false."),
     collect: z
       .boolean()
@@ -55,6 +60,7 @@ export const payInvoiceRoute = route("POST /api/invoices/pay", {
     // On this reason, the command and the clients contact the app themselves.
     if (parseLnurl(invoice) !== undefined) {
       if (customRecords !== undefined) throw onlyForKeysend();
+      if ((options.quantity ?? options.note) !== undefined) throw onlyForOffer();
       const message =
         "the lab does not contact an LNURL or a Lightning address; use leaderlab pay, or a client's pay";
       throw new PaymentError("lnurl_unsupported", message);

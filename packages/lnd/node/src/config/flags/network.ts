@@ -103,7 +103,7 @@ export const networkRows = {
   watchtower: [
     accepted("watchtower.active", "bool"),
     accepted("watchtower.towerdir", "string", "$LNDDIR/data/watchtower"),
-    accepted("watchtower.max-reserved-updates", "uint64"),
+    accepted("watchtower.max-reserved-updates", "uint64", "4194304"),
     accepted("watchtower.listen", "[]string"),
     accepted("watchtower.externalip", "[]string"),
     accepted("watchtower.readtimeout", "time.Duration", "15s"),

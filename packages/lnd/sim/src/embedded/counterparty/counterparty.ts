@@ -7,12 +7,16 @@ import type { EventVerdict } from "../status/judge-events.ts";
 export interface PayOptions {
   /** The node that pays. Default: the peer that is best placed to reach the payee. */
   readonly from?: string | undefined;
-  /** The amount to pay. Required unless the invoice or the LNURL fixes it. */
+  /** The amount to pay. Required unless the invoice, the offer or the LNURL fixes it. */
   readonly satoshis?: number | undefined;
   /** The amount in millisatoshis, in place of `satoshis`. */
   readonly amountMsat?: number | undefined;
   /** The TLV records of a keysend, by type, such as `{ 696969: "alice" }`. Text is sent as UTF-8. */
   readonly customRecords?: Readonly<Record<number | string, string | Uint8Array>> | undefined;
+  /** How many items to buy, if an offer has a `quantity_max`. Default 1. */
+  readonly quantity?: number | undefined;
+  /** The payer's note to an offer. lnd keeps its first 64 bytes. */
+  readonly note?: string | undefined;
   /**
    * Waits until your node serves, and pays at once. After a failover, the payment then arrives
    * before most apps have subscribed again. Default false.
@@ -136,8 +140,8 @@ export interface Counterparty {
    * Pays an invoice from a peer. Resolves when the invoice is settled or
    * held, and rejects with a `PaymentError` whose `reason` says why the payment failed.
    *
-   * @param target An invoice, an LNURL or a Lightning address. Or, for a keysend, a node's name or
-   * public key.
+   * @param target An invoice, a BOLT 12 offer, an LNURL or a Lightning address. Or, for a keysend,
+   * a node's name or public key.
    * @example
    * await counterparty.pay("shop@localhost:3000", { satoshis: 1000 });
    * await counterparty.pay("lnd", { satoshis: 21, customRecords: { 696969: "alice" } });

@@ -27,6 +27,8 @@ const optionNames = {
     satoshis: true,
     amountMsat: true,
     customRecords: true,
+    quantity: true,
+    note: true,
     wait: true,
     collect: true,
   },

@@ -44,6 +44,14 @@ export function onlyForKeysend(): CounterpartyError {
   return new CounterpartyError("invalid", message);
 }
 
+/** Returns the error for a quantity or a note on a payment that has no offer. */
+export function onlyForOffer(): CounterpartyError {
+  return new CounterpartyError(
+    "invalid",
+    "only an offer takes a quantity or a note; leave them out",
+  );
+}
+
 /** The reasons why a payment can fail. */
 export const paymentFailureReasons = [
   "invalid_invoice",

@@ -15,17 +15,21 @@ const expiredText = "payment refused: the invoice has expired; create a new one"
 const formatSat = (msat: bigint) => `${String(msat / 1000n).replace(/\B(?=(\d{3})+$)/g, ",")} sat`;
 
 /** Throws a `PaymentError` if `amountMsat` cannot pay the invoice. Returns the amount to send. */
-export function checkAmount({ decoded }: ParsedInvoice, amountMsat: bigint | undefined): bigint {
+export function checkAmount(
+  { decoded, offer }: ParsedInvoice,
+  amountMsat: bigint | undefined,
+): bigint {
+  const subject = offer ? "offer" : "invoice";
   const amount = amountMsat ?? decoded.amountMsat ?? 0n;
   if (decoded.amountMsat !== undefined && amount < decoded.amountMsat) {
     const [offered, wanted] = [amount, decoded.amountMsat].map((msat) =>
       msat % 1000n === 0n ? formatSat(msat) : `${msat} msat`,
     );
-    const message = `payment refused: ${offered} is less than the invoice's ${wanted}; omit the amount to pay in full`;
+    const message = `payment refused: ${offered} is less than the ${subject}'s ${wanted}; omit the amount to pay in full`;
     throw new PaymentError("amount_too_low", message, rejectedCode);
   }
   if (amount > 0n) return amount;
-  throw new PaymentError("no_amount", "the invoice has no amount; pass the amount to pay");
+  throw new PaymentError("no_amount", `the ${subject} has no amount; pass the amount to pay`);
 }
 
 /** Returns the error if the invoice's state or its payee rules out a payment. */

@@ -1,21 +1,15 @@
 /** Payments without an invoice: those that the counterparty sends, and those that a node holds. */
-import {
-  keysendType,
-  minCustomType,
-  networkParams,
-  readInvoiceState,
-} from "@leaderlab/lnd-lightning";
-import { sha256 } from "@leaderlab/lnd-node/crypto";
+
+import { keysendType, minCustomType, readInvoiceState } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
 import { invalidArgument } from "./arguments.ts";
 import type { Invoice, PayOptions } from "./counterparty.ts";
+import { derivePayment } from "./derive-payment.ts";
 import { CounterpartyError, onlyForKeysend, PaymentError } from "./errors.ts";
 import { describeOffline, type NodeDirectory } from "./node-directory.ts";
-import { findInvoice, type ParsedInvoice, stateNames } from "./read-invoice.ts";
+import { type ParsedInvoice, stateNames } from "./read-invoice.ts";
 
-/** Enough blocks for lnd to hold the payment for a while, and for its default minimum. */
-const finalCltvDelta = 80;
 /** What fits into an onion of 1300 bytes beside the preimage and the rest of the last hop's payload. */
 const maxRecordBytes = 1200;
 /** The least that a custom record's type and length take. */
@@ -47,25 +41,8 @@ export async function planKeysend(
     if (payeeKey === "")
       throw new PaymentError("payee_offline", `cannot reach the payee: ${describeOffline(node)}`);
   }
-  // The preimage is derived, so that a seeded run repeats. A lab that was restarted on a virtual
-  // clock derives the same ones again, and skips them here.
-  for (;;) {
-    const unixMs = directory.deps.clock.unixNow();
-    const preimage = sha256(`keysend ${payeeKey} ${unixMs} ${directory.nextHtlcIndex()}`);
-    const decoded = {
-      networkPrefix: networkParams(directory.deps.network()).requestPrefix,
-      destination: Buffer.from(payeeKey, "hex"),
-      paymentHash: sha256(preimage),
-      timestampUnix: Math.floor(unixMs / 1000),
-      expirySeconds: Number.POSITIVE_INFINITY,
-      minFinalCltvDelta: finalCltvDelta,
-      routeHints: [],
-      features: [],
-    };
-    const keysendRecords = { ...records, [keysendType]: preimage };
-    const planned = { request: "", decoded, payeeKey, keysendRecords };
-    if ((await findInvoice(planned, directory, signal)).state === "unknown") return planned;
-  }
+  const { invoice, preimage } = await derivePayment(payeeKey, directory, signal);
+  return { ...invoice, records: { ...records, [keysendType]: preimage } };
 }
 
 function readRecords(records: unknown): Record<string, Buffer> {

@@ -9,6 +9,7 @@ import { CounterpartyError } from "./errors.ts";
 import { checkAmount, explainInvoice, outboundMsat } from "./explain-failure.ts";
 import { planKeysend } from "./keysend.ts";
 import { type CounterpartyNode, type NodeDirectory, pollIntervalMs } from "./node-directory.ts";
+import { planOfferPayment, requireEnabled } from "./pay-offer.ts";
 import { findInvoice, type ParsedInvoice, parseInvoice, toIncomingKey } from "./read-invoice.ts";
 import { findStuckPayments } from "./release-payment.ts";
 import { payeeStopped, type Settlement, sendPayment } from "./send-payment.ts";
@@ -22,7 +23,8 @@ export async function pay(
 ): Promise<Payment> {
   const { from, wait = false, collect = true } = options;
   const keysend = await planKeysend(text, options, directory, signal);
-  const parsed = keysend ?? parseInvoice(text, directory.deps.network());
+  const offer = await planOfferPayment(text, options, directory, signal);
+  const parsed = keysend ?? offer ?? parseInvoice(text, directory.deps.network());
   const named = from === undefined ? undefined : directory.node("from", from);
   const offeredMsat = readMsat(options, ["satoshis", "amountMsat"], { minMsat: 1 });
   if (typeof wait !== "boolean") throw invalidArgument("wait", wait, "true or false");
@@ -33,18 +35,23 @@ export async function pay(
     await waitUntilReady(parsed, directory, signal);
   }
   const invoice = await findInvoice(parsed, directory, signal);
+  if (invoice.offer) await requireEnabled(invoice.offer, invoice.payee, directory, signal);
   const failure = await explainInvoice(invoice, directory);
   if (failure !== undefined) throw failure;
   const amountMsat = checkAmount(invoice, offeredMsat);
   const { payee, decoded } = invoice;
   if (named !== undefined && named.name === payee?.name) {
-    const message = `${named.name} ${keysend ? "is the payee" : "created this invoice"}; choose another node to pay it`;
+    const message = `${named.name} ${keysend || offer ? "is the payee" : "created this invoice"}; choose another node to pay it`;
     throw new CounterpartyError("invalid", message);
   }
   // The payer is looked up again, because another node of a cluster may lead by now.
   const payer = named
     ? directory.node("from", named.name)
     : await choosePayer(invoice, amountMsat, directory, signal);
+  if (offer && payer?.isPeer === false) {
+    const message = `${payer.name} cannot pay an offer, because real lnd cannot; let a peer pay it`;
+    throw new CounterpartyError("invalid", message);
+  }
   payer?.requireBackend?.();
   const { collections } = directory.deps.lightning;
   const key = toIncomingKey(invoice);

@@ -1,6 +1,7 @@
 import {
   type DecodedRequest,
   decodePaymentRequest,
+  type EncodedOffer,
   findPayee,
   type InvoiceState,
   networkParams,
@@ -20,13 +21,14 @@ const ampFeature = 30;
 
 /** A decoded invoice. */
 export interface ParsedInvoice {
-  /** The payment request, in lower case and without a URI scheme. Empty for a keysend. */
+  /** The payment request, in lower case and without a URI scheme. Empty for a keysend or an offer. */
   readonly request: string;
   readonly decoded: DecodedRequest;
   /** The payee's public key in hex, even if a blinded path or a phantom hides it. */
   readonly payeeKey: string;
-  /** Only for a keysend: its custom records, including the preimage. */
-  readonly keysendRecords?: Readonly<Record<string, Buffer>>;
+  /** The custom records from which the payee creates the invoice of a keysend or an offer. */
+  readonly records?: Readonly<Record<string, Buffer>>;
+  readonly offer?: EncodedOffer;
 }
 
 /** An invoice with what its payee knows about it. */
@@ -48,11 +50,11 @@ export function parseInvoice(text: unknown, network: Network): ParsedInvoice {
       "this is an LNURL or a Lightning address; pass an invoice, or use pay or redeem";
     throw new PaymentError("invalid_invoice", message);
   }
-  // Terminals and emails wrap long lines, so whitespace is removed from the middle too.
-  const compact = text.replace(/\s+/g, "").toLowerCase();
-  const request =
-    /^bitcoin:.*?[?&]lightning=([^&]*)/.exec(compact)?.[1] ??
-    compact.replace(/^lightning:(\/\/)?/, "");
+  if (findOfferText(text) !== undefined) {
+    const message = "this is an offer, which only pay takes; pass an invoice";
+    throw new PaymentError("invalid_invoice", message);
+  }
+  const request = unwrap(text, "lightning");
   const { name, requestPrefix: prefix } = networkParams(network);
   try {
     const decoded = decodePaymentRequest(request, { name, prefix }, latestRelease);
@@ -63,6 +65,26 @@ export function parseInvoice(text: unknown, network: Network): ParsedInvoice {
       `this is not a valid ${name} invoice (${(error as Error).message}); pass the whole payment request, which starts with ln${prefix}`,
     );
   }
+}
+
+/** Returns the offer in a text as a user would paste it, or undefined if it has none. */
+export function findOfferText(text: unknown): string | undefined {
+  // A URI that also has an invoice is paid through that.
+  if (typeof text !== "string" || /[?&]lightning=(?!lno1)/i.test(text)) return undefined;
+  return [unwrap(text, "lno"), unwrap(text, "lightning")].find((part) => part.startsWith("lno1"));
+}
+
+/** Removes a URI's scheme. In a `bitcoin:` URI, it takes the value of a parameter. */
+function unwrap(text: string, parameter: "lightning" | "lno"): string {
+  // Terminals and emails wrap long lines, so whitespace is removed from the middle too.
+  const compact = text.replace(/\s+/g, "").toLowerCase();
+  const value = new RegExp(`^bitcoin:.*?[?&]${parameter}=([^&]*)`).exec(compact)?.[1];
+  return value ?? compact.replace(/^lightning:(\/\/)?/, "");
+}
+
+/** Returns whether a payment is a keysend, which cannot be split. */
+export function isKeysend({ records, offer }: ParsedInvoice): boolean {
+  return records !== undefined && offer === undefined;
 }
 
 /** Returns whether an invoice is an AMP invoice, which can be paid many times. */

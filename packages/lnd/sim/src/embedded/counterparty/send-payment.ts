@@ -11,7 +11,7 @@ import {
   rejectedCode,
 } from "./explain-failure.ts";
 import { type CounterpartyNode, describeOffline, type NodeDirectory } from "./node-directory.ts";
-import { findInvoice, isAmp, type ParsedInvoice } from "./read-invoice.ts";
+import { findInvoice, isAmp, isKeysend, type ParsedInvoice } from "./read-invoice.ts";
 
 /** A payment to send. */
 export interface PaymentOrder {
@@ -29,6 +29,7 @@ export interface Settlement {
   readonly feeMsat: number;
 }
 
+const offerFeatures = ["TLV_ONION_REQ", "PAYMENT_ADDR_REQ", "MPP_OPT"] as const;
 const routingCodes = ["FAILURE_REASON_NO_ROUTE", "FAILURE_REASON_INSUFFICIENT_BALANCE"];
 const keysendHint = "; lnd takes a keysend only with --accept-keysend (acceptKeysend: true)";
 
@@ -76,7 +77,7 @@ export async function sendPayment(
     const message = `no route: a payment needs a channel, and there is no chain; ${directory.deps.chainHint}, or ${directPaymentsHint}`;
     throw new PaymentError("no_route", message, code);
   }
-  const hint = order.invoice.keysendRecords && code === rejectedCode ? keysendHint : "";
+  const hint = isKeysend(order.invoice) && code === rejectedCode ? keysendHint : "";
   throw new PaymentError("rejected", `payment refused: ${text}${hint}`, code);
 }
 
@@ -88,7 +89,7 @@ interface Failure {
 
 /** Returns the smaller part of a payment in whole satoshis, or 0 if it is sent in one piece. */
 function getSecondPartMsat({ invoice, amountMsat, isSplit }: PaymentOrder): bigint {
-  return isSplit && !invoice.keysendRecords ? (amountMsat / 4000n) * 1000n : 0n;
+  return isSplit && !isKeysend(invoice) ? (amountMsat / 4000n) * 1000n : 0n;
 }
 
 async function sendFromOutside(
@@ -102,7 +103,7 @@ async function sendFromOutside(
   if (injected !== undefined) return { code: injected };
   const payment = {
     decoded: invoice.decoded,
-    records: invoice.keysendRecords && toHexRecords(invoice.keysendRecords),
+    records: invoice.records && toHexRecords(invoice.records),
     totalMsat: amountMsat,
     blockHeight: lightning.ledger?.chain.tip.height ?? 1,
   };
@@ -185,32 +186,32 @@ async function sendFromNode(
 }
 
 async function canSplit(
-  { invoice: { payeeKey, keysendRecords }, amountMsat }: PaymentOrder,
+  { invoice, amountMsat }: PaymentOrder,
   payer: CounterpartyNode,
   directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<boolean> {
   const { ledger } = directory.deps.lightning;
   const payerKey = await directory.identify(payer, signal);
-  if (ledger === undefined || payerKey === undefined || keysendRecords) return false;
+  if (ledger === undefined || payerKey === undefined || isKeysend(invoice)) return false;
+  const { payeeKey } = invoice;
   const ends = [payerKey, payeeKey].map((key) => ledger.channelsOf(key).length);
   const liquidity = [outboundMsat(ledger, payerKey), inboundMsat(ledger, payeeKey)];
   return ends.some((count) => count > 1) && liquidity.every((msat) => msat >= amountMsat);
 }
 
-function toRequest({ invoice: { request, decoded, keysendRecords }, amountMsat }: PaymentOrder) {
+function toRequest({ invoice: { request, decoded, records, offer }, amountMsat }: PaymentOrder) {
   const hintedFeeMsat = decoded.routeHints.flat().reduce((sum, hop) => sum + hop.feeBaseMsat, 0);
   const limits = {
     timeout_seconds: 20,
     fee_limit_msat: String(amountMsat + BigInt(1_000_000 + hintedFeeMsat)),
     amp: isAmp(decoded),
   };
-  if (decoded.amountMsat === amountMsat) return { ...limits, payment_request: request };
+  if (decoded.amountMsat === amountMsat && !records) return { ...limits, payment_request: request };
   const amount = { ...limits, amt_msat: String(amountMsat) };
-  if (decoded.amountMsat === undefined && !keysendRecords)
-    return { ...amount, payment_request: request };
+  if (decoded.amountMsat === undefined && !records) return { ...amount, payment_request: request };
   // lnd accepts no amount beside an invoice that has one, so an overpayment spells out its fields,
-  // as a keysend does.
+  // as a keysend and an offer do.
   return {
     ...amount,
     dest: decoded.destination,
@@ -218,6 +219,7 @@ function toRequest({ invoice: { request, decoded, keysendRecords }, amountMsat }
     payment_addr: decoded.paymentAddr ?? Buffer.alloc(0),
     final_cltv_delta: decoded.minFinalCltvDelta,
     route_hints: describeRouteHints(decoded.routeHints),
-    dest_custom_records: keysendRecords ?? {},
+    dest_custom_records: records ?? {},
+    ...(offer && { dest_features: offerFeatures }),
   };
 }
