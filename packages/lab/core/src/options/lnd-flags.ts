@@ -25,9 +25,14 @@ function getBackend({ nodes, postgres, dir, hasFence }: LabSettings): Backend {
   return nodes === 0 || dir !== undefined || hasFence ? "bolt" : "etcd";
 }
 
-/** Returns the lab's lnd flags for a peer, which is on bolt even if the nodes use native SQL. */
+/**
+ * Returns the lab's lnd flags for a peer. It is on bolt even if the nodes use native SQL, and so
+ * has no offers either.
+ */
 export function listPeerFlags({ lndFlags, postgres }: LabSettings): readonly string[] {
-  return postgres ? lndFlags.filter((flag) => !isNativeSqlFlag(flag)) : lndFlags;
+  const needsSql = (flag: string) =>
+    isNativeSqlFlag(flag) || flag.startsWith("--protocol.bolt12-offers");
+  return postgres ? lndFlags.filter((flag) => !needsSql(flag)) : lndFlags;
 }
 
 /**

@@ -1,8 +1,8 @@
-import { latestRelease } from "./lnd-release.ts";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseLndConfig } from "./config.ts";
 import { createFakeEnvironment, type FakeEnvironmentOptions } from "./fake-environment.ts";
+import { latestRelease } from "./lnd-release.ts";
 
 /** The command line of lnd's guide to leader election. */
 const guide = [
