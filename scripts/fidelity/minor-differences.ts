@@ -59,12 +59,14 @@ export const minorDifferences: Readonly<Record<string, Differences>> = {
     lncli:
       "The help and the PSBT prompts are our own. The spacing of its JSON does not follow the version. Against a simulated node, the real lncli 0.18 reports every refused call as `Wallet is encrypted`.",
     Versions:
-      "`lncli` and the database's format are those of master in every version. A REST route that a version lacks fails with 404, or 501 if the path exists with another verb. An unknown request field is ignored, except in a JSON body (400). Changes to the sweeper and to gossip are not simulated.",
+      "`lncli` and the database's format are those of the newest release in every version. A REST route that a version lacks fails with 404, or 501 if the path exists with another verb. An unknown request field is ignored, except in a JSON body (400). Changes to the sweeper and to gossip are not simulated.",
     "Startup costs":
       'A takeover writes, so it fails under NOSPACE. A node that starts quickly skips most of a takeover\'s reads if its database answers within 5 ms. Version 2 scenarios make every call. `sim`, `check`, `timing` and "Your cluster" replace most reads with a delay, which leaves out the time that etcd needs to reach a quorum. `rpcError` and `rpcDelay` can miss those reads, and in `sim` and `check` a starting node notices a fault only after the delay.',
   },
   Payments: {
     "Channel updates": "Their signatures are zeros.",
+    Offers:
+      "No onion messages are sent. The counterparty asks for the invoice as it pays, routes as for a keysend, and is not limited to ten requests a second. For an offer that is cut off, `DecodeOffer` does not name the unfinished field.",
     "Blinded paths":
       "They are masked, not encrypted, and the shortest are offered instead of the most probable.",
     "Repeated forwards":

@@ -15,6 +15,7 @@ const fileNames = {
   "0.3.0": "0.3.0",
   "0.5.0": "0.5.0",
   "0.10.0": "0.10.0",
+  "1.0.0": "1.0.0",
 } as const;
 
 export type OlderVersion = keyof typeof fileNames;

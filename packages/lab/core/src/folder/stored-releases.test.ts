@@ -47,3 +47,10 @@ test("a new lab stores the patch that a minor version means, and is not migrated
   const pinned = pinReleases({ ...naming("0.21"), defaultVersion: "0.22.0" });
   assert.deepEqual(migrateReleases(pinned), { ...naming("0.21.8"), defaultVersion: "0.22.0" });
 });
+
+test("a lab that 1.0.0 stored with a flag of master gets that flag's name in 0.22.0", () => {
+  const flags = { "lnd-flag": ["--remotesigner.experimentalrequesttimeout=9s"] };
+  assert.deepEqual(migrateReleases({ ...empty, flags }).flags, {
+    "lnd-flag": ["--remotesigner.requesttimeout=9s"],
+  });
+});

@@ -1,5 +1,5 @@
 import { lndReleases, parseLndRelease } from "@leaderlab/lnd-node/release";
-import type { LabManifest } from "./lab-manifest.ts";
+import type { LabManifest, NodeSettings } from "./lab-manifest.ts";
 
 /** What leaderlab 1.0.0 ran if a lab named no version. */
 const firstDefault = "0.21.8";
@@ -12,10 +12,14 @@ const firstMeanings: Readonly<Record<string, string>> = {
   master: "0.22.0",
 };
 
+/** Matches the start of a flag that only `master` had. 0.22.0 has it without "experimental". */
+const masterFlag = /^((?:--)?(?:remotesigner|watchonlynode)\.)experimental/;
+
 /** Gives a lab from leaderlab 1.0.0 or earlier the releases that it ran. */
 export function migrateReleases(manifest: LabManifest): LabManifest {
   if (manifest.defaultVersion !== undefined) return manifest;
-  return mapVersions({ ...manifest, defaultVersion: firstDefault }, (text) => {
+  const renamed = mapLndFlags(manifest, (flag) => flag.replace(masterFlag, "$1"));
+  return mapVersions({ ...renamed, defaultVersion: firstDefault }, (text) => {
     const version = text.replace(/^v|-beta$/g, "");
     // Any patch number was accepted, and one beyond the last behaved like the last.
     const series = lndReleases.findLast(({ minor }) => version.startsWith(`0.${minor}.`));
@@ -29,21 +33,30 @@ export function pinReleases(manifest: LabManifest): LabManifest {
 }
 
 function mapVersions(manifest: LabManifest, map: (version: string) => string): LabManifest {
-  const { flags, nodeSettings } = manifest;
-  const mapFlag = (name: string, value: string) => {
-    if (name === "lnd-version") return map(value);
-    return name === "lnd-flag" ? value.replace(/(?<=^(?:--)?sim\.version=).+/, map) : value;
-  };
-  const entries = Object.entries(flags).map(
-    ([name, values]) => [name, values.map((value) => mapFlag(name, value))] as const,
+  const mapped = mapLndFlags(manifest, (flag) => flag.replace(/(?<=^(?:--)?sim\.version=).+/, map));
+  return mapSetting(mapped, "lnd-version", map, (node) =>
+    node.version ? { ...node, version: map(node.version) } : node,
   );
+}
+
+function mapLndFlags(manifest: LabManifest, map: (flag: string) => string): LabManifest {
+  return mapSetting(manifest, "lnd-flag", map, (node) =>
+    node.flags ? { ...node, flags: node.flags.map(map) } : node,
+  );
+}
+
+/** Changes a setting of the lab, and its counterpart in the settings of single nodes. */
+function mapSetting(
+  manifest: LabManifest,
+  name: string,
+  map: (value: string) => string,
+  mapNode: (node: NodeSettings) => NodeSettings,
+): LabManifest {
+  const { flags, nodeSettings } = manifest;
+  const values = flags[name];
   return {
     ...manifest,
-    flags: Object.fromEntries(entries),
-    ...(nodeSettings && {
-      nodeSettings: nodeSettings.map((node) =>
-        node.version ? { ...node, version: map(node.version) } : node,
-      ),
-    }),
+    ...(values && { flags: { ...flags, [name]: values.map(map) } }),
+    ...(nodeSettings && { nodeSettings: nodeSettings.map(mapNode) }),
   };
 }
