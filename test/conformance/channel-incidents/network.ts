@@ -37,6 +37,8 @@ export async function playIncident(
     seed,
     nodes: 2,
     chain: true,
+    // This is the release closest to the development build that was recorded.
+    lndVersion: "0.21.2",
     ...storage,
     ttl,
     lndFlags: [...flags, ...(incident.flags ?? []), `--healthcheck.leader.interval=${check}`],

@@ -6,5 +6,5 @@ export const knownDifferences: Readonly<Record<string, string>> = {
   "x-postgres-down-at-takeover":
     "A tie: both nodes restart within the same 0.1 s, and either can win the election. The other one wins in the simulation.",
   "x-stop-while-starting":
-    "After SIGTERM while the wallet loads, lnd exits with 0 or 1 at random, and so does the model. Both recordings have 1, and most seeds have 0.",
+    "After SIGTERM while the wallet loads, the recorded development build exits with 0 or 1 at random, and both recordings have 1. Every release exits with 0.",
 };

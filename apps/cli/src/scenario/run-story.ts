@@ -102,8 +102,9 @@ export class RunStory {
         this.#exits.set(event.node, exits);
         const words = `${event.node} has exited again; its further restarts are not listed`;
         if (exits === 2) return { words, tone: "bad" };
-        // The line that says who serves mentions a leader's clean exit.
-        if (exits > 2 || (event.code === 0 && this.#serving.includes(event.node))) return undefined;
+        // The line that says who serves mentions a leader's graceful exit.
+        if (exits > 2 || (event.message === undefined && this.#serving.includes(event.node)))
+          return undefined;
       }
     }
     if (details.has(event.kind)) return undefined;

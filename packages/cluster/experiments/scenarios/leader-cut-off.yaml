@@ -21,7 +21,7 @@ expect:
   - event: { kind: leadershipLost, node: lnd-1 }
     since: { kind: faultInjected }
     within: [2s, 6.5s]
-  - event: { kind: exited, node: lnd-1, code: 0 }
+  - event: { kind: exited, node: lnd-1 }
     since: { kind: leadershipLost }
     within: [34.9s, 36s]
   - { window: overlap, nodes: [lnd-1, lnd-2], lasts: [31s, 37s] }

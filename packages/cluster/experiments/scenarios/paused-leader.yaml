@@ -22,7 +22,7 @@ expect:
       - { kind: elected, node: lnd-2 }
       - { kind: resumed, node: lnd-1 }
       - { kind: leadershipLost, node: lnd-1 }
-      - { kind: exited, node: lnd-1, code: 0 }
+      - { kind: exited, node: lnd-1 }
   - { window: overlap, nodes: [lnd-1, lnd-2], lasts: [0s, 9s] }
   - never: { kind: exited, node: lnd-2 }
   - state: { lnd-1: down, lnd-2: SERVER_ACTIVE }

@@ -7,6 +7,7 @@ about: >-
   The lease expires at 10 to 15 s, and lnd-2 is elected while lnd-1 is still running.
   SIGKILL ends lnd-1 at 24 s, without a resignation. lnd-2 blocks while it opens the
   database, serves a few seconds after the lock is released, and leads at the end.
+lndVersion: 0.21.2
 nodes: 2
 database: postgres
 ttl: 10s

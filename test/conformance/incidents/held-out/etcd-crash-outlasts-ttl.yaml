@@ -9,6 +9,7 @@ about: >-
   serves without one. It exits with code 0 at its first check, at about 50 s.
   The supervisor restarts lnd-1 at about 30 s. It is elected at once, overlaps with
   lnd-2 for 15 to 20 s, and leads at the end, with lnd-2 as a standby.
+lndVersion: 0.21.2
 nodes: 2
 ttl: 8s
 healthCheck: { interval: 25s }

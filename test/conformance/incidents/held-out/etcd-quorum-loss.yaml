@@ -7,6 +7,7 @@ about: >-
   leader is elected; a second attempt 5 s later succeeds in any case. The new etcd leader
   renews all leases, and the 20 s TTL outlasts the outage. Invoices stall or fail for
   8 to 18 s. No node exits, and lnd-1 leads throughout.
+lndVersion: 0.21.2
 nodes: 3
 etcdMembers: 3
 ttl: 20s

@@ -7,6 +7,7 @@ about: >-
   Its first health check, at about 23 s, finds another leader, so it exits with code 0 at
   23 to 25 s. The supervisor restarts it 5 s later as a standby behind lnd-3.
   lnd-2 leads at the end.
+lndVersion: 0.21.2
 nodes: 3
 ttl: 8s
 healthCheck: { interval: 25s }

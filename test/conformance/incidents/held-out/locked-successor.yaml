@@ -6,6 +6,7 @@ about: >-
   LOCKED. It keeps its lease, so neither lnd-3 nor the restarted lnd-1 can take over.
   GetInfo on lnd-2 at 22 s fails with UNKNOWN (wallet locked). An operator unlocks it at
   35 s. It serves a few seconds later and leads at the end. No node exits on its own.
+lndVersion: 0.21.2
 nodes: 3
 ttl: 10s
 healthCheck: { interval: 10s }

@@ -8,6 +8,7 @@ about: >-
   lnd-2 already has its key, so it is elected at once and serves by about 15 s.
   lnd-1 restarts at about 14 s, cannot get a lease, and exits with code 1 every 5 to 6 s
   until the alarm is cleared. It ends as a standby, and lnd-2 leads.
+lndVersion: 0.21.2
 nodes: 2
 database: postgres
 ttl: 16s

@@ -8,6 +8,7 @@ about: >-
   With Postgres as the database only the resignation blocks, for 5 s, and its delete
   does reach etcd. lnd-2 is elected at about 17 s and serves a few seconds later.
   lnd-1 exits with code 0 at about 22 s and stays down. lnd-2 leads at the end.
+lndVersion: 0.21.2
 nodes: 2
 database: postgres
 ttl: 12s

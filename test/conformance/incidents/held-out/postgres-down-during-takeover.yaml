@@ -7,6 +7,7 @@ about: >-
   in the same way two or three more times. Postgres starts at 28 s. lnd-2's next attempt
   succeeds, and it serves at 30 to 43 s. lnd-1 returns at about 50 s as a standby.
   lnd-2 leads at the end.
+lndVersion: 0.21.2
 nodes: 2
 database: postgres
 ttl: 10s

@@ -7,6 +7,7 @@ about: >-
   but its startup needs hundreds of round trips, so it has not served when a startup probe
   kills it at about 23 s. Its lease expires 7 to 13 s later. lnd-3 serves at 32 to 42 s
   and leads at the end. lnd-1 and lnd-2 stay down.
+lndVersion: 0.21.2
 nodes: 3
 ttl: 12s
 healthCheck: { interval: 20s }

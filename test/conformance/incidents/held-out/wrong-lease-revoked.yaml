@@ -7,6 +7,7 @@ about: >-
   Both standbys are elected at once and serve from about 10 s. lnd-2 fails its first
   health check and exits with code 0 at about 25 s, after an overlap of about 15 s.
   lnd-1 returns as a standby at about 16 s. lnd-3 leads at the end.
+lndVersion: 0.21.2
 nodes: 3
 ttl: 15s
 healthCheck: { interval: 15s }

@@ -2,6 +2,7 @@
 version: 2
 scenario: auth-enabled
 title: Auth is enabled on etcd while nodes without a user run
+lndVersion: 0.21.2
 nodes: 2
 ttl: 12s
 healthCheck: { interval: 21s }

@@ -2,6 +2,7 @@
 version: 2
 scenario: compacted-while-waiting
 title: etcd is compacted, then a standby's connection is reset once; later the leader gets SIGTERM
+lndVersion: 0.21.2
 nodes: 3
 ttl: 12s
 healthCheck: { interval: 21s }

@@ -2,6 +2,7 @@
 version: 2
 scenario: etcd-wiped
 title: etcd is killed and comes back empty; nodes that exit are restarted
+lndVersion: 0.21.2
 nodes: 2
 ttl: 12s
 healthCheck: { interval: 21s }

@@ -2,6 +2,7 @@
 version: 2
 scenario: leader-paused-briefly
 title: The leader is paused for 6 s (TTL 12), across its leader check
+lndVersion: 0.21.2
 nodes: 2
 ttl: 12s
 healthCheck: { interval: 21s }

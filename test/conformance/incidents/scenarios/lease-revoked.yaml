@@ -2,6 +2,7 @@
 version: 2
 scenario: lease-revoked
 title: An operator revokes the leader's lease
+lndVersion: 0.21.2
 nodes: 3
 ttl: 12s
 healthCheck: { interval: 21s }

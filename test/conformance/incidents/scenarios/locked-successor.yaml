@@ -2,6 +2,7 @@
 version: 2
 scenario: locked-successor
 title: The successor has no unlock file, loses its lease while LOCKED, and is then unlocked by hand
+lndVersion: 0.21.2
 nodes: 3
 ttl: 12s
 healthCheck: { interval: 21s }

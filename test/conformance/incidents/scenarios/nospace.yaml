@@ -2,6 +2,7 @@
 version: 2
 scenario: nospace
 title: etcd raises NOSPACE; the leader gets SIGTERM; the alarm is cleared at 40 s; nodes are restarted
+lndVersion: 0.21.2
 nodes: 2
 ttl: 12s
 healthCheck: { interval: 21s }

@@ -2,6 +2,7 @@
 version: 2
 scenario: one-way
 title: etcd's responses to the leader are lost; its requests arrive
+lndVersion: 0.21.2
 nodes: 2
 ttl: 12s
 healthCheck: { interval: 21s }

@@ -2,6 +2,7 @@
 version: 2
 scenario: own-member-killed
 title: Three members; the member that the lnd leader uses is killed
+lndVersion: 0.21.2
 nodes: 2
 etcdMembers: 3
 ttl: 12s

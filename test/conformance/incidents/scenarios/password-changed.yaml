@@ -2,6 +2,7 @@
 version: 2
 scenario: password-changed
 title: The password of lnd's etcd user is changed
+lndVersion: 0.21.2
 nodes: 2
 ttl: 12s
 healthCheck: { interval: 21s }

@@ -2,6 +2,7 @@
 version: 2
 scenario: postgres-restarted
 title: Postgres holds the data and is stopped for 8 s; later the leader gets SIGTERM
+lndVersion: 0.21.2
 nodes: 2
 database: postgres
 ttl: 12s

@@ -2,6 +2,7 @@
 version: 2
 scenario: quorum-lost
 title: Two of three members are killed for 30 s; the lnd leader's member stays
+lndVersion: 0.21.2
 nodes: 2
 etcdMembers: 3
 ttl: 12s

@@ -2,6 +2,7 @@
 version: 2
 scenario: raft-leader-killed
 title: Three members; etcd's own leader, which the lnd leader does not use, is killed
+lndVersion: 0.21.2
 nodes: 2
 etcdMembers: 3
 ttl: 18s

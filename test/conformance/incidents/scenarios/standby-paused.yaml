@@ -2,6 +2,7 @@
 version: 2
 scenario: standby-paused
 title: The first standby is paused for 16 s (TTL 12); later the leader gets SIGTERM
+lndVersion: 0.21.2
 nodes: 3
 ttl: 12s
 healthCheck: { interval: 21s }

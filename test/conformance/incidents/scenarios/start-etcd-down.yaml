@@ -2,6 +2,7 @@
 version: 2
 scenario: start-etcd-down
 title: Two nodes start while etcd is down for 20 s; lnd-1 has an etcd user, lnd-2 has none
+lndVersion: 0.21.2
 nodes: 2
 ttl: 12s
 healthCheck: { interval: 21s }

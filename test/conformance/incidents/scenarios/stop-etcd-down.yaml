@@ -2,6 +2,7 @@
 version: 2
 scenario: stop-etcd-down
 title: etcd is killed, the leader gets SIGTERM, etcd is back after 12 s
+lndVersion: 0.21.2
 nodes: 2
 ttl: 90s
 healthCheck: { interval: 21s }

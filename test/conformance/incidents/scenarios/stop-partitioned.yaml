@@ -2,6 +2,7 @@
 version: 2
 scenario: stop-partitioned
 title: The leader is cut off from etcd, then gets SIGTERM
+lndVersion: 0.21.2
 nodes: 2
 ttl: 12s
 healthCheck: { interval: 21s }

@@ -2,6 +2,7 @@
 version: 2
 scenario: stop-slow-etcd
 title: etcd is 25 ms away (50 ms round trip); SIGTERM to the leader
+lndVersion: 0.21.2
 nodes: 2
 ttl: 12s
 healthCheck: { interval: 21s }

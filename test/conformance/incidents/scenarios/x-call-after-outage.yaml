@@ -2,6 +2,7 @@
 version: 2
 scenario: x-call-after-outage
 title: etcd is down for 30 s while the leader is idle; a client calls 2 s after it is back
+lndVersion: 0.21.2
 nodes: 1
 ttl: 180s
 healthCheck: { interval: 180s }

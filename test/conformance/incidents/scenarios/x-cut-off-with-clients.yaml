@@ -2,6 +2,7 @@
 version: 2
 scenario: x-cut-off-with-clients
 title: The leader is cut off from etcd, and a client calls it every 5 s
+lndVersion: 0.21.2
 nodes: 2
 ttl: 12s
 healthCheck: { interval: 21s }

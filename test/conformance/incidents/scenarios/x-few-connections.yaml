@@ -2,6 +2,7 @@
 version: 2
 scenario: x-few-connections
 title: A first start with native SQL and db.postgres.maxconnections=3
+lndVersion: 0.21.2
 nodes: 1
 database: postgres
 ttl: 12s

@@ -2,6 +2,7 @@
 version: 2
 scenario: x-key-deleted
 title: An operator deletes the first standby's key; later the leader gets SIGTERM
+lndVersion: 0.21.2
 nodes: 3
 ttl: 12s
 healthCheck: { interval: 21s }

@@ -2,6 +2,7 @@
 version: 2
 scenario: x-postgres-down-at-takeover
 title: Postgres is down when the standby is elected; nodes are restarted
+lndVersion: 0.21.2
 nodes: 2
 database: postgres
 ttl: 12s

@@ -2,6 +2,7 @@
 version: 2
 scenario: x-postgres-restarted-busy
 title: Postgres is restarted while two clients add invoices
+lndVersion: 0.21.2
 nodes: 2
 database: postgres
 ttl: 12s

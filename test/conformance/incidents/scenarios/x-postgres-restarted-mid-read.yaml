@@ -2,6 +2,7 @@
 version: 2
 scenario: x-postgres-restarted-mid-read
 title: Postgres is restarted while a call is reading
+lndVersion: 0.21.2
 nodes: 2
 database: postgres
 ttl: 12s

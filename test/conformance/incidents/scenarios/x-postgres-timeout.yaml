@@ -2,6 +2,7 @@
 version: 2
 scenario: x-postgres-timeout
 title: A table is locked for 8 s, and db.postgres.timeout is 3 s
+lndVersion: 0.21.2
 nodes: 2
 database: postgres
 ttl: 12s

@@ -2,6 +2,7 @@
 version: 2
 scenario: x-stop-slow-database
 title: Postgres is blocked for 30 s, etcd is healthy; the leader gets SIGTERM
+lndVersion: 0.21.2
 nodes: 2
 database: postgres
 ttl: 12s

@@ -2,6 +2,7 @@
 version: 2
 scenario: x-stop-while-starting
 title: The successor gets SIGTERM 5 s after its election, 25 ms from etcd
+lndVersion: 0.21.2
 nodes: 3
 ttl: 12s
 healthCheck: { interval: 21s }

@@ -2,6 +2,7 @@
 version: 2
 scenario: x-takeover-200ms
 title: SIGTERM to the leader; the standby is 100 ms from etcd in each direction
+lndVersion: 0.21.2
 nodes: 2
 ttl: 12s
 healthCheck: { interval: 21s }

@@ -2,6 +2,7 @@
 version: 2
 scenario: x-token-expired
 title: A standby's etcd token has expired when its connection is reset; later the leader gets SIGTERM
+lndVersion: 0.21.2
 nodes: 2
 etcdFlags: [--auth-token-ttl=3]
 ttl: 12s

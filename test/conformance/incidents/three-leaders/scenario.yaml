@@ -1,6 +1,7 @@
 version: 2
 scenario: three-leaders
 title: etcd is down for 45 s, from just before the standbys' next keep-alive
+lndVersion: 0.21.2
 nodes: 3
 ttl: 90s
 supervised: true

@@ -60,6 +60,20 @@ test("compose and systemd are simulated with the node's own leader check", async
   assert.deepEqual(await findRule("START005", "compose.yaml", old), []);
 });
 
+test("Docker's on-failure restarts a deposed leader only since lnd 0.22, and only without a limit", async () => {
+  const judgeRestart = async (tag: string, restart: string) => {
+    const text = compose(clusterFlags).replaceAll("/lnd,", `/lnd:${tag}, restart: "${restart}",`);
+    const { findings } = await judge("compose.yaml", text);
+    return findings.find(({ rule }) => rule === "START005")?.severity;
+  };
+  assert.equal(await judgeRestart("v0.21.8-beta", "on-failure"), "error");
+  assert.equal(await judgeRestart("v0.22.0-beta", "on-failure"), undefined);
+  assert.equal(await judgeRestart("v0.22.0-beta", "on-failure:3"), "error");
+  assert.equal(await judgeRestart("v0.22.0-beta", "no"), "error");
+  assert.equal(await judgeRestart("latest", "on-failure"), "warning");
+  assert.equal(await judgeRestart("latest", "always"), undefined);
+});
+
 test("one note says how short an etcd outage can cause split brain", async () => {
   const ttl = (seconds: number | string) => `--cluster.leader-session-ttl=${seconds}`;
   const listNotes = async (options: ClusterManifestOptions) =>

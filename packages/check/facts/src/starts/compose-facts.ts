@@ -1,6 +1,7 @@
 import type { ComposeProject, ComposeService, Position, TruthTable } from "@leaderlab/check-model";
 import type { ComposeResult, MissedStart } from "@leaderlab/check-orchestrators";
-import { simulateCompose, simulateSupervisor } from "../common/cached-simulations.ts";
+import { simulateCompose } from "../common/cached-simulations.ts";
+import { type Abandonment, findAbandonment } from "./abandonment.ts";
 import { planProject } from "./plan-project.ts";
 
 /** A service that `docker compose up` did not start because of a dependency's health. */
@@ -17,7 +18,7 @@ export interface ComposeFacts extends ComposeProject {
   readonly run: ComposeResult | undefined;
   readonly stalled: readonly StalledService[];
   /** The first node that Docker did not restart after it lost leadership. */
-  readonly unrestartedNode: ComposeService | undefined;
+  readonly unrestartedNode: (ComposeService & { readonly abandonment: Abandonment }) | undefined;
 }
 
 /** Simulates `docker compose up` with the first and with the last node as leader, and the restart policies. */
@@ -58,7 +59,8 @@ async function findUnrestartedNode(services: readonly ComposeService[]) {
   for (const service of services.filter(({ election }) => election === "yes")) {
     const { lndFlags, restart } = service;
     const plan = { ...dockerPlan, lndFlags, restart: toSystemdRestart(restart) };
-    if ((await simulateSupervisor(plan)).abandonedNodes > 0) return service;
+    const abandonment = await findAbandonment(plan);
+    if (abandonment !== "no") return { ...service, abandonment };
   }
   return undefined;
 }
@@ -75,5 +77,6 @@ const dockerPlan = {
 
 function toSystemdRestart(policy: string) {
   if (/^(always|unless-stopped|any)$/.test(policy)) return "always";
-  return policy.startsWith("on-failure") ? "on-failure" : "no";
+  // Docker does not reset the count of `on-failure:N`, so that policy ends up as `no`.
+  return /^on-failure(:0)?$/.test(policy) ? "on-failure" : "no";
 }

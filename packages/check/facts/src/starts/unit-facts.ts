@@ -1,11 +1,13 @@
 import type { ServiceUnit, TruthTable } from "@leaderlab/check-model";
 import type { SupervisorPlan, SupervisorResult } from "@leaderlab/check-orchestrators";
 import { simulateSupervisor } from "../common/cached-simulations.ts";
+import { type Abandonment, findAbandonment } from "./abandonment.ts";
 
 /** A systemd unit, and what systemd did to two nodes that ran under it. */
 export interface UnitFacts {
   readonly unit: ServiceUnit;
   readonly run: SupervisorResult;
+  readonly abandonment: Abandonment;
 }
 
 /** Simulates a leader and a standby under a unit. */
@@ -15,7 +17,8 @@ export async function observeUnit(
 ): Promise<UnitFacts> {
   const { supervision, lndFlags } = unit;
   const afterStart = evaluateExecStartPost(unit, tables);
-  return { unit, run: await simulateSupervisor({ ...supervision, afterStart, lndFlags }) };
+  const plan = { ...supervision, afterStart, lndFlags };
+  return { unit, run: await simulateSupervisor(plan), abandonment: await findAbandonment(plan) };
 }
 
 function evaluateExecStartPost(

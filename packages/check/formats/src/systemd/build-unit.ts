@@ -1,6 +1,12 @@
 import { type ConfEntry, detectDeclaredElection, type ServiceUnit } from "@leaderlab/check-model";
 import { describeSetting, type UnitSetting, unitTimeMs } from "./unit-settings.ts";
 
+/** systemd's names for the codes with which lnd can exit. */
+const namedExitCodes = new Map([
+  ["SUCCESS", 0],
+  ["FAILURE", 1],
+]);
+
 /** Reads a unit's start and restart settings, and applies systemd's defaults. Zero means no limit. */
 export function buildUnit(
   settings: readonly UnitSetting[],
@@ -11,8 +17,10 @@ export function buildUnit(
   const parseTimeMs = (text: string | undefined, fallback: number) =>
     (text === undefined ? undefined : unitTimeMs(text)) ?? fallback;
   const type = lastValue("Type") ?? "simple";
-  const listsCleanExit = (key: string) =>
-    settings.some(({ name, value }) => name === key && /(?:^|\s)(?:0|SUCCESS)(?:\s|$)/.test(value));
+  const listExitCodes = (key: string) =>
+    settings
+      .flatMap(({ name, value }) => (name === key ? value.split(/\s+/) : []))
+      .flatMap((word) => (/^\d+$/.test(word) ? Number(word) : (namedExitCodes.get(word) ?? [])));
   const afterStart = settings.filter(
     ({ name, value }) => name === "ExecStartPost" && !value.startsWith("-"),
   );
@@ -24,8 +32,11 @@ export function buildUnit(
         parseTimeMs(lastValue("TimeoutStartSec", "TimeoutSec"), 90_000) || Number.POSITIVE_INFINITY,
       watchdogMs: parseTimeMs(lastValue("WatchdogSec"), 0) || Number.POSITIVE_INFINITY,
       restart: lastValue("Restart") ?? "no",
-      ...(listsCleanExit("RestartForceExitStatus") && { restartsCleanExit: true }),
-      ...(listsCleanExit("RestartPreventExitStatus") && { restartsCleanExit: false }),
+      exitCodes: {
+        clean: listExitCodes("SuccessExitStatus"),
+        restarted: listExitCodes("RestartForceExitStatus"),
+        notRestarted: listExitCodes("RestartPreventExitStatus"),
+      },
       restartDelayMs: parseTimeMs(lastValue("RestartSec"), 100),
       burst: {
         starts: Number(lastValue("StartLimitBurst") ?? 5) || Number.POSITIVE_INFINITY,

@@ -10,8 +10,8 @@ export interface Supervision {
   readonly watchdogMs: number;
   /** The restart policy in systemd's terms, such as `no`, `always` or `on-failure`. */
   readonly restart: string;
-  /** Whether it restarts after exit code 0. Undefined if the restart policy decides. */
-  readonly restartsCleanExit?: boolean;
+  /** The exit codes that count as clean besides 0, and those that override the restart policy. */
+  readonly exitCodes?: Readonly<Record<"clean" | "restarted" | "notRestarted", readonly number[]>>;
   readonly restartDelayMs: number;
   /** The start rate limit: at most `starts` within `withinMs`. */
   readonly burst: { readonly starts: number; readonly withinMs: number };

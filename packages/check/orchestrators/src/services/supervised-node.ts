@@ -10,7 +10,7 @@ export interface SupervisorPlan extends Supervision {
   readonly lndFlags?: readonly string[] | undefined;
 }
 
-/** Why a process ended. `clean` means that it exited by itself with code 0. */
+/** Why a process ended. `clean` means that it exited by itself with a code that counts as success. */
 export type ExitReason = "start timeout" | "failed command" | "watchdog" | "clean" | "exit code";
 
 export interface Termination {
@@ -86,10 +86,13 @@ export class SupervisedNode {
   }
 
   onExit(code: number): void {
-    const reason = this.#exitReason ?? (code === 0 ? "clean" : "exit code");
+    const { clean = [], restarted = [], notRestarted = [] } = this.#plan.exitCodes ?? {};
+    const reason = this.#exitReason ?? (code === 0 || clean.includes(code) ? "clean" : "exit code");
     this.#cancelTimers();
-    const override = reason === "clean" ? this.#plan.restartsCleanExit : undefined;
-    if (override ?? restartsOn[this.#plan.restart]?.includes(reason)) {
+    const isOwnExit = this.#exitReason === undefined;
+    const isRestarted =
+      (isOwnExit && restarted.includes(code)) || restartsOn[this.#plan.restart]?.includes(reason);
+    if (isRestarted && !(isOwnExit && notRestarted.includes(code))) {
       this.#schedule(this.#plan.restartDelayMs, () => this.start());
     } else this.isAbandoned = true;
   }

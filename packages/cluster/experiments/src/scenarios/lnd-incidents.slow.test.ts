@@ -14,7 +14,7 @@ async function timesAfter(fault: string, name: string, seed: number): Promise<Ti
   await using cluster = await startCluster({
     runtime: "memory",
     seed,
-    ...scenarioCluster(scenario),
+    ...scenarioCluster({ ...scenario, lndVersion: "0.21.2" }),
   });
   await runScenario(scenario, cluster);
   const { events } = cluster.timeline;

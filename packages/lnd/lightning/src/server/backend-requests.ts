@@ -64,5 +64,5 @@ export async function watchBackend(
     return;
   }
   log("CRT", "SRVR", `Health check: chain backend failed after ${chainCheck.attempts} calls`);
-  requestShutdown();
+  requestShutdown("chainCheck");
 }

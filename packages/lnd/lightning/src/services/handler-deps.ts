@@ -17,7 +17,7 @@ export interface HandlerDeps {
   /** Returns the node's services. Throws an `LndError` until the wallet is unlocked. */
   getServices(): NodeServices;
   /** Begins a graceful shutdown, after the response to the current call has been sent. */
-  requestShutdown(): void;
+  requestShutdown(cause: "stopRequest"): void;
   readonly middleware: MiddlewareChain;
   readonly release: LndRelease;
   readonly logLevels: LogLevels;

@@ -50,8 +50,9 @@ export const startupTexts = {
   shuttingDown: "shutting down",
   /** The first line of the crash after a failed read of the wallet's accounts, with exit code 2. */
   nilPointerPanic: "panic: runtime error: invalid memory address or nil pointer dereference",
-  stoppedBeforeWalletReady:
-    "Shutting down: shutdown signal received while waiting for wallet to be ready",
+  /** From lnd's source, not observed. */
+  failedBeforeWalletReady:
+    "Shutting down: shutdown forced by a failure while waiting for wallet to be ready",
   noWalletForPasswordFile: walletConfig(
     "wallet unlock password file was specified but wallet does not exist; initialize the wallet " +
       "before using auto unlocking",

@@ -21,8 +21,11 @@ export type NodeEvent =
 
 /** How a node's process exited. */
 export interface NodeExit {
-  /** The exit code: 0, 1, or 137 after a kill. */
+  /**
+   * The exit code: 0 after a requested stop, 1 after an error, 2 after a panic, and 137 after a kill.
+   * A failed health check gives 10 for the chain backend and 15 for the leader, or 0 before lnd 0.22.
+   */
   readonly code: number;
-  /** The fatal error that lnd prints to stderr. Absent after a clean shutdown. */
+  /** The fatal error that lnd prints to stderr. Absent after a graceful shutdown. */
   readonly message?: string;
 }

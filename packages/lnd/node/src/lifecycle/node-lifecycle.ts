@@ -23,6 +23,7 @@ import { type MacaroonService, openMacaroonService } from "./macaroon-service.ts
 import { NodeDatabase, type NodeDatabaseDeps } from "./node-database.ts";
 import type { NodeEvent, NodeExit } from "./node-events.ts";
 import type { Server, ServerHooks } from "./server.ts";
+import { describeShutdown, type ShutdownCause } from "./shutdown-cause.ts";
 import { startElector } from "./start-elector.ts";
 import { startupSteps } from "./startup-plan.ts";
 
@@ -73,6 +74,8 @@ export class NodeLifecycle {
   #databaseClosed: Promise<void> | undefined;
   #elector: LeaderElector | undefined;
   #wasElected = false;
+  /** The cause of the first shutdown request, which decides the exit code. */
+  #cause: ShutdownCause | undefined;
   /** Whether the server has begun to start, and so must be stopped. */
   #hasServerStarted = false;
   readonly #serverStarted = new Deferred<void>();
@@ -89,7 +92,7 @@ export class NodeLifecycle {
       onCommit: () => this.#report({ kind: "committed" }),
       onFenced: () => this.#report({ kind: "fenced" }),
       onNotSimulated: (message) => this.#report({ kind: "notSimulated", message }),
-      requestShutdown: () => this.requestShutdown("Received shutdown request."),
+      requestShutdown: () => this.requestShutdown("criticalError"),
     });
     const deriveKey: DeriveKey = async (...args) => {
       await this.#deriveKeys(1);
@@ -121,15 +124,17 @@ export class NodeLifecycle {
     await this.#services.macaroons.check(call);
   }
 
-  /** Begins a graceful shutdown. Later calls only log a message. */
-  requestShutdown(reason: string): void {
+  /** Begins a graceful shutdown, which `signal` may have requested. Later calls only log a message. */
+  requestShutdown(cause: ShutdownCause, signal?: "interrupt" | "terminated"): void {
     const { clock, log } = this.#deps;
-    log("INF", "LTND", reason);
-    if (this.#stopping.signal.aborted) {
+    log("INF", "LTND", `Received ${signal ?? "shutdown request."}`);
+    if (this.#cause !== undefined || this.#stopping.signal.aborted) {
       log("INF", "LTND", "Already shutting down...");
       return;
     }
+    this.#cause = cause;
     log("INF", "LTND", "Shutting down...");
+    log("INF", "LTND", describeShutdown(cause, this.#config.release).logText);
     clock.setTimer(stopDelayMs, () => {
       this.#stopping.abort(canceledError);
       this.#elector?.stopRenewing();
@@ -177,8 +182,7 @@ export class NodeLifecycle {
       await this.#openDatabase();
       const unlockResult = await this.#awaitWallet();
       await this.#serve(server, unlockResult);
-      log("INF", "LTND", "Gracefully shutting down.");
-      return { code: 0 };
+      return { code: describeShutdown(this.#cause ?? "stopRequest", this.#config.release).code };
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
       if (error instanceof GoPanic) return { code: 2, message };
@@ -277,7 +281,10 @@ export class NodeLifecycle {
     await this.#database.run(startupSteps.startWallet, signal);
     if (!signal.aborted || !hasChange(this.#config.release, "stopBeforeWalletReady")) return;
     // The wallet is ready and so is the shutdown, and Go's select picks one of the two at random.
-    if (this.#deps.random.nextFloat() < 0.5) throw new Error(startupTexts.stoppedBeforeWalletReady);
+    if (this.#deps.random.nextFloat() >= 0.5) return;
+    if (this.#cause !== "stopRequest") throw new Error(startupTexts.failedBeforeWalletReady);
+    this.#deps.log("INF", "LTND", "Shutdown signal received while waiting for wallet to be ready");
+    signal.throwIfAborted();
   }
 
   /** Spends the time that `--sim.kdf-time` gives to this many key derivations. */
@@ -325,7 +332,7 @@ export class NodeLifecycle {
     if ((await watchLeadership(this.#config.leaderCheck, deps)) === "stopped") return;
     this.#report({ kind: "leadershipLost" });
     log("INF", "SRVR", "Sending request for shutdown");
-    this.requestShutdown("Received shutdown request.");
+    this.requestShutdown("leaderCheck");
   }
 
   /**

@@ -11,6 +11,7 @@ import type { SimulationOverrides } from "../overrides/simulation-overrides.ts";
 import type { StateHub } from "../state/state-hub.ts";
 import type { ChannelBackups } from "../wallet/wallet-loader.ts";
 import type { MacaroonService } from "./macaroon-service.ts";
+import type { ShutdownCause } from "./shutdown-cause.ts";
 
 /**
  * The part of a node that runs once its wallet is unlocked, like lnd's `server`. The life cycle
@@ -58,8 +59,8 @@ export interface NodeContext {
   readonly overrides: SimulationOverrides;
   /** When the process started, in Unix seconds. */
   readonly startedAt: number;
-  /** Begins a graceful shutdown, as StopDaemon does. */
-  requestShutdown(): void;
+  /** Begins a graceful shutdown. The first cause decides the exit code. */
+  requestShutdown(cause: ShutdownCause): void;
 }
 
 /** The resources that the server receives when the wallet is unlocked. */

@@ -97,7 +97,7 @@ export async function startNode(
     hub: lifecycle.hub,
     overrides: lifecycle.overrides,
     startedAt: lifecycle.startedAt,
-    requestShutdown: () => lifecycle.requestShutdown("Received shutdown request."),
+    requestShutdown: (cause) => lifecycle.requestShutdown(cause),
   });
   const router = createLazyRouter(() => createNodeRouter(config, deps, lifecycle, server));
   createFolders(config, machine);
@@ -172,7 +172,7 @@ function runNode(
 ): LndNode {
   const exited = lifecycle.run(server, () => ports.stop());
   const stop = (signal: "interrupt" | "terminated" = "terminated") => {
-    lifecycle.requestShutdown(`Received ${signal}`);
+    lifecycle.requestShutdown("stopRequest", signal);
     return exited;
   };
   return {

@@ -31,13 +31,17 @@ export const electionChanges = {
     "0.19",
     "The etcd client is 3.5.12 instead of 3.5.7, with no known effect.",
   ),
+  exitCodes: simulated(
+    "0.22",
+    "A shutdown that a failure has forced exits with 15 for the leader check, 10 for the chain backend, and 1 for a critical error, such as a failed read from Postgres. Before, it exited with 0. Codes 11 to 14 are for disk space, the certificate, Tor and the remote signer, whose checks are not simulated.",
+  ),
   stopBeforeWalletReady: simulated(
     "0.22",
-    "A node that gets SIGTERM while it loads its wallet may exit with code 1 once the wallet is loaded. Releases go on to `RPC_ACTIVE`, and exit with code 0.",
+    "A node that is stopped while it loads its wallet may exit as soon as the wallet is loaded. Before, it always went on to `RPC_ACTIVE`.",
   ),
   stopWhileUnlocked: simulated(
     "0.22",
-    "`StopDaemon` is allowed in `UNLOCKED`. Releases answer that the RPC server is still starting.",
+    "`StopDaemon` is allowed in `UNLOCKED`. Before, it answered that the RPC server is still starting.",
     { methods: methodsOf.lightning("StopDaemon") },
   ),
 } as const;

@@ -51,8 +51,11 @@ test("an ExecStartPost command that fails on a standby stops it", async () => {
   );
 });
 
-test("a leader that has stopped in an outage of etcd is restarted only with Restart=always", async () => {
-  assert.ok((await simulateSupervisor({ ...plan, restart: "on-failure" })).abandonedNodes > 0);
+test("a leader that has stopped in an outage of etcd is restarted by Restart=on-failure only since 0.22", async () => {
+  const onFailure = { ...plan, restart: "on-failure" };
+  assert.equal((await simulateSupervisor(onFailure)).abandonedNodes, 0);
+  const older = await simulateSupervisor({ ...onFailure, lndFlags: ["--sim.version=0.21"] });
+  assert.ok(older.abandonedNodes > 0);
 });
 
 test("too many starts in a short time are refused", async () => {

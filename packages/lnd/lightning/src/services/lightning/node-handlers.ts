@@ -27,7 +27,7 @@ export function nodeHandlers(deps: HandlerDeps): LightningHandlers {
     GetRecoveryInfo: () => ({}),
     RegisterRPCMiddleware: (messages, call) => deps.middleware.register(messages, call.signal),
     StopDaemon() {
-      deps.requestShutdown();
+      deps.requestShutdown("stopRequest");
       return { status: "shutdown initiated, check logs for progress" };
     },
     DebugLevel({ show, level_spec }) {
