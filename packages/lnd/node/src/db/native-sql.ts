@@ -6,6 +6,7 @@ import { nativeSqlPrefix } from "./postgres-tx.ts";
 import { prefixStore } from "./prefix-store.ts";
 
 const metadata: BucketPath = ["channeldb", "metadata"];
+const chainParams: BucketPath = ["channeldb", "chain-params"];
 const tombstoneName = "invoice-tombstone";
 /** How many rows each transaction of the migration copies. */
 const pageSize = 1000;
@@ -17,6 +18,22 @@ const pageSize = 1000;
 export function selectPaymentsStore(store: KeyValueStore, db: LndConfig["db"]): KeyValueStore {
   const isNative = db.backend === "postgres" && db.postgres.usesNativeSql;
   return isNative ? prefixStore(store, nativeSqlPrefix) : store;
+}
+
+/**
+ * Records the network in a database that has none. Rejects with a `DatabaseError` if it has another.
+ * Mirrors: lnd chainparams.ValidateNetwork.
+ */
+export function validateNetwork(
+  store: KeyValueStore,
+  network: LndConfig["network"],
+): Promise<void> {
+  return updateBuckets(store, async (tx) => {
+    const stored = (await tx.get(chainParams, "network"))?.toString();
+    if (stored === undefined) await tx.put(chainParams, "network", Buffer.from(network));
+    else if (stored !== network)
+      throw new DatabaseError(postgresTexts.networkMismatch(stored, network));
+  });
 }
 
 /**

@@ -1,8 +1,9 @@
 import type { LndConfig } from "../config/lnd-config.ts";
 import { ForeignDataError } from "../errors/foreign-data-error.ts";
 import { startupTexts } from "../errors/index.ts";
+import { hasChange } from "../versions/version-changes.ts";
 import { DatabaseError, type KeyValueStore } from "./key-value-store.ts";
-import { moveToNativeSql } from "./native-sql.ts";
+import { moveToNativeSql, validateNetwork } from "./native-sql.ts";
 import type { ConnectPostgres } from "./postgres-connection.ts";
 import { type PostgresEnvironment, parsePostgresDsn } from "./postgres-dsn.ts";
 import { toStatementError } from "./postgres-failure.ts";
@@ -17,7 +18,7 @@ const unlimitedConnections = 100;
 const defaultNativeConnections = 25;
 
 /** The settings that `openPostgresBackend` reads. */
-export interface PostgresBackendConfig extends Pick<LndConfig, "release"> {
+export interface PostgresBackendConfig extends Pick<LndConfig, "network" | "release"> {
   readonly db: Pick<LndConfig["db"], "postgres">;
 }
 
@@ -29,7 +30,7 @@ export interface PostgresBackendConfig extends Pick<LndConfig, "release"> {
  * Mirrors: lnd lncfg.DB.GetBackends.
  */
 export async function openPostgresBackend(
-  { db: { postgres }, release }: PostgresBackendConfig,
+  { db: { postgres }, network, release }: PostgresBackendConfig,
   deps: PostgresDeps,
   connect: ConnectPostgres,
   environment?: PostgresEnvironment,
@@ -60,6 +61,8 @@ export async function openPostgresBackend(
     }
     const store = new PostgresStore(pool, { ...deps, timeoutMs: postgres.timeoutMs });
     describe = startupTexts.databases;
+    if (usesNativeSql && !skipsMigrations && hasChange(release, "sqlNetwork"))
+      await validateNetwork(store, network);
     await moveToNativeSql(store, usesNativeSql);
     return { update: store.update, view: store.view, close: async () => closePools() };
   } catch (error) {

@@ -1,6 +1,7 @@
 import type { LndConfig } from "../config/lnd-config.ts";
 import { postgresTexts } from "../errors/postgres-texts.ts";
 import { getDatabaseFormat } from "../versions/database-changes.ts";
+import { hasChange } from "../versions/version-changes.ts";
 import { type BucketPath, updateBuckets, viewBuckets } from "./buckets.ts";
 import type { PostgresPool } from "./postgres-pool.ts";
 import { type PostgresDeps, PostgresStore } from "./postgres-store.ts";
@@ -10,7 +11,7 @@ const tracker: BucketPath = ["channeldb", "migration-tracker"];
 /**
  * Goes through the schema migrations of `--db.use-native-sql`, and records each as applied.
  *
- * lnd creates a migration driver for each step and never closes it, and each driver keeps one
+ * Before 0.22, lnd creates a migration driver for each step and never closes it, and each driver keeps one
  * connection. If the pool is too small for all pending steps, the start hangs forever, with the
  * election key held. The next start continues from the last recorded step.
  *
@@ -29,6 +30,7 @@ export async function migrateNativeSql(
   const readsSchemaVersion = current === 0 || current === 2;
   const needed = latest - current + Number(readsSchemaVersion) + 1;
   const leakConnection = async () => {
+    if (hasChange(release, "migrationConnections")) return;
     await pool.acquire();
     if (pool.isExhausted) deps.log?.("WRN", "SQLD", postgresTexts.migrationsStuck(needed));
   };

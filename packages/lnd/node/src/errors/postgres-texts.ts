@@ -28,6 +28,10 @@ export const postgresTexts = {
   /** lnd's critical log line after a failed read. */
   panic: (reason: string) => `Caught unhandled error: ${reason}`,
   tombstoned: "invoices bucket tombstoned, please switch back to native SQL",
+  networkMismatch: (stored: string, own: string) =>
+    `database network mismatch: the database was previously used with network '${stored}', but lnd ` +
+    `is now configured for network '${own}'. To fix this, either point lnd at a different database ` +
+    `or reconfigure lnd to use network '${stored}'`,
   /** Not in lnd, which hangs silently. */
   migrationsStuck: (needed: number) =>
     "leaderlab: the SQL migrations have used up every connection, so the start hangs, as in lnd. " +

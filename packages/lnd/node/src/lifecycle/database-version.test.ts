@@ -33,7 +33,7 @@ for (const [releases, expected] of [
   ["0.20.3 0.21.1 0.20.3", /may serve too\. On Postgres.* exits once 0\.21\.2 or later has used/],
   ["0.21.0 0.20.1", /^lnd 0\.20\.1 opened a database that lnd 0\.21\.0 has used/],
   ["0.21.2 0.20.3 0.21.2", /^opens$/],
-  ["0.22 0.21", /^opens$/],
+  ["0.22 0.21", /may serve too\. It cannot open a wallet that 0\.22 created/],
   ["0.20.3 0.19.3", /^opens$/],
   ["0.17 0.18 0.19 0.20 0.21 0.22", /^opens$/],
 ] as const) {

@@ -20,7 +20,7 @@ export function openPostgres(
   };
   const random = createSeededRandom(1);
   return openPostgresBackend(
-    { release: latestRelease, db: { postgres } },
+    { network: "regtest", release: latestRelease, db: { postgres } },
     { ...deps, random },
     connectPostgres,
   );

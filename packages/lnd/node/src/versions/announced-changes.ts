@@ -19,14 +19,6 @@ export const announcedChanges = {
     "An invoice with more than one payment hash does not decode.",
     { methods: [...lightning("DecodePayReq"), ...router("SendPaymentV2")] },
   ),
-  multipathTcp: notSimulated(
-    ["0.20.7", "0.21.6"],
-    "lnd no longer listens with Multipath TCP, which exposed CVE-2026-98432 in Linux.",
-  ),
-  etcdReadFailure: notSimulated(
-    "0.21.7",
-    "With the data in etcd, a transaction in which a read has failed no longer commits its writes.",
-  ),
   batchPublishFailure: notSimulated(
     "0.21.7",
     "If publishing the funding transaction fails, the channels stay pending instead of being abandoned.",

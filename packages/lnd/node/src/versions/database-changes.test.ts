@@ -17,6 +17,7 @@ test("each release has the database version and the SQL migrations of its tag", 
     ["0.21.1", 35, "never", 18],
     ["0.21.2", 35, "always", 18],
     ["v0.21.8-beta", 35, "always", 18],
+    ["0.22.0", 35, "always", 21],
     ["0.21", 35, "always", 18],
   ] as const) {
     const { channelDbVersion, addsVersion, sqlMigrations } = getDatabaseFormat(parse(release));
@@ -35,6 +36,10 @@ test("the consequence of a rollback depends on both releases and on the tables",
   assert.match(describe("0.19.3", "0.20.3"), /^may still serve\. With native SQL, .* graph .* it$/);
   assert.equal(describe("0.19.3", "0.20.3", false), "none");
   assert.equal(describe("0.21.0", "0.21.8"), "none");
+  assert.match(
+    describe("0.21.8", "0.22.0"),
+    /^may still serve\. With native SQL, .*PENDING_SETTLE$/,
+  );
 });
 
 test("native SQL has the graph from 0.20 on, and the payments from 0.21 on", () => {

@@ -38,7 +38,7 @@ const firstFormat: DatabaseFormat = {
 
 /**
  * What each release does to a database, oldest first. The facts are from `channeldb` and `sqldb` at
- * lnd's tags up to 0.21.2.
+ * lnd's tags.
  */
 export const databaseChanges = {
   migrations18: { ...notSimulated("0.18", ""), format: { sqlData: ["invoices"] } },
@@ -84,6 +84,10 @@ export const databaseChanges = {
         "With native SQL, it does not know the payments that 0.21 made, and can pay a keysend twice",
     },
   },
+  sqlNetwork: simulated(
+    "0.21",
+    "A native SQL database remembers its network, and lnd does not start on another.",
+  ),
   paymentIndexRenumbered: notSimulated(
     "0.21",
     "With native SQL, the upgrade renumbers `payment_index` from 1. A program that resumes `ListPayments` from a stored index then misses new payments.",
@@ -101,6 +105,27 @@ export const databaseChanges = {
     ),
     format: { addsVersion: "always" },
   },
+  etcdReadFailure: notSimulated(
+    "0.21.7",
+    "With the data in etcd, a transaction in which a read has failed always fails. Before, it could take the key for missing, and commit. In every simulated release, it fails.",
+  ),
+  migrations22: {
+    ...notSimulated(
+      "0.22",
+      "With native SQL, the first start adds tables for offers and the graph. From now on, lnd refuses native SQL tables that a newer release has migrated.",
+    ),
+    format: { sqlMigrations: 21 },
+    afterRollback: {
+      always:
+        "It cannot open a wallet that 0.22 created, and fails to look up or list invoices while one is stored as PENDING_SETTLE",
+      withNativeSql:
+        "With native SQL, 0.22 can later miss the nodes and channels that the older release adds to the graph",
+    },
+  },
+  migrationConnections: simulated(
+    "0.22",
+    "The migrations of native SQL close their connections. Before, a start hung if `db.postgres.maxconnections` was too small for all pending ones.",
+  ),
 } as const satisfies Record<string, DatabaseChange>;
 
 /** The releases after which an older one always refuses the database. */

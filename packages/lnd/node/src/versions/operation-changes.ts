@@ -39,5 +39,21 @@ export const operationChanges = {
     "The graph cache loads in the background, so `SERVER_ACTIVE` comes earlier.",
   ),
   submitPackage: notSimulated("0.21.2", "WalletKit has `SubmitPackage`."),
+  multipathTcp: notSimulated(
+    ["0.20.7", "0.21.6"],
+    "lnd no longer listens with Multipath TCP, which exposed CVE-2026-98432 in Linux. No simulated release uses it.",
+  ),
+  shortChain: notSimulated(
+    "0.22",
+    "A node whose chain backend lacks the wallet's last blocks rewinds the wallet, and exits with `Block number out of range`. Before, it waited in `RPC_ACTIVE`.",
+  ),
+  walletSyncRetries: notSimulated(
+    "0.22",
+    "The wallet retries a block that arrived while Postgres was down. Before, it stayed behind until a restart.",
+  ),
+  openedWalletLog: notSimulated(
+    "0.22",
+    "lnd no longer logs `Opened wallet`. It still logs `LightningWallet opened`.",
+  ),
   anchorsRequired: simulated("0.22", "`protocol.no-anchors` is deprecated, and has no effect."),
 } as const;

@@ -98,8 +98,4 @@ export const refusalChanges = {
     "0.21",
     "The official image has wget instead of curl. `leaderlab check` reports probes that need curl.",
   ),
-  sqlNetwork: notSimulated(
-    "0.21",
-    "A native SQL database remembers its network, and lnd does not start on another.",
-  ),
 } as const;

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { createHostClock, createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import type { KeyValueStore, LndConfig } from "@leaderlab/lnd-node";
 import { openPostgresBackend, selectPaymentsStore } from "@leaderlab/lnd-node/postgres";
-import { latestRelease } from "@leaderlab/lnd-node/release";
+import { getRelease, latestRelease } from "@leaderlab/lnd-node/release";
 import { MemoryNetwork } from "./memory-network.ts";
 import { MemoryPostgres } from "./memory-postgres.ts";
 import { createMemoryPostgresClient } from "./memory-postgres-client.ts";
@@ -39,10 +39,15 @@ async function setUp(settings: Partial<LndConfig["db"]["postgres"]> = {}) {
     clock: createHostClock(clock),
   });
   const log: string[] = [];
-  const open = (overrides: typeof settings = {}) =>
+  const open = (
+    overrides: typeof settings = {},
+    node: Partial<Pick<LndConfig, "network" | "release">> = {},
+  ) =>
     openPostgresBackend(
       {
+        network: "regtest",
         release: latestRelease,
+        ...node,
         db: {
           postgres: {
             dsn: server.dsn,
@@ -177,10 +182,12 @@ for (const [maxConnections, expected] of [
   [19, ["pending", "ok"]],
   [8, ["pending", "pending", "ok"]],
 ] as const) {
-  test(`native SQL with ${maxConnections} connections opens at start ${expected.length}`, async () => {
+  test(`before 0.22, native SQL with ${maxConnections} connections opens at start ${expected.length}`, async () => {
     const { time, open, log } = await setUp();
     for (const result of expected) {
-      const opening = track(open({ maxConnections, usesNativeSql: true }));
+      const opening = track(
+        open({ maxConnections, usesNativeSql: true }, { release: getRelease("0.21") }),
+      );
       await time.advance(hourMs);
       assert.equal(opening.result, result);
     }
@@ -188,6 +195,25 @@ for (const [maxConnections, expected] of [
     if (log[0] !== undefined) assert.match(log[0], /^WRN .*maxconnections=20 or more/);
   });
 }
+
+test("the migrations of native SQL need only a few connections", async () => {
+  const { time, open, log } = await setUp();
+  const opening = track(open({ maxConnections: 3, usesNativeSql: true }));
+  await time.advance(hourMs);
+  assert.deepEqual([opening.result, log], ["ok", []]);
+});
+
+test("native SQL refuses another network since 0.21, unless the migrations are skipped", async () => {
+  const { time, open } = await setUp({ usesNativeSql: true });
+  const network = "testnet";
+  await assert.rejects(time.finish(open({}, { network })), {
+    message:
+      /^unable to open databases: database network mismatch: .* used with network 'regtest', .* for network 'testnet'\./,
+  });
+  await time.finish(open({ skipsMigrations: true }, { network }));
+  await time.finish(open({}, { network, release: getRelease("0.20") }));
+  await time.finish(open());
+});
 
 test("native SQL takes the data along, ignores channeldb's lock, and cannot be turned off", async () => {
   const { time, server, store, open } = await setUp();
