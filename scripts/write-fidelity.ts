@@ -62,13 +62,15 @@ ${renderDifferences(lndDifferences)}
 
 Nodes in labs and tests start much faster than lnd. To slow one to lnd's speed, give it the flag \`--sim.kdf-time=2.4s\`. Nodes are already that slow in \`timing\`, \`check\`, \`sim\`, version 2 scenarios, and \`leaderlab lnd\` with leader election.
 
-Such a node calls its database as often as lnd does, one call after the other. We counted those calls with a proxy between etcd and lnd 0.21.99 without channels, and left out background calls:
+Such a node calls its database as often as lnd does, one call after the other. We counted those calls with a proxy between etcd and lnd without channels, and left out background calls:
 
-| | calls | key derivation |
-|---|---|---|
-| a takeover, from the election to SERVER_ACTIVE | ${lndCosts.takeoverRoundTrips} | 2.4 s |
-| the first start, which creates the wallet | about 900 | 7.2 s |
-| a shutdown, from SIGTERM to the resignation | ${lndCosts.stopRoundTrips} | none |
+| | calls in 0.22 | calls before | key derivation |
+|---|---|---|---|
+| a takeover, from the election to SERVER_ACTIVE | ${lndCosts.takeover.slowest.roundTrips.toLocaleString("en")} | ${lndCosts.takeover.fastest.roundTrips} | 2.4 s |
+| the first start, which creates the wallet | about 900 | about 900 | 7.2 s |
+| a shutdown, from SIGTERM to the resignation | ${lndCosts.stopRoundTrips}; real lnd makes 25 | ${lndCosts.stopRoundTrips} | none |
+
+With a round trip of 1 ms, a takeover therefore lasts 5 s, or 3 s before 0.22. The bounds of \`timing\`, \`check\` and "Your cluster" cover both.
 
 Real lnd also makes calls in the background, and its takeover grows with its history. We let etcd count all calls from the leader's death until its successor served, in one run each of lnd 0.21.99 with its data in etcd.
 It counted 637 on a new node, 2,595 with 10 channels, and 8,756 after we added 300 open invoices and 200 payments.

@@ -13,6 +13,8 @@ export const lndDifferences: Differences = {
     "After a freeze, the simulated watchdog always kills lnd within 0.5 s. In a paused virtual machine, real lnd can run [much longer](reference/watchdog.md#limits). The simulated handover always knows lnd's lease, whereas the real one can fall back to letting it expire.",
   "Chain backend":
     "A lab's nodes share its chain. A standalone node has no chain, even if it is configured for btcd or bitcoind. With neutrino, it stays in RPC_ACTIVE.",
+  "A chain backend that lags":
+    "Every node sees the whole chain. If a real successor's backend lacks the wallet's last blocks, lnd 0.22 rewinds the wallet and exits, and earlier releases wait in RPC_ACTIVE.",
   "An old chain tip":
     "A node stays synced however old the last block is. If that block is over two hours old, real lnd is not synced and opens no channels, even on regtest.",
   "A failover at a point":
@@ -30,7 +32,7 @@ export const lndDifferences: Differences = {
   "Native SQL's invoices and payments":
     "`add_index` and `payment_index` have no gaps. Judging by its source, real lnd leaves a gap when a transaction is rolled back, and concurrent payments can be stored out of order.",
   "An outage of Postgres":
-    "In a lab, it closes no channel, and no node misses a block. On real lnd, [both can happen](guides/operations.md#what-fails-over).",
+    "In a lab, it closes no channel, and no node misses a block. On real lnd, [both can happen](guides/operations.md#what-fails-over), although 0.22 retries a missed block.",
   "Postgres DSNs": "Kerberos and OAuth are not supported.",
   "Health checks": "Only the leader check runs, and in a lab also the check of the chain backend.",
   Wallet:

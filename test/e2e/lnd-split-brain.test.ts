@@ -98,7 +98,7 @@ describe(`lnd does not watch its session: two leaders, or none, on ${targetName}
     await statesUntil(second, "SERVER_ACTIVE");
     process.kill(first.process.pid, "SIGCONT");
     assert.deepEqual([await stateOf(first), await stateOf(second)], [active, active]);
-    assert.deepEqual(await first.process.ended, { code: 0, signal: null });
+    assert.deepEqual(await first.process.ended, { code: 15, signal: null });
     const said = first.process.output;
     const lines = [
       "[DBG] SRVR: Not the current leader",
@@ -161,7 +161,7 @@ describe(`lnd does not watch its session: two leaders, or none, on ${targetName}
     assert.deepEqual([await stateOf(first), await stateOf(second)], [active, active]);
     await first.process.line(/\[CRT\] SRVR: Health check: leader status failed after 1 calls/);
     assert.equal(await stateOf(first), active);
-    assert.deepEqual(await first.process.ended, { code: 0, signal: null });
+    assert.deepEqual(await first.process.ended, { code: 15, signal: null });
     assert.match(
       first.process.output,
       /\[ERR\] LTND: Leader elector failed to resign: context deadline exceeded/,
@@ -202,7 +202,7 @@ describe(`lnd does not watch its session: two leaders, or none, on ${targetName}
     await using _again = await startEtcd(at);
     await statesUntil(second, "SERVER_ACTIVE");
     assert.equal(await stateOf(first), active);
-    assert.deepEqual(await second.process.ended, { code: 0, signal: null });
-    assert.deepEqual(await first.process.ended, { code: 0, signal: null });
+    assert.deepEqual(await second.process.ended, { code: 15, signal: null });
+    assert.deepEqual(await first.process.ended, { code: 15, signal: null });
   });
 });

@@ -7,7 +7,7 @@ import { addInvoice } from "../harness/lab-app.ts";
 import { attemptLateWrite } from "../harness/late-write.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-const kept = ["lnd-1 exited with 0", 1];
+const kept = ["lnd-1 exited with 1", 1];
 /** The embedded Postgres takes seconds to start, so the gate leaves it out. */
 const onPostgres = process.env["LEADERLAB_THOROUGH"] === "1" ? [{ db: "postgres" } as const] : [];
 

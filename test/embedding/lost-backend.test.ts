@@ -15,7 +15,7 @@ import {
 import { requestJson } from "../real-cluster/request-json.ts";
 import { clock, waitFor } from "../real-cluster/wait-for.ts";
 
-const { seen } = JSON.parse(
+const { programs, seen } = JSON.parse(
   readFileSync(new URL("../real-cluster/lost-backend/recording.json", import.meta.url), "utf8"),
 );
 
@@ -70,7 +70,7 @@ test("without bitcoind, a node answers the same calls as real lnd, and recovers 
 });
 
 test("in a long outage, calls fail, a payment gets stuck, and the node exits and cannot start", async () => {
-  await using lab = await startLab({ clock: "virtual" });
+  await using lab = await startLab({ clock: "virtual", lndVersion: programs.lnd });
   const [node, bitcoind] = [lab.node("lnd"), lab.node("bitcoind")];
   const invoice = await addInvoice(lab.node("alice"), 1000);
   const findExit = () => lab.timeline.events.findLast((event) => event.kind === "exited");
@@ -104,6 +104,17 @@ test("in a long outage, calls fail, a payment gets stuck, and the node exits and
   await node.start();
   await lab.advance("3s");
   assert.deepEqual(await readPayment(node), seen.paymentAfterRestart);
+});
+
+test("since lnd 0.22, the node exits with 10, and its next start does not get past LOCKED", async () => {
+  await using lab = await startLab({ clock: "virtual" });
+  const { events } = lab.timeline;
+  await lab.node("bitcoind").stop();
+  await lab.advance("10m");
+  assert.equal(events.findLast((event) => event.kind === "exited")?.code, 10);
+  await lab.node("lnd").start();
+  assert.equal(events.findLast((event) => event.kind === "state")?.state, "LOCKED");
+  assert.equal(events.findLast((event) => event.kind === "exited")?.code, 1);
 });
 
 test("a stopped bitcoind has no port and no new blocks, and comes back with its chain", async () => {

@@ -26,7 +26,7 @@ describe("a takeover", { ...needs(parts.postgres), timeout: 240_000, concurrency
   test("keeps the channel of simulated nodes", async (t) => {
     const { toDsn, readStatus } = await startFencedPostgres(t);
     const postgres = ["lnd_1", "lnd_2"].map(toDsn);
-    assert.deepEqual(await attemptLateWrite({ postgres }), ["lnd-1 exited with 0", 1]);
+    assert.deepEqual(await attemptLateWrite({ postgres }), ["lnd-1 exited with 1", 1]);
     assert.deepEqual((await readStatus()).holders, ["lnd_2"]);
   });
 

@@ -68,7 +68,7 @@ test("a run tells its story: the faults, who served when, and the verdict", asyn
     "etcd is back",
     "no node serves (lnd-1 failed its leader check, and has exited)",
     "lnd-1 restarts",
-    "lnd-3 serves, after 26.0 s without a leader",
+    "lnd-3 serves, after 6.4 s without a leader",
     "lnd-3: lease expired",
     "lnd-2: lease expired",
     "lnd-2: wrote to the database after losing its election key (no fencing)",
@@ -177,7 +177,7 @@ test("--phases finds the moment at which an incident costs most, and names what 
   );
   assert.equal(outages[0], Math.max(...outages), "the first run aims at the worst moment");
   assert.ok(
-    outages.every((seconds) => seconds > 22 && seconds < 38),
+    outages.every((seconds) => seconds > 24 && seconds < 40),
     `two thirds of a lease to a whole one, and a takeover: ${out}`,
   );
   assert.match(out, new RegExp(`worst +${Math.max(...outages).toFixed(1)} s`));
@@ -235,7 +235,7 @@ test("phases are a table with one heading, and end with 0 when every expectation
   for (const row of [first, second, worst]) {
     assert.match(
       row ?? "",
-      /^(?=.{9} {6}\d) +(\+\d+\.\d s|worst) {6}\d\.\d s {8}never {10}no probes( {5}[12] +(successor|first) +calling)?$/,
+      /^(?=.{9} {5}[ \d]\d\.) +(\+\d+\.\d s|worst) {5}[ \d]\d\.\d s {8}never {10}no probes( {5}[12] +(successor|first) +calling)?$/,
     );
   }
   assert.deepEqual(

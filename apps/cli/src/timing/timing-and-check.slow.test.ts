@@ -62,7 +62,7 @@ test("check finds nothing wrong with the times that timing suggests", async () =
       assert.notEqual(await rulesFor(name, textOf(["cluster.leader-session-ttl=30"])), null, name);
     }
     for (const wish of [
-      ["--max-outage=9s"],
+      ["--max-outage=11s"],
       ["--max-outage=20s"],
       ["--max-outage=40s"],
       ["--max-outage=5m"],

@@ -122,7 +122,7 @@ function describeTakeover(
   const assumption = `This assumes a takeover of up to ${seconds(takeover.maxMs)}`;
   if (isTakeoverKnown) return `${assumption}. ${caveat}`;
   const evidence = isVerbose
-    ? " lnd made 637 etcd calls when empty, and 8,756 with 10 channels, 300 invoices and 200 payments."
+    ? " lnd 0.21 made 637 etcd calls when empty, and 8,756 with 10 channels, 300 invoices and 200 payments. 0.22 makes 2,000 more."
     : "";
   return `${assumption}, as for a new node with no graph. ${caveat} Then pass --takeover.${evidence}`;
 }

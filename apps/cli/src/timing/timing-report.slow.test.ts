@@ -46,11 +46,11 @@ test("the report has the worst cases for the file's database", () => {
   const [worst = "", probeLag = "", takeover = ""] = report(writeConf("etcd"))
     .replace(/^.*?(?=^Worst)/ms, "")
     .split("\n");
-  assert.match(worst, / 48\.5 s.*crash.* 77\.2 s.*partition/);
-  assert.match(probeLag, / 59\.5 s.* 108\.2 s/);
-  assert.match(takeover, / 3 s.* no graph.*native-sql.md.*--takeover.* 637 .* 8,756 /);
+  assert.match(worst, / 50\.5 s.*crash.* 77\.2 s.*partition/);
+  assert.match(probeLag, / 61\.5 s.* 108\.2 s/);
+  assert.match(takeover, / 5 s.* no graph.*native-sql.md.*--takeover.* 637 .* 8,756 /);
   const postgres = report(writeConf("postgres"));
-  assert.match(postgres, /^Worst.* 48\.5 s.*crash.* 25\.1 s.*pause/m);
+  assert.match(postgres, /^Worst.* 50\.5 s.*crash.* 25\.1 s.*pause/m);
   assert.match(postgres, /0 s to 17\.2 s +two leaders while/);
   assert.doesNotMatch(postgres, /database read/);
   assert.match(postgres, /without the watchdog and the fence/);
@@ -146,7 +146,7 @@ test("with the handover, a crash of lnd differs from the loss of a machine", asy
   const text = await runTiming("--handover");
   assert.match(
     text,
-    /^Keep your settings.* Worst case: .* 3\.5 s .* crash of lnd.* 51\.5 s .* machine.* 0\.5 s after a pause/,
+    /^Keep your settings.* Worst case: .* 5\.5 s .* crash of lnd.* 53\.5 s .* machine.* 0\.5 s after a pause/,
   );
   assert.match(text, /with the watchdog, its handover and the fence\./);
   assert.match(text, /outage of 17 s or more can make the watchdog kill nodes/);
@@ -160,14 +160,14 @@ test("a guarded cluster gets no longer TTL, and none that its watchdog refuses",
   assert.match(await runTiming(slowCheck), /These settings conflict/);
   assert.match(
     await runTiming(slowCheck, "--watchdog"),
-    /current settings: Worst .* 51\.5 s after a crash/,
+    /current settings: Worst .* 53\.5 s after a crash/,
   );
   assert.match(await runTiming("--handover", "--max-overlap=1s"), /The target holds/);
   assert.match(
-    await runTiming("--handover", "--max-outage=50s"),
+    await runTiming("--handover", "--max-outage=52s"),
     /set this: \[cluster\] cluster\.leader-session-ttl=32 Cost: .* kill nodes.* Gain: .* loss of a machine/,
   );
-  assert.match(await runTiming("--handover", "--max-outage=15s"), /watchdog needs a TTL of 10 s/);
+  assert.match(await runTiming("--handover", "--max-outage=17s"), /watchdog needs a TTL of 10 s/);
   assert.match(await runTiming("--watchdog", "--ttl=9"), /ttl must be at least 10/);
   assert.match(await runTiming("--handover", "--db.backend=etcd"), /safe only with the fence/);
 });
@@ -177,7 +177,7 @@ test("the watchdog and the handover of a manifest need no flag", async () => {
   const { stdout } = await runAt(["timing", manifest]);
   assert.match(
     stdout.replace(/\s+/g, " "),
-    /^Keep your settings.* Worst case: .* 3\.5 s .* crash of lnd/,
+    /^Keep your settings.* Worst case: .* 5\.5 s .* crash of lnd/,
   );
 });
 

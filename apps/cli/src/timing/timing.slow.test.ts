@@ -22,8 +22,8 @@ async function run(...argv: string[]) {
 test("lnd's defaults are explained with their formulas", async () => {
   const { ending, out } = await run("--simulate=0", "--verbose");
   assert.deepEqual(ending, { code: 0 });
-  assert.match(out, /62\.9 s to 93\.5 s +outage after a crash/);
-  assert.match(out, /= TTL 90 s \+ etcd's expiry tick 0\.5 s \+ takeover 3 s/);
+  assert.match(out, /62\.9 s to 95\.5 s +outage after a crash/);
+  assert.match(out, /= TTL 90 s \+ etcd's expiry tick 0\.5 s \+ takeover 5 s/);
   assert.match(out, /0 s to 67\.2 s +two leaders while/);
   assert.match(out, /^Warning: with your current settings, an etcd outage of 34 s or more/m);
   assert.doesNotMatch(out, /conflict/);
@@ -37,9 +37,9 @@ test("the report begins with the watchdog, and then the tested settings and thei
     advice,
     /^Run lnd on Postgres with the watchdog.*ttl=45 .*have not run in production.*\nWithout the handover, set this:\n/,
   );
-  assert.match(advice, /ttl=180\n.*interval=45s\n.*\n.*crash can last 183\.5 s instead of 23\.5 s/);
+  assert.match(advice, /ttl=180\n.*interval=45s\n.*\n.*crash can last 185\.5 s instead of 25\.5 s/);
   assert.doesNotMatch(advice, /Note: (the outage|short outages|simulated)/);
-  assert.match(worstCase, /^These settings conflict.*\nWorst case: no leader for 23\.5 s/m);
+  assert.match(worstCase, /^These settings conflict.*\nWorst case: no leader for 25\.5 s/m);
 });
 
 test("a file with timings that does not enable the election is named first", async (t) => {
@@ -56,12 +56,12 @@ test("a file with timings that does not enable the election is named first", asy
 test("an outage that exceeds --max-outage only with the probe's lag is named", async () => {
   const settings = ["--ttl=41s", "--healthcheck.leader.interval=15s", "--simulate=0"];
   const { out } = await run(...settings, "--max-outage=45s");
-  assert.match(out, /^Worst case: no leader for 44\.5 s/m);
+  assert.match(out, /^Worst case: no leader for 46\.5 s/m);
   assert.match(
     out,
-    /^ +With the readiness probe's lag, the outage of 55\.5 s exceeds --max-outage/m,
+    /^ +With the readiness probe's lag, the outage of 57\.5 s exceeds --max-outage/m,
   );
-  assert.doesNotMatch((await run(...settings, "--max-outage=56s")).out, /exceeds --max-outage/);
+  assert.doesNotMatch((await run(...settings, "--max-outage=58s")).out, /exceeds --max-outage/);
 });
 
 test("each formula comes with the results of a few simulations, also in JSON", async () => {
@@ -98,7 +98,7 @@ test("an lnd.conf is read, flags override it, and a target gets a suggestion", a
       [settings.ttlSeconds, settings.leaderCheck],
       [30, { intervalMs: 20_000, attempts: 2, timeoutMs: 5000, backoffMs: 5000 }],
     );
-    const asked = await run(path, "--max-outage", "30s", "--probe.period=2s", "--simulate=0");
+    const asked = await run(path, "--max-outage", "32s", "--probe.period=2s", "--simulate=0");
     assert.match(asked.out, /^ {2}cluster\.leader-session-ttl=23$/m);
     assert.match(asked.out, /Cost: short outages cause more needless failovers/);
     assert.deepEqual((await run(path, "--max-outage", "1s", "--simulate=0")).ending, { code: 1 });

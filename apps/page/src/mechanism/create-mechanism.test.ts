@@ -33,6 +33,8 @@ function playOutage() {
   cachedOutage ??= play({
     nodes: 3,
     ttl: "90s",
+    // The tests below name the times that the seed's backoffs give with this release.
+    lndVersion: "0.21.8",
     supervised: true,
     steps: [
       { after: "27s", inject: { kind: "etcdDown" }, as: "outage" },

@@ -26,6 +26,6 @@ expect:
     within: [2s, 6s]
   - event: { kind: exited, node: lnd-2 }
   - event: { kind: exited, node: lnd-1 }
-  - { window: leaderWithoutKey, nodes: [lnd-2], lasts: [6s, 8s] }
+  - { window: leaderWithoutKey, nodes: [lnd-2], lasts: [6s, 10s] }
   - { window: overlap, nodes: [lnd-1, lnd-2], lasts: [3s, 5s] }
   - state: { lnd-1: down, lnd-2: down }

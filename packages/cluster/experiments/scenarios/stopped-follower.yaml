@@ -19,5 +19,5 @@ expect:
       - { kind: exited, node: lnd-2 }
       - { kind: resigned, node: lnd-1 }
       - { kind: state, node: lnd-3, state: SERVER_ACTIVE }
-  - { window: noLeader, lasts: [5s, 8s] }
+  - { window: noLeader, lasts: [5s, 10s] }
   - state: { lnd-3: SERVER_ACTIVE }

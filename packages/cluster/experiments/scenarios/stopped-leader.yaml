@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenario.schema.json
 version: 2
 scenario: stopped-leader
-title: A stopped leader (SIGTERM) resigns, and the next node is elected at once and serves 3 s later
+title: A stopped leader (SIGTERM) resigns, and the next node is elected at once and serves within seconds
 nodes: 2
 ttl: 10s
 steps:
@@ -15,5 +15,5 @@ expect:
   - event: { kind: exited, node: lnd-1, code: 0 }
   - event: { kind: resigned, node: lnd-1 }
   - never: { kind: leaseExpired }
-  - { window: noLeader, lasts: [2s, 4s] }
+  - { window: noLeader, lasts: [2s, 6s] }
   - state: { lnd-1: down, lnd-2: SERVER_ACTIVE }

@@ -41,7 +41,7 @@ test("a longer TTL costs downtime, and a shorter one split brain", () => {
 test("only the worst cases that get shorter are gains", () => {
   assert.deepEqual(listGains(defaults, defaults), []);
   assert.deepEqual(listGains(defaults, { ...defaults, ttlSeconds: 60 }), [
-    "the outage after a crash lasts at most 63.5 s instead of 93.5 s",
+    "the outage after a crash lasts at most 65.5 s instead of 95.5 s",
   ]);
 });
 

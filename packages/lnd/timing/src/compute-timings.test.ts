@@ -26,9 +26,9 @@ test("keep-alives are sent at a third of the TTL, rounded up to half a second", 
   }
 });
 
-test("with lnd's defaults a crash costs 63 to 94 s, and a partition up to 67 s of split brain", () => {
+test("with lnd's defaults a crash costs 63 to 96 s, and a partition up to 67 s of split brain", () => {
   assert.deepEqual(timing(lndDefaults, "leaseEnd"), [60_000, 90_500]);
-  assert.deepEqual(timing(lndDefaults, "outageAfterCrash"), [62_900, 93_500]);
+  assert.deepEqual(timing(lndDefaults, "outageAfterCrash"), [62_900, 95_500]);
   assert.deepEqual(timing(lndDefaults, "detectCut"), [5000, 65_000]);
   assert.deepEqual(timing(lndDefaults, "detectDeposed"), [0, 60_000]);
   assert.deepEqual(timing(lndDefaults, "overlapCut"), [0, 67_200]);
@@ -71,9 +71,9 @@ test("without attempts a deposed leader never notices", () => {
 });
 
 test("a suggestion meets its target, and changes nothing unnecessarily", () => {
-  const outage = suggestSettings(lndDefaults, { maxOutageMs: 40_000 });
+  const outage = suggestSettings(lndDefaults, { maxOutageMs: 42_000 });
   assert.equal(outage.isMet, true);
-  assert.ok(worstCaseOf(outage.settings).outageMs <= 40_000);
+  assert.ok(worstCaseOf(outage.settings).outageMs <= 42_000);
   const changes = ["--cluster.leader-session-ttl=25", "--healthcheck.leader.interval=15s"];
   assert.deepEqual(outage.changes, changes);
   const both = suggestSettings(lndDefaults, { maxOutageMs: 120_000, maxOverlapMs: 10_000 });
@@ -101,7 +101,7 @@ test("an impossible target is refused with the reason, and with what is possible
       { maxOverlapMs: 500 },
       /the shortest that settings can ensure is ([\d.]+) s, because a leader/,
     ],
-    [{ maxOutageMs: 10_000, maxOverlapMs: 2000 }, /contradicts .* Allow an outage of ([\d.]+) s/],
+    [{ maxOutageMs: 12_000, maxOverlapMs: 2000 }, /contradicts .* Allow an outage of ([\d.]+) s/],
   ] as const) {
     const { isMet, changes, remarks } = suggestSettings(lndDefaults, target);
     assert.deepEqual([isMet, changes], [false, []]);

@@ -1,5 +1,5 @@
 /**
- * What it costs lnd to start and stop, measured on a release build of 0.21.99 without channels. A
+ * What it costs lnd to start and stop, measured on release builds without channels. A
  * round trip is one call to etcd that the next call waits for. A node with channels loads more.
  */
 export const lndCosts = {
@@ -7,8 +7,14 @@ export const lndCosts = {
   processStartMs: 100,
   /** The CPU time for deriving the wallet's keys from its password, in milliseconds. */
   kdfMs: 2400,
-  /** From winning the election to SERVER_ACTIVE. */
-  takeoverRoundTrips: 537,
+  /**
+   * From winning the election to SERVER_ACTIVE, in the releases that need the fewest and the most.
+   * A bound must hold for any release, also in the middle of an upgrade.
+   */
+  takeover: {
+    fastest: { lndVersion: "0.21", roundTrips: 537 },
+    slowest: { lndVersion: "0.22", roundTrips: 2582 },
+  },
   /** The last part of a takeover, from RPC_ACTIVE to SERVER_ACTIVE. */
   serverStartRoundTrips: 100,
   /** From SIGTERM until the leader has resigned. */

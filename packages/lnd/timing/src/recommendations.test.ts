@@ -21,10 +21,10 @@ const guarded: TimingSettings = {
 
 test("each profile has the worst cases that the manual gives for it", () => {
   for (const [settings, expected] of [
-    [unguarded, [183_500, 0, 45_100, 68_000]],
-    [{ ...unguarded, database: "postgres" }, [183_500, 0, 45_100, 68_000]],
-    [{ ...guarded, handover: false }, [186_500, 0, 500, 68_000]],
-    [guarded, [51_500, 0, 500, 17_000]],
+    [unguarded, [185_500, 0, 45_100, 68_000]],
+    [{ ...unguarded, database: "postgres" }, [185_500, 0, 45_100, 68_000]],
+    [{ ...guarded, handover: false }, [188_500, 0, 500, 68_000]],
+    [guarded, [53_500, 0, 500, 17_000]],
   ] as const) {
     const profile = applyProfile(settings);
     const names = ["outageAfterCrash", "overlapCut", "overlapPaused"] as const;
@@ -47,8 +47,8 @@ test("values are calculated only if the profile misses the target, even with a f
     [unguarded, { maxOverlapMs: 50_000 }, 180, 10_000, false],
     [unguarded, { maxOutageMs: 200_000 }, 90, 10_000, false],
     [guarded, { maxOutageMs: 70_000 }, 45, 10_000, false],
-    [applyProfile(guarded), { maxOutageMs: 55_000 }, 45, 1000, false],
-    [guarded, { maxOutageMs: 50_000 }, 32, 10_000, true],
+    [applyProfile(guarded), { maxOutageMs: 57_000 }, 45, 1000, false],
+    [guarded, { maxOutageMs: 52_000 }, 32, 10_000, true],
   ] as const) {
     const { settings: after, remarks } = suggestSettings(settings, target);
     assert.deepEqual(

@@ -19,15 +19,15 @@ const withCheck = (changes: Partial<LeaderCheck> = {}): TimingSettings => ({
 test("a tighter outage target shortens the check's interval first, then its attempts, and its timeout last", () => {
   // The columns are the current check, the target in seconds, and the suggested TTL and check.
   for (const [current, outageSeconds, ttlSeconds, intervalMs, attempts, timeoutMs] of [
-    [{ intervalMs: 120_000 }, 100, 85, 60_000, 1, 5000],
-    [{}, 60, 45, 30_000, 1, 5000],
-    [{}, 14, 8, 1000, 1, 5000],
-    [{}, 13, 7, 3000, 1, 2000],
-    [{}, 10, 4, 1000, 1, 2000],
-    [{}, 9, 3, 1000, 1, 1000],
-    [{ attempts: 3 }, 40, 34, 2000, 3, 5000],
-    [{ attempts: 3 }, 20, 14, 5000, 1, 5000],
-    [{ attempts: 3 }, 12, 6, 2000, 1, 2000],
+    [{ intervalMs: 120_000 }, 102, 85, 60_000, 1, 5000],
+    [{}, 62, 45, 30_000, 1, 5000],
+    [{}, 16, 8, 1000, 1, 5000],
+    [{}, 15, 7, 3000, 1, 2000],
+    [{}, 12, 4, 1000, 1, 2000],
+    [{}, 11, 3, 1000, 1, 1000],
+    [{ attempts: 3 }, 42, 34, 2000, 3, 5000],
+    [{ attempts: 3 }, 22, 14, 5000, 1, 5000],
+    [{ attempts: 3 }, 14, 6, 2000, 1, 2000],
   ] as const) {
     const { settings } = suggestSettings(withCheck(current), { maxOutageMs: outageSeconds * 1000 });
     assert.deepEqual(

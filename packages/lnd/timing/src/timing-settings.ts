@@ -55,13 +55,15 @@ export const defaultProbe: ProbeSettings = {
 /** The longest round trip to etcd that the formulas and the search cover, in milliseconds. */
 export const maxEtcdLatencyMs = 500;
 
-/** The shortest and longest takeover without key derivation, with a nearby etcd. */
+/** The shortest takeover without key derivation, in milliseconds, rounded down and up. */
 const takeoverWork = { minMs: 500, maxMs: 600 } as const;
+/** The same in the newest release, which is the slowest. A nearby etcd answers in a millisecond. */
+const newestWork = { minMs: 2550, maxMs: 2600 } as const;
 
-/** The time from winning the election to SERVER_ACTIVE with a nearby etcd, as measured on lnd. */
+/** The time from winning the election to SERVER_ACTIVE with a nearby etcd, in the fastest and the slowest release. */
 export const defaultTakeover = {
   minMs: takeoverWork.minMs + lndCosts.kdfMs,
-  maxMs: takeoverWork.maxMs + lndCosts.kdfMs,
+  maxMs: newestWork.maxMs + lndCosts.kdfMs,
 } as const;
 
 /** Returns the range for a node whose longest takeover is known. */
@@ -73,11 +75,11 @@ export function takeoverUpTo(maxMs: number): TimingSettings["takeover"] {
 export function etcdRoundTrips({ database }: Pick<TimingSettings, "database">) {
   // With Postgres, a successor only gets a watch event and reads the keys, and a leader only resigns.
   if (database === "postgres") return { minTakeover: 1.5, maxTakeover: 2, serverStart: 0, stop: 2 };
-  const { takeoverRoundTrips, serverStartRoundTrips, stopRoundTrips } = lndCosts;
+  const { takeover, serverStartRoundTrips, stopRoundTrips } = lndCosts;
   return {
     // The count varies a little with how the standby learns of its election.
-    minTakeover: takeoverRoundTrips - 2,
-    maxTakeover: takeoverRoundTrips + 4,
+    minTakeover: takeover.fastest.roundTrips - 2,
+    maxTakeover: takeover.slowest.roundTrips + 4,
     serverStart: serverStartRoundTrips - 2,
     stop: stopRoundTrips,
   };
@@ -96,12 +98,18 @@ export function takeoverRange({
   };
 }
 
-/** Returns how long a simulated node must derive keys to match one end of a takeover's range. */
-export function kdfTimeFor(
-  { takeover }: Pick<TimingSettings, "takeover">,
+/**
+ * Returns how long a simulated node must derive keys to match one end of a takeover's range. It
+ * names an older release only if the newest makes too many calls to be that fast.
+ */
+export function planTakeover(
+  { takeover, etcdLatencyMs = 0 }: Pick<TimingSettings, "takeover" | "etcdLatencyMs">,
   end: "minMs" | "maxMs",
-): number {
-  return Math.max(0, takeover[end] - takeoverWork[end]);
+): { readonly kdfMs: number; readonly lndVersion?: string } {
+  if (takeover[end] >= newestWork[end] && (end === "maxMs" || etcdLatencyMs === 0))
+    return { kdfMs: takeover[end] - newestWork[end] };
+  const { lndVersion } = lndCosts.takeover.fastest;
+  return { kdfMs: Math.max(0, takeover[end] - takeoverWork[end]), lndVersion };
 }
 
 /** The parts of a failover that cannot be configured. */

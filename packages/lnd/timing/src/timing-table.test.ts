@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { computeTimings, seconds, type TimingName, timingOf } from "./compute-timings.ts";
 import {
   defaultTakeover,
-  kdfTimeFor,
+  planTakeover,
   type TimingSettings,
   takeoverUpTo,
 } from "./timing-settings.ts";
@@ -29,9 +29,9 @@ const columns = { onEtcd, onPostgres, withWatchdog, withHandover };
 // biome-ignore format: a table
 const expected: Record<TimingName, readonly (readonly [number, number])[]> = {
   leaseEnd:         [[19_500, 30_550], [19_500, 30_550], [19_500, 30_550], [19_500, 30_550]],
-  outageAfterStop:  [[54_500, 86_650], [1150, 32_750],   [1150, 32_750],   [1150, 3000]],
-  outageAfterCrash: [[74_000, 86_650], [20_650, 32_750], [20_650, 35_750], [20_650, 35_750]],
-  outageSeen:       [[74_000, 98_650], [20_650, 44_750], [20_650, 47_750], [20_650, 47_750]],
+  outageAfterStop:  [[54_500, 291_150], [1150, 32_750],   [1150, 32_750],   [1150, 3000]],
+  outageAfterCrash: [[74_000, 291_150], [20_650, 32_750], [20_650, 35_750], [20_650, 35_750]],
+  outageSeen:       [[74_000, 303_150], [20_650, 44_750], [20_650, 47_750], [20_650, 47_750]],
   detectDeposed:    [[2000, 12_300],   [2000, 12_300],   [0, 600],         [0, 600]],
   detectCut:        [[7900, 18_000],   [7900, 18_000],   [7900, 18_000],   [14_194, 27_000]],
   detectProbe:      [[5000, 12_000],   [5000, 12_000],   [5000, 12_000],   [5000, 12_000]],
@@ -77,7 +77,7 @@ test("a formula shows each of its terms, and leaves out those that are zero", ()
     assert.equal(timingOf(computeTimings(settings), name).formula, formula);
   const getFormula = (settings: TimingSettings, name: TimingName) =>
     timingOf(computeTimings(settings), name).formula;
-  assert.match(getFormula(onEtcd, "outageAfterStop"), /^stop 1\.8 s \+ takeover 56\.1 s if/);
+  assert.match(getFormula(onEtcd, "outageAfterStop"), /^stop 1\.8 s \+ takeover 260\.6 s if/);
   assert.match(getFormula(onEtcd, "overlapCut"), /hangs on a database read 30 s, .* at least 74 s/);
   assert.match(
     getFormula(onPostgres, "overlapCut"),
@@ -97,12 +97,20 @@ test("only with the handover does a crash of lnd differ from the loss of its mac
   assert.match(listTitles(withWatchdog), /^two leaders after a pause$/m);
 });
 
-test("a takeover is 0.5 to 0.6 s of work, and the rest is key derivation", () => {
-  assert.deepEqual(defaultTakeover, { minMs: 2900, maxMs: 3000 });
+test("a takeover is 0.5 s of work before 0.22 and 2.6 s since, and the rest is key derivation", () => {
+  assert.deepEqual(defaultTakeover, { minMs: 2900, maxMs: 5000 });
   assert.deepEqual(takeoverUpTo(20_000), { minMs: 2900, maxMs: 20_000 });
   assert.deepEqual(takeoverUpTo(100), { minMs: 100, maxMs: 100 });
-  assert.deepEqual([kdfTimeFor(onEtcd, "minMs"), kdfTimeFor(onEtcd, "maxMs")], [500, 1400]);
-  assert.equal(kdfTimeFor({ takeover: takeoverUpTo(100) }, "maxMs"), 0);
+  const nearby = { takeover: defaultTakeover };
+  for (const [settings, end, expected] of [
+    [nearby, "minMs", { kdfMs: 350 }],
+    [nearby, "maxMs", { kdfMs: 2400 }],
+    [{ ...nearby, etcdLatencyMs: 20 }, "minMs", { kdfMs: 2400, lndVersion: "0.21" }],
+    [{ ...nearby, etcdLatencyMs: 20 }, "maxMs", { kdfMs: 2400 }],
+    [onEtcd, "maxMs", { kdfMs: 1400, lndVersion: "0.21" }],
+    [{ takeover: takeoverUpTo(100) }, "maxMs", { kdfMs: 0, lndVersion: "0.21" }],
+  ] as const)
+    assert.deepEqual(planTakeover(settings, end), expected);
 });
 
 test("durations are printed in seconds, and an endless one as forever", () => {

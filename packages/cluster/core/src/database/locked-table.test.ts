@@ -23,12 +23,12 @@ async function startLocked(flags: readonly string[] = [], table = "channeldb_kv"
   return cluster;
 }
 
-test("an idle leader exits with code 0 when its periodic read times out, and then its last one", async () => {
+test("an idle leader exits with code 1 when its periodic read times out, and then its last one", async () => {
   await using cluster = await startLocked();
   const lockedMs = cluster.clock.now();
   const exit = await cluster.finish(awaitEvent(cluster.timeline, ({ kind }) => kind === "exited"));
   assert.ok(exit.kind === "exited");
-  assert.deepEqual([exit.code, Math.round((exit.atMs - lockedMs) / 1000)], [0, 59 + 3 + 3]);
+  assert.deepEqual([exit.code, Math.round((exit.atMs - lockedMs) / 1000)], [1, 59 + 3 + 3]);
 });
 
 for (const [method, flags, result, isUp] of [

@@ -26,7 +26,7 @@ export interface TimelineHeader {
  * Incremented whenever the same seed and schedule start to produce different events. A recording
  * from another revision still opens, but a rerun may differ from it.
  */
-export const simulationRevision = 12;
+export const simulationRevision = 13;
 
 /** The content of a timeline file. */
 export interface TimelineFile {

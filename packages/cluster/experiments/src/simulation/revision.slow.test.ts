@@ -6,7 +6,7 @@ import { drawSchedule } from "./chaos.ts";
 import { simulate } from "./simulate.ts";
 
 /** The revision, and what the events of these runs hash to. If they change, raise the revision and update both. */
-const expected = { revision: 12, events: "2fba5b5a983e40e2" };
+const expected = { revision: 13, events: "83a1589c3d338927" };
 
 /** The second run has a long TTL, so that it covers an election that waits long for etcd. */
 const runs = [

@@ -3,8 +3,8 @@ import {
   electionOptions,
   grantedTtlMs,
   hasHandover,
-  kdfTimeFor,
   lndCosts,
+  planTakeover,
   type TimingSettings,
 } from "@leaderlab/lnd-timing";
 import { type Scenario, type ScenarioStep, scenarioSchema } from "../scenarios/scenario.ts";
@@ -32,7 +32,7 @@ export function searchSettings(
   { takeoverEnd, ...options }: Options,
 ): WorstCaseSearch {
   const { takeover, etcdLatencyMs = 0 } = settings;
-  const kdfMs = kdfTimeFor(settings, takeoverEnd);
+  const { lndVersion, kdfMs } = planTakeover(settings, takeoverEnd);
   const flags = [
     ...Object.entries(electionOptions(settings)).filter(([name]) =>
       name.startsWith("healthcheck."),
@@ -43,6 +43,7 @@ export function searchSettings(
     // The flags and `takeover` set the startup time here.
     version: 1,
     ...incident,
+    ...(lndVersion !== undefined && { lndVersion }),
     ttl: toSpan(grantedTtlMs(settings)),
     ...(settings.database === "postgres" && { database: "postgres" }),
     ...(assumesFence(settings) && { fence: true }),

@@ -34,9 +34,9 @@ test("a simulated leader notices in time exactly when the formula says so", asyn
 });
 
 test("a suggestion comes with what its simulation measured, and an impossible one is not simulated", async () => {
-  const { isMet, remarks } = await simulateSuggestion(present, { maxOutageMs: 40_000 });
+  const { isMet, remarks } = await simulateSuggestion(present, { maxOutageMs: 42_000 });
   assert.equal(isMet, true);
-  assert.match(remarks.join(), /no node serves for 27\.\d s after a crash.* notices after 19\.9 s/);
+  assert.match(remarks.join(), /no node serves for 29\.\d s after a crash.* notices after 19\.9 s/);
   const impossible = await simulateSuggestion(present, { maxOutageMs: 1000 });
   assert.deepEqual([impossible.isMet, impossible.changes], [false, []]);
   assert.doesNotMatch(impossible.remarks.join(), /simulated/);

@@ -32,12 +32,12 @@ test("split brain is longest for a later leader whose clients are calling", asyn
     ],
   );
   const [worst = 0, first = 0, idle = 0] = runs.map(({ harm }) => harm.twoLeadersMs);
-  assert.ok(worst > 34_000 && first < worst - 20_000, `${worst} and ${first} ms`);
+  assert.ok(worst > 32_000 && first < worst - 20_000, `${worst} and ${first} ms`);
   assert.ok(Math.abs(worst - idle - 30_000) < 1000, `${worst} and ${idle} ms`);
 });
 
 test("a saved run passes, with the figure that the search found", async () => {
-  const played = await new WorstCaseSearch({ scenario: partition, etcdLatencyMs: 10 }).play(0, 1);
+  const played = await new WorstCaseSearch({ scenario: partition, etcdLatencyMs: 2 }).play(0, 1);
   const text = await formatRunFile(played);
   assert.match(text, /kind: partition/);
   const scenario = readScenario(text, "worst.yaml");

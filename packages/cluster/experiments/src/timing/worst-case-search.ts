@@ -4,10 +4,10 @@ import {
   defaultProbe,
   defaultTakeover,
   grantedTtlMs,
-  kdfTimeFor,
   keepAliveMs,
   longestShutdownMs,
   noticeMs,
+  planTakeover,
   type TimingSettings,
   takeoverRange,
 } from "@leaderlab/lnd-timing";
@@ -254,7 +254,7 @@ export class WorstCaseSearch {
     if (origins === undefined || plan.leader === "starting") {
       // Halfway through a key derivation, no call to etcd is under way whose timeout would end the start.
       const waitMs =
-        plan.leader === "starting" ? kdfTimeFor(this.#settings, "minMs") / 4 : warmUpMs;
+        plan.leader === "starting" ? planTakeover(this.#settings, "minMs").kdfMs / 4 : warmUpMs;
       const rest = [{ after: toSpan(waitMs), ...fault }, ...after];
       return { before: this.#stepsBefore(plan.leader, 0), rest, shiftMs: 0, call: undefined };
     }
@@ -278,7 +278,7 @@ export class WorstCaseSearch {
     if (leader === "first") return [...latencySteps(etcdLatencyMs), ...this.#incident.before];
     const lastEvent =
       leader === "starting"
-        ? { kind: "state", node: firstLeader, state: "UNLOCKED" }
+        ? { kind: "state", node: firstLeader, state: "LOCKED" }
         : { kind: "failover", to: firstLeader };
     // The handover keeps its moment, because a slow one depends on the predecessor's own lease.
     const startMs = keepAliveMs(this.#settings) - extraStandbyMs;

@@ -76,7 +76,7 @@ test("the State service follows a node from WAITING_TO_START to SERVER_ACTIVE", 
   assertHas(await node.call(GetVersion), { app_major: 0 });
 });
 
-test("the life cycle opens its server when unlocked, and calls each hook in its state", async () => {
+test("the life cycle opens its server before it is unlocked, and calls each hook in its state", async () => {
   const calls: string[] = [];
   const createServer: CreateServer = ({ hub }) => {
     const record = (name: string) => void calls.push(`${name} ${hub.state}`);
@@ -85,6 +85,7 @@ test("the life cycle opens its server when unlocked, and calls each hook in its 
       async open() {
         record("open");
         return {
+          connect: async () => record("connect"),
           onStarting: () => record("starting"),
           onServing: () => record("serving"),
           onStopping: async () => record("stopping"),
@@ -96,7 +97,8 @@ test("the life cycle opens its server when unlocked, and calls each hook in its 
   void node.process.stop();
   await clock.advance(1000);
   assert.deepEqual(calls, [
-    "open UNLOCKED",
+    "open NON_EXISTING",
+    "connect NON_EXISTING",
     "starting RPC_ACTIVE",
     "serving SERVER_ACTIVE",
     "stopping SERVER_ACTIVE",

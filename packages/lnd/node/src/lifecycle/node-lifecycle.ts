@@ -25,7 +25,7 @@ import type { NodeEvent, NodeExit } from "./node-events.ts";
 import type { Server, ServerHooks } from "./server.ts";
 import { describeShutdown, type ShutdownCause } from "./shutdown-cause.ts";
 import { startElector } from "./start-elector.ts";
-import { startupSteps } from "./startup-plan.ts";
+import { planWalletSteps, type StartupStep, startupSteps } from "./startup-plan.ts";
 
 const resignTimeoutMs = 5000;
 /**
@@ -249,14 +249,21 @@ export class NodeLifecycle {
   async #serve(server: Server, unlockResult: UnlockResult): Promise<void> {
     const { signal } = this.#stopping;
     if (unlockResult.isNew) this.#database.noteNewWallet();
-    await this.#database.run(startupSteps.loadWallet, signal);
-    this.hub.move("UNLOCKED");
+    const walletSteps = planWalletSteps(this.#config.release, unlockResult.isNew);
+    const opensWhileLocked = hasChange(this.#config.release, "walletManager");
+    await this.#database.run(walletSteps.load, signal);
+    if (!opensWhileLocked) this.hub.move("UNLOCKED");
     this.#services = await this.#openServer(server, unlockResult);
     const { macaroons, hooks } = this.#services;
-    unlockResult.reply(macaroons.adminMacaroon);
     try {
+      if (opensWhileLocked) {
+        await this.#openWallet(unlockResult, hooks);
+        this.hub.move("UNLOCKED");
+      }
+      unlockResult.reply(macaroons.adminMacaroon);
       await this.#beforeLeaving("UNLOCKED");
-      await this.#startWallet(unlockResult, hooks.connect?.());
+      if (!opensWhileLocked) await this.#openWallet(unlockResult, hooks);
+      await this.#startWallet(walletSteps.start);
       await this.#database.run(startupSteps.createServer, signal);
       this.hub.move("RPC_ACTIVE");
       await this.#beforeLeaving("RPC_ACTIVE");
@@ -273,12 +280,15 @@ export class NodeLifecycle {
     }
   }
 
-  async #startWallet({ isNew }: UnlockResult, connected?: Promise<void>): Promise<void> {
-    const { signal } = this.#stopping;
-    if (connected) await connected;
+  /** Connects to the chain backend, and derives the keys that the password check has left. */
+  async #openWallet({ isNew }: UnlockResult, hooks: ServerHooks): Promise<void> {
+    await hooks.connect?.();
     await this.#deriveKeys((isNew ? derivations.create : derivations.unlock) - 1);
-    if (isNew) await this.#database.run(startupSteps.createAccounts, signal);
-    await this.#database.run(startupSteps.startWallet, signal);
+  }
+
+  async #startWallet(steps: readonly StartupStep[]): Promise<void> {
+    const { signal } = this.#stopping;
+    for (const step of steps) await this.#database.run(step, signal);
     if (!signal.aborted || !hasChange(this.#config.release, "stopBeforeWalletReady")) return;
     // The wallet is ready and so is the shutdown, and Go's select picks one of the two at random.
     if (this.#deps.random.nextFloat() >= 0.5) return;

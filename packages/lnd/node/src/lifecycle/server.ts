@@ -27,7 +27,7 @@ export interface Server {
   routerOptions?(): Pick<RouterOptions, "interceptors" | "view">;
   /** @internal Ends the open streams as a graceful shutdown would, but keeps serving. */
   endStreams?(): Promise<void>;
-  /** Creates the server's services in the UNLOCKED state. A rejection makes the node exit. */
+  /** Creates the server's services once the password is known. A rejection makes the node exit. */
   open(wallet: UnlockedWallet): Promise<ServerHooks>;
 }
 
@@ -79,7 +79,7 @@ export interface UnlockedWallet {
 
 /** The callbacks that the life cycle invokes after `Server.open`. */
 export interface ServerHooks {
-  /** Awaited in UNLOCKED, before the wallet starts. A rejection makes the node exit. */
+  /** Awaited before the wallet starts: before UNLOCKED, or in that state before lnd 0.22. A rejection makes the node exit. */
   connect?(): Promise<void> | undefined;
   /** Called just before the node enters SERVER_ACTIVE. If it throws, the node exits. */
   onStarting?(): void;

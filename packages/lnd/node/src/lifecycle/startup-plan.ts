@@ -1,4 +1,6 @@
+import type { LndRelease } from "../config/lnd-release.ts";
 import { type PlannedTransaction, planReads } from "../db/transaction-plan.ts";
+import { hasChange } from "../versions/version-changes.ts";
 
 /** A part of lnd's startup that consists of database work. */
 export interface StartupStep {
@@ -22,9 +24,9 @@ const walletConfigPrefix = "error creating wallet config";
 const chainControlPrefix = "error loading chain control: unable to create wallet controller";
 
 /**
- * lnd's transactions between its election and SERVER_ACTIVE, in the order of the steps. They were
- * counted between etcd and lnd 0.21.99, which had no channels; see `lndCosts` for the totals. Work
- * that lnd does in the background is left out, because the start does not wait for it.
+ * lnd's transactions between its election and SERVER_ACTIVE, in the order of the steps, apart from
+ * those of `planWalletSteps`. They were counted between etcd and lnd without channels; see `lndCosts`
+ * for the totals. Work that lnd does in the background is left out, because the start does not wait for it.
  */
 export const startupSteps = {
   openDatabases: {
@@ -36,29 +38,6 @@ export const startupSteps = {
     ],
     localMs: 25,
     errorPrefix: "unable to open databases",
-  },
-  /** The last step before UNLOCKED. */
-  loadWallet: {
-    transactions: [
-      ...wallet(26),
-      ...planReads("macaroondb", "macrootkeys", 1, 2),
-      ...channels("spend-hints", 2),
-    ],
-    localMs: 0,
-    errorPrefix: walletConfigPrefix,
-  },
-  /** Only for a wallet that was just created. */
-  createAccounts: {
-    transactions: wallet(48, 14, 260),
-    localMs: 0,
-    errorPrefix: chainControlPrefix,
-  },
-  /** The wallet looks up the account of each of its 256 key families. */
-  startWallet: {
-    transactions: wallet(1, 259, 7, 1),
-    localMs: 0,
-    errorPrefix: chainControlPrefix,
-    panicsOnFailedRead: true,
   },
   /** The last step before RPC_ACTIVE. */
   createServer: {
@@ -98,3 +77,44 @@ export const startupSteps = {
     errorPrefix: "unable to start server",
   },
 } as const satisfies Record<string, StartupStep>;
+
+/** The wallet's part of a start, which comes between `openDatabases` and `createServer`. */
+export interface WalletSteps {
+  /** The last step before UNLOCKED. */
+  readonly load: StartupStep;
+  readonly start: readonly StartupStep[];
+}
+
+const loadWallet = (...reads: number[]): StartupStep => ({
+  transactions: [
+    ...wallet(...reads),
+    ...planReads("macaroondb", "macrootkeys", 1, 2),
+    ...channels("spend-hints", 2),
+  ],
+  localMs: 0,
+  errorPrefix: walletConfigPrefix,
+});
+
+const startWallet = (...reads: number[]): StartupStep => ({
+  transactions: wallet(...reads),
+  localMs: 0,
+  errorPrefix: chainControlPrefix,
+});
+
+/**
+ * Returns the wallet's steps. The longest transactions go through the accounts of its 256 key
+ * families: once with a read for each before 0.22, and since then twice with four reads for each.
+ */
+export function planWalletSteps(release: LndRelease, isNew: boolean): WalletSteps {
+  if (!hasChange(release, "walletManager")) {
+    const findAccounts = { ...startWallet(1, 259, 7, 1), panicsOnFailedRead: true } as const;
+    const createAccounts = isNew ? [startWallet(48, 14, 260)] : [];
+    return { load: loadWallet(26), start: [...createAccounts, findAccounts] };
+  }
+  if (isNew) {
+    const load = loadWallet(50, 26, 6, 6, 3, 38, 3, 5, 3, 7, 33, 20, 7, 7);
+    return { load, start: [startWallet(10, 23, 30, 1, 19, 7, 6, 313, 11)] };
+  }
+  const load = loadWallet(1, 28, 7, 7, 1074, 3, 7, 5, 3, 4, 7);
+  return { load, start: [startWallet(36, 25, 8, 6, 13, 7, 4, 1070, 9)] };
+}

@@ -35,6 +35,10 @@ export const electionChanges = {
     "0.22",
     "A shutdown that a failure has forced exits with 15 for the leader check, 10 for the chain backend, and 1 for a critical error, such as a failed read from Postgres. Before, it exited with 0. Codes 11 to 14 are for disk space, the certificate, Tor and the remote signer, whose checks are not simulated.",
   ),
+  walletManager: simulated(
+    "0.22",
+    "A start makes about 2,600 database calls instead of 550, one after the other. The node derives its keys and waits for its chain backend in `LOCKED`, even with a password file. Before, it did most of that in `UNLOCKED`.",
+  ),
   stopBeforeWalletReady: simulated(
     "0.22",
     "A node that is stopped while it loads its wallet may exit as soon as the wallet is loaded. Before, it always went on to `RPC_ACTIVE`.",

@@ -57,27 +57,46 @@ async function takeOverSlowly(cluster: Cluster): Promise<void> {
   await cluster.finish(cluster.node("lnd-1").stop());
 }
 
-test("a takeover and a shutdown make as many round trips as those of real lnd", async () => {
-  await using cluster = await start();
-  await takeOverSlowly(cluster);
-  await cluster.time.advance(60_000);
-  await cluster.finish(cluster.node("lnd-2").stop());
-  const roundTrips = (from: string, to: string) => between(cluster, "lnd-2", from, to) / 100;
-  assertNear(roundTrips("elected", "LOCKED"), 46, 2);
-  assertNear(roundTrips("elected", "SERVER_ACTIVE"), lndCosts.takeoverRoundTrips, 0.5);
-  assertNear(roundTrips("RPC_ACTIVE", "SERVER_ACTIVE"), lndCosts.serverStartRoundTrips, 0.5);
-  assertNear(roundTrips("stopping", "resigned"), lndCosts.stopRoundTrips, 0.5);
+const { fastest, slowest } = lndCosts.takeover;
+
+for (const { lndVersion, roundTrips: total, whileLocked } of [
+  { ...fastest, whileLocked: 38 },
+  { ...slowest, whileLocked: 1159 },
+]) {
+  test(`a takeover and a shutdown make as many round trips as those of real lnd ${lndVersion}`, async () => {
+    await using cluster = await start({ lndVersion });
+    await takeOverSlowly(cluster);
+    await cluster.time.advance(total * 100 + 5000);
+    await cluster.finish(cluster.node("lnd-2").stop());
+    const roundTrips = (from: string, to: string) => between(cluster, "lnd-2", from, to) / 100;
+    assertNear(roundTrips("elected", "LOCKED"), 46, 2);
+    assertNear(roundTrips("LOCKED", "UNLOCKED"), whileLocked, 20);
+    assertNear(roundTrips("elected", "SERVER_ACTIVE"), total, 0.5);
+    assertNear(roundTrips("RPC_ACTIVE", "SERVER_ACTIVE"), lndCosts.serverStartRoundTrips, 0.5);
+    assertNear(roundTrips("stopping", "resigned"), lndCosts.stopRoundTrips, 0.5);
+  });
+}
+
+test("a node derives all its keys in LOCKED, and before 0.22 half of them", async () => {
+  const lockedMs = async (lndVersion: string) => {
+    await using cluster = await start({ lndVersion }, ["--sim.kdf-time=2s"]);
+    await cluster.finish(cluster.node("lnd-1").stop());
+    await cluster.time.advance(10_000);
+    return between(cluster, "lnd-2", "LOCKED", "UNLOCKED");
+  };
+  assertNear(await lockedMs("0.22"), 2000 + 1159, 20);
+  assertNear(await lockedMs("0.21"), 1000 + 38, 20);
 });
 
 test("a takeover on a nearby etcd is quick, unless the node has the costs of a prediction", async () => {
   const takeoverMs = async (flags: readonly string[]) => {
     await using cluster = await start({}, flags);
     await cluster.finish(cluster.node("lnd-1").stop());
-    await cluster.time.advance(5000);
+    await cluster.time.advance(10_000);
     return between(cluster, "lnd-2", "elected", "SERVER_ACTIVE");
   };
   assertNear(await takeoverMs([]), 250, 25);
-  assertNear(await takeoverMs(predictionFlags), lndCosts.takeoverRoundTrips + lndCosts.kdfMs, 1);
+  assertNear(await takeoverMs(predictionFlags), slowest.roundTrips + lndCosts.kdfMs, 1);
 });
 
 test("the start that creates the wallet stays short at any latency, unless it is a prediction", async () => {
@@ -91,21 +110,22 @@ test("the start that creates the wallet stays short at any latency, unless it is
   assertNear(await firstStartMs(predictionFlags), 900 * 100 + 3 * lndCosts.kdfMs, 4000);
 });
 
-test("a node of master that gets SIGTERM while it loads its wallet loses its lease before it exits", async () => {
-  const codes = new Set<number>();
+test("a node that gets SIGTERM while it loads its wallet loses its lease before it exits with 0", async () => {
+  const lastStates = new Set<string | undefined>();
   for (const seed of [1, 2, 3, 4, 5, 6]) {
-    await using cluster = await start({ seed, lndVersion: "0.22.0" });
+    await using cluster = await start({ seed });
     await takeOverSlowly(cluster);
     await cluster.time.advance(10_000);
-    codes.add((await cluster.finish(cluster.node("lnd-2").stop())).code);
+    assert.deepEqual(await cluster.finish(cluster.node("lnd-2").stop()), { code: 0 });
+    lastStates.add(cluster.timeline.events.findLast((event) => event.kind === "state")?.state);
     assert.ok(between(cluster, "lnd-2", "stopping", "leaseExpired") <= 12_500);
     assert.ok(between(cluster, "lnd-2", "stopping", "exited") > 20_000);
   }
-  assert.deepEqual([...codes].sort(), [0, 1]);
+  assert.deepEqual([...lastStates].sort(), ["RPC_ACTIVE", "UNLOCKED"]);
 });
 
-test("a node that is cut off while it loads its wallet panics after two timeouts", async () => {
-  await using cluster = await start();
+test("before 0.22, a node that is cut off while it loads its wallet panics after two timeouts", async () => {
+  await using cluster = await start({ lndVersion: "0.21" });
   await takeOverSlowly(cluster);
   await cluster.time.advance(15_000);
   await cluster.fault({ kind: "blackhole", link: "lnd-2:etcd" });
@@ -114,6 +134,19 @@ test("a node that is cut off while it loads its wallet panics after two timeouts
   await cluster.time.advance(2000);
   const exit = cluster.timeline.events.findLast((event) => event.kind === "exited");
   assert.match(`${exit?.node} ${exit?.code} ${exit?.message}`, /^lnd-2 2 panic: /);
+});
+
+test("a node that is cut off while it loads its wallet exits with 1 after one timeout", async () => {
+  await using cluster = await start();
+  await takeOverSlowly(cluster);
+  await cluster.time.advance(180_000);
+  await cluster.fault({ kind: "blackhole", link: "lnd-2:etcd" });
+  await cluster.time.advance(36_000);
+  const exit = cluster.timeline.events.findLast((event) => event.kind === "exited");
+  assert.match(
+    `${exit?.code} ${exit?.message}`,
+    /^1 error loading chain control: .* deadline exceeded$/,
+  );
 });
 
 test("a node that is cut off as it is elected gives up on its database after three timeouts", async () => {
