@@ -79,11 +79,11 @@ export class InvoiceCollector implements Collector {
   }
 
   /** Called with an invoice as this process has just stored it. */
-  onUpdate(invoice: InvoiceRecord): void {
-    const { identity: to, collections, finalizes } = this.#deps;
+  onUpdate(invoice: InvoiceRecord, isNewState: boolean): void {
+    const { identity: to, collections } = this.#deps;
     const { hash } = invoice;
     if (this.#signal.aborted || isAmp(invoice)) return;
-    if (finalizes && invoice.state === "PENDING_SETTLE" && !this.#released.has(hash)) {
+    if (isNewState && invoice.state === "PENDING_SETTLE") {
       collections.onRelease({ to, hash });
       this.#windows.open(hash);
     }

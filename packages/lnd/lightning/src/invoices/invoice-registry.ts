@@ -45,7 +45,7 @@ export interface RegistryOptions {
   /** Returns the height up to which held HTLCs are too close to their expiry. */
   readonly holdCutoff?: () => number;
   /** Called with an invoice after each update, before its subscribers and HTLCs hear of it. */
-  readonly onUpdate?: (invoice: InvoiceRecord) => void;
+  readonly onUpdate?: (invoice: InvoiceRecord, isNewState: boolean) => void;
   /** With `unknown`, the default, an HTLC counts as collected as soon as it is released. */
   readonly newStates?: InvoiceFormat["newStates"];
 }
@@ -298,9 +298,10 @@ export class InvoiceRegistry {
       }),
     );
     if (invoice === undefined) return undefined;
-    this.#options.onUpdate?.(invoice);
+    const isNewState = invoice.state !== before?.state;
+    this.#options.onUpdate?.(invoice, isNewState);
     const setId = Object.keys(invoice.settledSets ?? {}).find((id) => !before?.settledSets?.[id]);
-    const kind = setId !== undefined || invoice.state !== before?.state ? "state" : "htlcs";
+    const kind = setId !== undefined || isNewState ? "state" : "htlcs";
     // Publish even if nothing changed: another node on the same database may have resolved an HTLC
     // that is waiting here.
     await this.#publish({ kind, invoice, setId });

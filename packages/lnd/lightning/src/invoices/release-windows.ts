@@ -20,7 +20,7 @@ const durations = {
 type ClockName = "app" | "node";
 
 interface Window {
-  /** Its age in milliseconds on each clock. The greater one counts. */
+  /** Its age in milliseconds on each clock. */
   readonly ages: Record<ClockName, number>;
   /** The age at which it closes, unless a poll is due later. */
   endMs: number;
@@ -133,6 +133,7 @@ export class ReleaseWindows {
   }
 }
 
-function getAgeMs({ ages }: Window): number {
-  return Math.max(ages.app, ages.node);
+/** A call of the lab may itself advance a virtual clock, which must not cut short its wait for a poll. */
+function getAgeMs({ ages, isAwaited }: Window): number {
+  return isAwaited ? ages.app : Math.max(ages.app, ages.node);
 }

@@ -126,9 +126,9 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
   const invoices = new InvoiceRegistry(invoiceStore, clock, deps.serverStarted, {
     holdCutoff,
     newStates,
-    onUpdate(invoice) {
+    onUpdate(invoice, isNewState) {
       deliveries?.noteInvoice(invoice, config.cluster.id);
-      collector.onUpdate(invoice);
+      collector.onUpdate(invoice, isNewState);
     },
   });
   const finalizes = newStates !== "unknown";
