@@ -123,7 +123,7 @@ test("up's flags describe peers, channels and lnd's flags", async () => {
     "up --network plan --channel lnd:bob=9": { "network.file": "plan" },
     "up --peer --lightning-network f --timeline t": { lightningNetworkDir: "f", timelinePath: "t" },
     "up --accept-amp --lnd-version 0.20 --lnd-flag a --lnd-flag=--b": {
-      lndFlags: ["--accept-amp", "--sim.version=0.20", "--a", "--b"],
+      lndFlags: ["--accept-amp", "--sim.version=0.20.8", "--a", "--b"],
     },
   });
   const file = fileURLToPath(import.meta.url);

@@ -40,7 +40,7 @@ test("a removed field breaks a program that passes, unless only its run on the o
 test("bad usage exits with 2 and says what to write", async () => {
   for (const [line, message] of [
     ["--from 0.20 -- x", /both versions are required/],
-    ["--from 0.2 --to 0.21 -- x", /--from takes 0\.17 to/],
+    ["--from 0.2 --to 0.21 -- x", /--from takes a release from 0\.17\.0 to/],
     ["--from 0.21 --to 0.20 -- x", /--to must be a later/],
     ["--from 0.20 --to 0.21", /a program is required/],
     ["--from 0.20 --to 0.21 --env A={adress} -- x", /unknown placeholder \{adress\}/],

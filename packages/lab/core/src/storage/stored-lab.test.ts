@@ -19,6 +19,9 @@ const info = {
   network: "regtest",
 } as unknown as LabInfo;
 
+const withoutVersion = (flags: readonly string[]) =>
+  flags.filter((flag) => !flag.startsWith("--sim.version"));
+
 /** A lab folder, which `open` and `complete` use without starting any node. */
 function createFolder(context: TestContext) {
   const dir = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
@@ -86,14 +89,15 @@ test("settings are remembered until they are given again", async (context) => {
     return [lndFlags, network.mineEveryMs];
   };
   await complete({ acceptKeysend: true, lndVersion: "0.19", mineEvery: 10_000 });
-  assert.deepEqual(await reopen(), [["--accept-keysend", "--sim.version=0.19"], 10_000]);
+  assert.deepEqual(await reopen(), [["--accept-keysend", "--sim.version=0.19.3"], 10_000]);
   await complete({ lndFlags: [], mineEvery: 0 });
-  assert.deepEqual(await reopen(), [["--sim.version=0.19"], undefined]);
+  assert.deepEqual(await reopen(), [["--sim.version=0.19.3"], undefined]);
 });
 
 test("accepting keysend or AMP keeps a stored lab's other lnd flags, until all are cleared", async (context) => {
   const { complete } = createFolder(context);
-  const start = async (given: LabOptions) => (await complete(given)).options.lndFlags.join(" ");
+  const start = async (given: LabOptions) =>
+    withoutVersion((await complete(given)).options.lndFlags).join(" ");
   await start({ lndFlags: ["--minchansize=50000"] });
   await start({ acceptKeysend: true });
   assert.equal(
@@ -248,7 +252,7 @@ test("a flag that is not simulated is refused, unless the lab was stored with it
   await lab.close();
   for (const given of [{}, { lndFlags: [flag, "--rejectpush"] }]) {
     const { options } = mergeStoredOptions({ ...lab.options, given }, manifest);
-    assert.deepEqual(options.lndFlags, ["--rejectpush"]);
+    assert.deepEqual(withoutVersion(options.lndFlags), ["--rejectpush"]);
     assert.deepEqual(options.ignoredLndFlags, [flag, ownFlag]);
   }
 });
