@@ -303,6 +303,7 @@ test("a unit's commands that wait for lnd are waiters, and its limits are system
   assert.deepEqual(unit?.supervision, {
     ...{ startedWhen: "exited", startLimitMs: never, watchdogMs: never, restart: "no" },
     ...{ restartDelayMs: 100, burst: { starts: never, withinMs: 10_000 } },
+    exitCodes: { clean: [], restarted: [], notRestarted: [] },
   });
   assert.deepEqual(unit.afterStart, ["ExecStartPost, line 6"]);
   const dropIn = (files?: Files) => unitOf("ExecStart=lnd", "d/a.service.d/b.conf", files).unit;
