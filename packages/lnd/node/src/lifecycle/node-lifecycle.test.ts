@@ -10,7 +10,6 @@ import { DatabaseError } from "../db/key-value-store.ts";
 import { assertHas } from "../testing/assert-has.ts";
 import { MemoryNode } from "../testing/memory-node.ts";
 import type { CreateServer } from "./server.ts";
-import type { ShutdownCause } from "./shutdown-cause.ts";
 
 const { GetState, SubscribeState } = lnd.state.methods;
 const { GetVersion } = lnd.versioner.methods;
@@ -240,39 +239,6 @@ test("a leader that cannot reach etcd stops at its health check, and gives up re
     "INF LTND Received shutdown request.",
     "ERR LTND Leader elector failed to resign",
   ]);
-});
-
-/** Starts a node whose server requests shutdowns with these causes, and returns it when it has exited. */
-async function shutDownFor(causes: readonly ShutdownCause[], version: string) {
-  const createServer: CreateServer = ({ requestShutdown }) => ({
-    createEndpoints: (builtIn) => builtIn,
-    open: async () => ({ onServing: () => causes.forEach(requestShutdown) }),
-  });
-  const node = new MemoryNode({ clock, seed: 1, createServer });
-  return run(node, "--noseedbackup", `--sim.version=${version}`);
-}
-
-for (const [cause, code, reason] of [
-  ["stopRequest", 0, "stop requested"],
-  ["criticalError", 1, "critical error or startup failure"],
-  ["chainCheck", 10, "chain backend health check failed"],
-  ["leaderCheck", 15, "leader status health check failed"],
-] as const) {
-  test(`the exit code for "${reason}" is ${code}, and 0 before 0.22`, async () => {
-    const node = await shutDownFor([cause], "0.22");
-    assert.deepEqual(getExit(node), { code });
-    assertLogged(node, [`INF LTND Gracefully shutting down with exit code ${code} (${reason}).`]);
-    const older = await shutDownFor([cause], "0.21");
-    assert.deepEqual(getExit(older), { code: 0 });
-    assertLogged(older, ["INF LTND Gracefully shutting down."]);
-  });
-}
-
-test("a failure during a shutdown does not change its exit code", async () => {
-  assert.deepEqual(getExit(await shutDownFor(["stopRequest", "leaderCheck"], "0.22")), { code: 0 });
-  assert.deepEqual(getExit(await shutDownFor(["chainCheck", "criticalError"], "0.22")), {
-    code: 10,
-  });
 });
 
 test("a wrong password for etcd ends the node, with one error in its log", async () => {

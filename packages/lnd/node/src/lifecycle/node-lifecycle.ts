@@ -19,6 +19,7 @@ import type { WalletState } from "../state/wallet-state.ts";
 import { hasChange } from "../versions/version-changes.ts";
 import { type UnlockResult, WalletLoader } from "../wallet/wallet-loader.ts";
 import { awaitWallet } from "./await-wallet.ts";
+import { createKeyDerivation, type KeyDerivation } from "./key-derivation.ts";
 import { type MacaroonService, openMacaroonService } from "./macaroon-service.ts";
 import { NodeDatabase, type NodeDatabaseDeps } from "./node-database.ts";
 import type { NodeEvent, NodeExit } from "./node-events.ts";
@@ -32,8 +33,6 @@ const resignTimeoutMs = 5000;
  * The delay between a shutdown request and the shutdown, so that StopDaemon's response gets sent.
  */
 const stopDelayMs = 10;
-/** How many keys lnd derives with scrypt. The first of them is the one that checks the password. */
-const derivations = { unlock: 2, create: 6 } as const;
 const killedExitCode = 137;
 /** The abort reason during shutdown. Shared, because its stack trace is of no use. */
 const canceledError = new Error(startupTexts.contextCanceled);
@@ -71,6 +70,7 @@ export class NodeLifecycle {
   /** Aborts when the server has stopped, and its health check with it. */
   readonly #serverStopped = new AbortController();
   readonly #database: NodeDatabase;
+  readonly #derivation: KeyDerivation;
   #databaseClosed: Promise<void> | undefined;
   #elector: LeaderElector | undefined;
   #wasElected = false;
@@ -94,8 +94,9 @@ export class NodeLifecycle {
       onNotSimulated: (message) => this.#report({ kind: "notSimulated", message }),
       requestShutdown: () => this.requestShutdown("criticalError"),
     });
+    this.#derivation = createKeyDerivation(config, deps.clock, this.#killed.signal);
     const deriveKey: DeriveKey = async (...args) => {
-      await this.#deriveKeys(1);
+      await this.#derivation.checkPassword();
       return deps.machine.deriveKey(...args);
     };
     const { abridgesStartup, acceptsDefaultPassword, isSettingUp: isPasswordPublic } = deps.machine;
@@ -255,14 +256,18 @@ export class NodeLifecycle {
     if (!opensWhileLocked) this.hub.move("UNLOCKED");
     this.#services = await this.#openServer(server, unlockResult);
     const { macaroons, hooks } = this.#services;
+    const openWallet = async () => {
+      await hooks.connect?.();
+      await this.#derivation.finish(unlockResult.isNew);
+    };
     try {
       if (opensWhileLocked) {
-        await this.#openWallet(unlockResult, hooks);
+        await openWallet();
         this.hub.move("UNLOCKED");
       }
       unlockResult.reply(macaroons.adminMacaroon);
       await this.#beforeLeaving("UNLOCKED");
-      if (!opensWhileLocked) await this.#openWallet(unlockResult, hooks);
+      if (!opensWhileLocked) await openWallet();
       await this.#startWallet(walletSteps.start);
       await this.#database.run(startupSteps.createServer, signal);
       this.hub.move("RPC_ACTIVE");
@@ -280,12 +285,6 @@ export class NodeLifecycle {
     }
   }
 
-  /** Connects to the chain backend, and derives the keys that the password check has left. */
-  async #openWallet({ isNew }: UnlockResult, hooks: ServerHooks): Promise<void> {
-    await hooks.connect?.();
-    await this.#deriveKeys((isNew ? derivations.create : derivations.unlock) - 1);
-  }
-
   async #startWallet(steps: readonly StartupStep[]): Promise<void> {
     const { signal } = this.#stopping;
     for (const step of steps) await this.#database.run(step, signal);
@@ -295,12 +294,6 @@ export class NodeLifecycle {
     if (this.#cause !== "stopRequest") throw new Error(startupTexts.failedBeforeWalletReady);
     this.#deps.log("INF", "LTND", "Shutdown signal received while waiting for wallet to be ready");
     signal.throwIfAborted();
-  }
-
-  /** Spends the time that `--sim.kdf-time` gives to this many key derivations. */
-  async #deriveKeys(count: number): Promise<void> {
-    const delayMs = (count * (this.#config.kdfMs ?? 0)) / derivations.unlock;
-    if (delayMs > 0) await this.#deps.clock.sleep(delayMs, this.#killed.signal);
   }
 
   /** Starts the health check, then the rest of the server. */
