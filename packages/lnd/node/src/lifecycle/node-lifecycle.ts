@@ -29,9 +29,7 @@ import { startElector } from "./start-elector.ts";
 import { planWalletSteps, type StartupStep, startupSteps } from "./startup-plan.ts";
 
 const resignTimeoutMs = 5000;
-/**
- * The delay between a shutdown request and the shutdown, so that StopDaemon's response gets sent.
- */
+/** The delay between a shutdown request and the shutdown, so that StopDaemon's response is sent. */
 const stopDelayMs = 10;
 const killedExitCode = 137;
 /** The abort reason during shutdown. Shared, because its stack trace is of no use. */
