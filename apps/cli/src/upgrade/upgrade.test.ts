@@ -146,12 +146,12 @@ function describe(from: string, to: string, name: string): string[] {
   return [uses, listOtherChanges(path)].map((list) => list.map(({ note }) => note).join(" "));
 }
 
-test("the report names the changes of patch releases that are known only from their notes", () => {
-  const openChannel = "lnrpc.Lightning.OpenChannelSync";
-  const [finding = "", others = ""] = describe("0.21.2", "0.21.8", openChannel);
-  assert.match(finding, /`LEGACY`/);
-  assert.match(others, /XCreateAccount.*lease.*Multipath TCP.*etcd/);
-  assert.doesNotMatch(describe("0.20.7", "0.21.8", openChannel).join(), /LEGACY|Multipath/);
+test("the report names the changes of patch releases", () => {
+  const interceptor = "routerrpc.Router.HtlcInterceptor";
+  const [finding = "", others = ""] = describe("0.21.2", "0.21.8", interceptor);
+  assert.match(finding, /no longer offered again/);
+  assert.match(others, /Multipath TCP.*etcd/);
+  assert.doesNotMatch(describe("0.20.7", "0.21.8", interceptor).join(), /offered again|Multipath/);
 });
 
 test("the report names the renumbered indexes and the lack of a rollback", () => {

@@ -16,8 +16,10 @@ export { Chain, type ChainTransaction, type Coin, maxBlocks } from "./chain/chai
 export { decodeDetails, disassemble } from "./chain/decode.ts";
 export { decodeRawTransaction } from "./chain/decode-raw.ts";
 export { faucetKeySeed } from "./chain/faucet.ts";
+export type { CoinLease } from "./chain/leases.ts";
 export { LedgerError } from "./chain/ledger-error.ts";
 export { getVsize, maxChainLength } from "./chain/mempool-chains.ts";
+export type { NamedAccount } from "./chain/named-accounts.ts";
 export type { FundedPsbt, PsbtParts } from "./chain/psbt.ts";
 export { isPushOnly } from "./chain/script/parse-script.ts";
 export { classifyScript, readWitnessProgram, type ScriptType } from "./chain/script-types.ts";

@@ -4,6 +4,7 @@ import { Faucet } from "./chain/faucet.ts";
 import { FeeEstimator } from "./chain/fee-estimator.ts";
 import { Leases } from "./chain/leases.ts";
 import { LedgerError } from "./chain/ledger-error.ts";
+import { NamedAccounts } from "./chain/named-accounts.ts";
 import type { Transaction, TxOutput } from "./chain/transaction.ts";
 import type { Channel } from "./channels/channel.ts";
 import { ChannelIndex } from "./channels/channel-index.ts";
@@ -53,6 +54,7 @@ export class Ledger extends LedgerFunctions {
   readonly #openings: Openings;
   readonly #closings: Closings;
   readonly #processes: Processes;
+  readonly accounts: NamedAccounts = new NamedAccounts();
   readonly #nodes = new Map<string, LedgerNode>();
   readonly #channels = new ChannelIndex();
   readonly #watched = new TrackedMap<Set<string>>();
@@ -134,6 +136,7 @@ export class Ledger extends LedgerFunctions {
       ),
       nodes: nodeTable(this.#nodes),
       ...this.sweeper.stateTables(),
+      ...this.accounts.stateTables(),
       watchedScripts: this.#watched,
       labels: this.#labels,
     });
@@ -366,7 +369,7 @@ export class Ledger extends LedgerFunctions {
   }
 
   buildRoute(order: BuildRouteRequest): ReturnType<typeof buildRoute> {
-    return buildRoute(this.gossip.viewOf(order.from), order);
+    return buildRoute(this.gossip.viewOf(order.viewer ?? order.from), order);
   }
 
   /** Applies a new block. */

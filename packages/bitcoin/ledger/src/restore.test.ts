@@ -14,7 +14,6 @@ const names = ["alice", "bob", "carol", "dave"];
 /** Fields that are rightly the same in every ledger whose nodes are offline. */
 const statelessFields = [
   "chain.#faucetScripts",
-  "fees.relaySatPerKw",
   "#faucet.#key",
   "#faucet.script",
   "#processes.#online",
@@ -91,6 +90,7 @@ const story: readonly ((network: TestNetwork) => unknown)[] = [
   ({ ledger }) => ledger.released.kept.set("dave 6", { to: "dave", hash: "6", outcome: "part" }),
   ({ ledger }) => ledger.mine(3, namedScript("miner")),
   ({ ledger }) => ledger.watchScript("alice", namedScript("cold")),
+  ({ ledger }) => ledger.accounts.add("alice", "shop", "taproot"),
   ({ ledger }) => ledger.disconnect("dave", "alice"),
   (network) => network.open("alice", "carol"),
   ({ ledger, nowMs }) => {

@@ -12,7 +12,10 @@ interface Recorded {
   readonly stderr: string;
 }
 
-/** The output of the real lncli 0.21 for these command lines, against a node with no funds and at most one invoice. */
+/**
+ * The output of the real lncli 0.22 for these command lines, against a node with no funds and at
+ * most one invoice. Go's protojson puts one or two spaces after a colon, depending on the build.
+ */
 const recorded: readonly Recorded[] = readFileSync(
   new URL("./recorded-lncli.jsonl", import.meta.url),
   "utf8",
@@ -25,7 +28,10 @@ const clock = createRealClock();
 
 test("every command prints what the real lncli prints, for valid and invalid arguments", async () => {
   using folder = temporaryFolder();
-  await using node = await startSimulatedNode(folder.path, clock, ["--noseedbackup"]);
+  await using node = await startSimulatedNode(folder.path, clock, [
+    "--noseedbackup",
+    "--sim.version=0.22",
+  ]);
   await node.reaches("SERVER_ACTIVE");
   const lncli = (argv: readonly string[]) => runAt([...node.lncliFlags, ...argv], { clock });
   assert.equal((await lncli(["addinvoice", "12"])).stderr, "");

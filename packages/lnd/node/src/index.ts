@@ -72,6 +72,7 @@ export { type PlannedTransaction, planReads, runTransactions } from "./db/transa
 export { readHex } from "./encoding/read-hex.ts";
 export { bitcoins } from "./errors/channel-errors.ts";
 export { LndError, lndErrors } from "./errors/index.ts";
+export { toOlderWalletError } from "./errors/older-wallet-errors.ts";
 export { startupTexts } from "./errors/startup-texts.ts";
 export { rethrowAs, wrapError } from "./errors/wrap-error.ts";
 export { diskFiles } from "./host/disk-files.ts";
@@ -94,7 +95,7 @@ export type { MacaroonService } from "./lifecycle/macaroon-service.ts";
 export type { NodeEvent, NodeExit } from "./lifecycle/node-events.ts";
 export type { NodeContext, Server, ServerHooks, UnlockedWallet } from "./lifecycle/server.ts";
 export { type LndNode, type NodeOptions, startNode } from "./lifecycle/start-node.ts";
-export { DebugLevelError, simulatedSubsystems } from "./log/debug-level.ts";
+export { DebugLevelError, listSubsystems } from "./log/debug-level.ts";
 export { createTextLog, type Log, silentLog } from "./log/log.ts";
 export { LogLevels } from "./log/log-levels.ts";
 export { defaultRootKeyId } from "./macaroon/bake.ts";
@@ -119,5 +120,5 @@ export {
 } from "./versions/version-changes.ts";
 export { createNodeKeys, type NodeKeys } from "./wallet/node-keys.ts";
 export { decipherSeed } from "./wallet/seed.ts";
-export { unlockWallet } from "./wallet/wallet.ts";
+export { readWalletBirthday, unlockWallet } from "./wallet/wallet.ts";
 export { type ChannelBackups, defaultPassword } from "./wallet/wallet-loader.ts";

@@ -1,7 +1,7 @@
 import { LedgerError } from "./ledger-error.ts";
 
 /** The minimum relay fee rate, in sat/kw. Mirrors: lnd chainfee.FeePerKwFloor. */
-const floorSatPerKw = 253n;
+export const floorSatPerKw = 253n;
 /** The commitment fee rate until a rate is set, in sat/kw. */
 export const defaultCommitmentSatPerKw = 500n;
 const satPerKwPerVbyte = 250;
@@ -16,8 +16,6 @@ const maxSatPerVbyte = 10_000;
  * ledger.fees.satPerKw; // 6250n
  */
 export class FeeEstimator {
-  /** The lowest rate of a sweep, in sat/kw. Only a fee service can take it below lnd's floor. */
-  relaySatPerKw: bigint = floorSatPerKw;
   #rate: number | undefined;
 
   /** The rate that was set, in sat/vbyte, or undefined for the default estimates. */

@@ -8,6 +8,8 @@ export interface CoinLease {
   readonly id: string;
   /** The expiry, in Unix milliseconds. */
   readonly untilMs: number;
+  /** If set, the lease does not expire, and ends once its coin's spend has this many confirmations. */
+  readonly spendConfirmations?: number;
 }
 
 /** The leased coins of all wallets. Coin selection skips them. */
@@ -23,9 +25,15 @@ export class Leases {
   of(outpoint: Outpoint): CoinLease | undefined {
     if (this.#leases.size === 0) return undefined;
     const lease = this.#leases.get(pointText(outpoint));
-    if (lease === undefined || lease.untilMs > this.#unixNow()) return lease;
+    if (lease === undefined || lease.spendConfirmations || lease.untilMs > this.#unixNow())
+      return lease;
     this.#leases.delete(pointText(outpoint));
     return undefined;
+  }
+
+  /** Returns the leases that have not expired, including those of spent coins. */
+  list(): readonly CoinLease[] {
+    return [...this.#leases.values()].flatMap(({ outpoint }) => this.of(outpoint) ?? []);
   }
 
   set(lease: CoinLease): void {

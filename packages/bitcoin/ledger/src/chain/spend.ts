@@ -46,6 +46,8 @@ export interface SpendOrder {
   readonly changeIndex?: number | undefined;
   /** How the transaction's size is estimated. Default: `wallet`. */
   readonly estimator?: SizeEstimator;
+  /** Weight to add to the estimate. Before lnd 0.22, btcwallet counts one witness byte too many. */
+  readonly extraWeight?: bigint;
   /** Whether to sort inputs and outputs according to BIP 69, as channel openings do. */
   readonly isSorted?: boolean;
   /** The fee rate in satoshis per 1,000 vbytes, as bitcoind applies it. Overrides the other rates. */
@@ -128,7 +130,7 @@ export function selectCoins(order: SpendOrder): Selection {
     : order.coins.toSorted((a, b) => Number(b.amount - a.amount));
   const coins: OwnCoin[] = [];
   let total = sumAmounts(existingInputs);
-  let weight = baseWeight + segwitWeight;
+  let weight = baseWeight + segwitWeight + (order.extraWeight ?? 0n);
   for (const { script } of existingInputs) weight += keySpendWeight(script, estimator);
   for (const output of outputs) weight += outputWeight(output);
   const existingChange = outputs[changeIndex];

@@ -41,9 +41,12 @@ export function keySpendWeight(script: string, estimator: SizeEstimator): bigint
 
 /** Returns the fee for a weight, at a rate in satoshis per 1000 weight units. */
 export function feeForWeight(satPerKw: bigint, weight: bigint, estimator?: SizeEstimator): bigint {
-  // btcwallet counts one more witness byte, and rounds up to whole virtual bytes.
-  const billed = estimator === "wallet" ? ((weight + 1n + 3n) / 4n) * 4n : weight;
-  return (billed * satPerKw) / 1000n;
+  return ((estimator === "wallet" ? roundUpToVbytes(weight) : weight) * satPerKw) / 1000n;
+}
+
+/** Rounds a weight up to that of whole virtual bytes. */
+export function roundUpToVbytes(weight: bigint): bigint {
+  return ((weight + 3n) / 4n) * 4n;
 }
 
 /** Returns the smallest amount that nodes relay in an output with this script. */

@@ -215,6 +215,7 @@ export class Channel {
 
   /** Returns the status as one side sees it. A peer learns of a force close only when it is final. */
   statusFor(identity: string): ChannelStatus {
+    if (!this.closing && this.interruptedClose?.isOpenFor?.includes(identity)) return "open";
     const view = this.closing?.by === identity ? undefined : this.closing?.peerView;
     if (view === undefined) return this.status;
     return view === "pending" ? "pending" : "open";

@@ -40,12 +40,17 @@ export interface DeferredClose {
   readonly satPerKw: bigint;
   readonly maxSatPerKw: bigint;
   readonly isReplaceable: boolean;
+  readonly paysByWeight?: boolean;
   readonly deliverTo: string | undefined;
 }
 
 /** What both sides remember of a cooperative close that they began. The fee rates are not part of it. */
-export type InterruptedClose = Pick<DeferredClose, "by" | "deliverTo"> &
-  Pick<Closing, "commitments">;
+export interface InterruptedClose
+  extends Pick<DeferredClose, "by" | "deliverTo">,
+    Pick<Closing, "commitments"> {
+  /** The sides that list the channel as open until the close has a transaction. */
+  readonly isOpenFor?: readonly string[];
+}
 
 /** The state of a channel close. */
 export interface Closing {

@@ -6,6 +6,7 @@ import {
   feeForWeight,
   inputWeight,
   outputWeight,
+  roundUpToVbytes,
   segwitWeight,
 } from "../chain/weight.ts";
 import type { Channel } from "./channel.ts";
@@ -23,6 +24,8 @@ export interface CloseOptions {
    * it by closing again.
    */
   readonly isReplaceable?: boolean;
+  /** Whether the size is not rounded up to whole virtual bytes, as before lnd 0.22. */
+  readonly paysByWeight?: boolean;
 }
 
 interface CloseProposal extends CloseOptions {
@@ -65,6 +68,7 @@ export function planCooperativeClose(channel: Channel, proposal: CloseProposal):
   for (const [side, script] of deliveryScripts) {
     if (balanceOf(side) > dustLimit) weight += outputWeight({ script });
   }
+  if (!proposal.paysByWeight) weight = roundUpToVbytes(weight);
   const replaceableFee = (side: string) => ((rateOf(side) / 250n) * 250n * weight) / 1000n;
   const rbfPayer = fundsOf(by) < replaceableFee(by) ? channel.peerOf(by) : by;
   const payer = isReplaceable ? rbfPayer : funder;

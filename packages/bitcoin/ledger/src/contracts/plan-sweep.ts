@@ -1,5 +1,5 @@
 import type { Coin } from "../chain/chain.ts";
-import type { FeeEstimator } from "../chain/fee-estimator.ts";
+import { type FeeEstimator, floorSatPerKw } from "../chain/fee-estimator.ts";
 import type { TxOutput } from "../chain/transaction.ts";
 import {
   baseWeight,
@@ -45,22 +45,25 @@ function weigh({ script, witnessSize }: Pick<PendingSweep, "script" | "witnessSi
 }
 
 /** Whether an output's budget pays for its own input. Mirrors: lnd BudgetAggregator.filterInputs. */
-export function isAffordable(sweep: PendingSweep, relayRate: bigint): boolean {
-  return sweep.budget >= feeForWeight(max(relayRate, sweep.startingRate ?? 0n), weigh(sweep));
+export function isAffordable(sweep: PendingSweep): boolean {
+  return sweep.budget >= feeForWeight(max(floorSatPerKw, sweep.startingRate ?? 0n), weigh(sweep));
 }
 
 /**
- * Returns the smallest wallet coins that cover the part of the budget that the outputs cannot pay
- * themselves. Mirrors: lnd BudgetInputSet.AddWalletInputs.
+ * Returns wallet coins that cover the part of the budget that the outputs cannot pay themselves. It
+ * takes those with the most value for their weight first. Mirrors: lnd BudgetInputSet.AddWalletInputs.
  */
 export function selectFeeCoins<C extends Coin>(
   sweeps: readonly PendingSweep[],
   listCoins: () => readonly C[],
+  prefersSmallCoins = false,
 ): readonly C[] {
   let missing = sum(sweeps.map((one) => one.budget - (one.requiredOutput ? 0n : one.amount)));
   if (missing <= 0n) return [];
   const selected: C[] = [];
-  for (const coin of listCoins().toSorted((a, b) => Number(a.amount - b.amount))) {
+  const compare = (a: C, b: C) =>
+    Number(prefersSmallCoins ? a.amount - b.amount : b.amount * weigh(a) - a.amount * weigh(b));
+  for (const coin of listCoins().toSorted(compare)) {
     if (missing <= 0n) break;
     selected.push(coin);
     missing -= coin.amount;
@@ -75,7 +78,7 @@ export function selectFeeCoins<C extends Coin>(
  */
 export function planSweep(
   { sweeps, coins, script, target }: SweepBatch,
-  { satPerKw: estimatedRate, relaySatPerKw: relayRate }: FeeEstimator,
+  { satPerKw: estimatedRate }: FeeEstimator,
 ): SweepPlan | undefined {
   const required = sweeps.flatMap(({ requiredOutput }) => requiredOutput ?? []);
   const inputs = [...sweeps, ...coins];
@@ -84,7 +87,7 @@ export function planSweep(
   const budget = sum(sweeps.map((sweep) => sweep.budget));
   const lastRate = min(maxRate, (budget * 1000n) / weight);
   const requestedRate = sweeps.reduce((rate, sweep) => max(rate, sweep.startingRate ?? 0n), 0n);
-  const firstRate = requestedRate || (target >= maxTarget ? relayRate : estimatedRate);
+  const firstRate = requestedRate || (target >= maxTarget ? floorSatPerKw : estimatedRate);
   const replaced = new Map(sweeps.map(({ published }) => [published?.txid, published?.fee ?? 0n]));
   const minFee = sum([...replaced.values()]) + feeForWeight(incrementalRate, weight);
   const steps = BigInt(Math.max(0, Math.min(target, maxTarget) - 1));

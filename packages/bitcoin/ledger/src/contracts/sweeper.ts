@@ -11,6 +11,8 @@ import { isMature, maturityHeight, type PendingSweep, type SweepRequest } from "
 export interface SweepWallet {
   /** Returns the confirmed coins that are not leased. */
   listSpendable(): readonly OwnCoin[];
+  /** Whether the smallest coins pay for a sweep, as in older releases of lnd. */
+  prefersSmallCoins?(): boolean;
   /** Returns one of the wallet's outputs with its keys, even if it is already spent. */
   findCoin(output: Outpoint & TxOutput): OwnCoin | undefined;
 }
@@ -115,14 +117,14 @@ export class Sweeper {
 
   /** Publishes one transaction for each batch of outputs that share a deadline and a locktime. */
   #sweep(owner: string): void {
-    const { chain, getOnlineNode, fees } = this.#deps;
+    const { chain, getOnlineNode } = this.#deps;
     if (getOnlineNode(owner) === undefined) return;
     const batches = new Map<string, PendingSweep[]>();
     for (const sweep of this.list(owner)) {
       const isInMempool = chain.transaction(sweep.published?.txid ?? "") !== undefined;
       if (!isInMempool && sweep.published) this.#edit(owner, sweep).published = undefined;
       if ((isInMempool && !sweep.isBumped) || sweep.stalledAt !== undefined) continue;
-      if (!isMature(sweep, chain.tip.height) || !isAffordable(sweep, fees.relaySatPerKw)) continue;
+      if (!isMature(sweep, chain.tip.height) || !isAffordable(sweep)) continue;
       // The anchor of a commitment that was never broadcast is kept until it has a budget to use.
       if (chain.outputOf(sweep) === undefined && !isUneconomicAnchor(sweep)) {
         this.#remove(owner, sweep);
@@ -144,7 +146,8 @@ export class Sweeper {
     const node = getOnlineNode(owner);
     const [first] = sweeps;
     if (node === undefined || first === undefined) return;
-    const coins = selectFeeCoins(sweeps, () => node.wallet?.listSpendable() ?? []);
+    const listCoins = () => node.wallet?.listSpendable() ?? [];
+    const coins = selectFeeCoins(sweeps, listCoins, node.wallet?.prefersSmallCoins?.());
     if (coins.length === 0 && sweeps.every(({ requiredOutput }) => requiredOutput)) return;
     for (const sweep of sweeps) this.#edit(owner, sweep).attempts += 1;
     const target = first.deadline - chain.tip.height;

@@ -229,7 +229,10 @@ export class Closings {
   #interrupt({ channel, by, deliverTo }: CloseRequest): void {
     if (this.#findAffordableRetry(channel, { by, deliverTo }) === undefined) return;
     const wasActive = channel.isActive;
-    const interruptedClose = { by, deliverTo, commitments: listCommitments(channel) };
+    const isOpenFor = bothSides(channel).filter(
+      (side) => !this.#deps.getOnlineNode(side)?.marksClosesEarly,
+    );
+    const interruptedClose = { by, deliverTo, commitments: listCommitments(channel), isOpenFor };
     Object.assign(channel.edit(), { interruptedClose, isActive: false, status: "closing" });
     if (wasActive) this.#notify(channel, "INACTIVE_CHANNEL");
     this.#deps.hangUp(channel.terms.funder, channel.terms.fundee);

@@ -27,6 +27,8 @@ export interface LedgerNode {
   readonly incomingBroadcastDelta?: number | undefined;
   /** Whether its peer's rbf-coop-close may pay a script that is not segwit. */
   readonly acceptsAnyRbfScript?: boolean | undefined;
+  /** Whether it lists a channel as closing before the close has a transaction. */
+  readonly marksClosesEarly?: boolean | undefined;
   /** Responds to a request to open a channel. Rejects if the node declines. */
   negotiate?(proposal: ChannelProposal): Promise<ChannelAcceptance>;
   /**

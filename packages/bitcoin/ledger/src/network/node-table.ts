@@ -14,6 +14,7 @@ const isSaved: Readonly<Record<keyof LedgerNode, boolean>> = {
   closeConfirmations: false,
   incomingBroadcastDelta: false,
   acceptsAnyRbfScript: false,
+  marksClosesEarly: false,
   wallet: false,
   negotiate: false,
   stored: false,

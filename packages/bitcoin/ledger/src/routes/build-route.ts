@@ -2,7 +2,7 @@ import { prepend, type Route, type RouteEdge, type RouteTail } from "./route.ts"
 import { edgesTo, type GraphScope, type RouteGraph, unifyEdges } from "./route-graph.ts";
 
 /** A request for a route through given nodes. */
-export interface BuildRouteRequest extends Pick<GraphScope, "from" | "firstChannels"> {
+export interface BuildRouteRequest extends Pick<GraphScope, "from" | "viewer" | "firstChannels"> {
   /** The nodes after the payer. A node may appear twice. */
   readonly nodes: readonly string[];
   /** The amount to deliver. 0 means the minimum that every channel accepts. */

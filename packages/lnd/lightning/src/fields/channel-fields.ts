@@ -46,6 +46,7 @@ export const channelFields = [
         account: ignoredByLnd,
         index_offset: ignoredByLnd,
         max_transactions: ignoredByLnd,
+        reverse: ignoredByLnd,
       },
     },
     VerifyChanBackup: {
@@ -64,7 +65,7 @@ export const channelFields = [
   ...fieldRules(lnd.walletKit, {
     DeriveNextKey: { noEffect: { key_finger_print: ignoredByLnd } },
     ListAddresses: {
-      noEffect: { show_custom_accounts: "only the default account's addresses are listed" },
+      noEffect: { show_custom_accounts: "the keys of lnd's key families are not listed" },
     },
   }),
 ];

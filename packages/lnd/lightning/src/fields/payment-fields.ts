@@ -25,6 +25,8 @@ export const paymentFields = [
         is_keysend: outputOnly,
         payment_addr: outputOnly,
         amp_invoice_state: outputOnly,
+        preimage_released: outputOnly,
+        bolt12_detail: outputOnly,
       },
     },
   }),

@@ -1,6 +1,6 @@
 import type { Random } from "@leaderlab/clock";
 import type { Channel, ChannelPolicy, Ledger } from "@leaderlab/ledger";
-import { LndError, type RoutingConfig } from "@leaderlab/lnd-node";
+import { hasChange, LndError, type LndRelease, type RoutingConfig } from "@leaderlab/lnd-node";
 import { publicKeyOf } from "@leaderlab/lnd-node/crypto";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { readVertex } from "../htlc/check-limits.ts";
@@ -12,6 +12,7 @@ import { type HopPolicy, planBlindedPolicies } from "./blinded-policies.ts";
 /** Describes the invoice that blinded paths are built for. */
 export interface BlindedPathOptions {
   readonly identity: string;
+  readonly release: LndRelease;
   readonly ledger: Ledger | undefined;
   readonly random: Pick<Random, "nextBytes">;
   readonly config: lnd.BlindedPathConfig | null;
@@ -48,7 +49,9 @@ export function buildBlindedPaths(options: BlindedPathOptions): readonly Blinded
       options.amountMsat,
       options.blinding.margin,
     );
-    return policies === undefined ? [] : [blind(relays, policies, options)];
+    if (policies === undefined) return [];
+    const path = blind(relays, policies, options);
+    return Math.max(path.baseFeeMsat, path.feeRate) < 2 ** 32 ? [path] : [];
   });
   if (paths.length === 0) throw new LndError("noUsableBlindedPath");
   return paths;
@@ -124,20 +127,23 @@ function blind(
 ): BlindedPaymentPath {
   const { identity, random } = options;
   const randomKey = () => publicKeyOf(random.nextBytes(32)).toString("hex");
+  const isFree = (index: number) =>
+    index >= relays.length && hasChange(options.release, "freeDummyHops");
   const hints = policies.map(
     (policy, index): HopHint => ({
       nodeId: Buffer.from(relays[index]?.node ?? identity, "hex"),
       channelId: BigInt(relays[index]?.channel.forwardingIdAt(relays[index].node) ?? 0),
-      feeBaseMsat: policy.baseFeeMsat,
-      feeProportionalMillionths: policy.feeRate,
+      feeBaseMsat: isFree(index) ? 0 : policy.baseFeeMsat,
+      feeProportionalMillionths: isFree(index) ? 0 : policy.feeRate,
       cltvExpiryDelta: policy.timeLockDelta,
     }),
   );
-  // lnd adds millionths in 32 bits, so a total above 4,294 wraps around, and the path asks too little.
+  // Older releases add millionths in 32 bits, so a total above 4,294 wraps around, and the path asks too little.
+  const modulus = hasChange(options.release, "blindedFeeOverflow") ? Infinity : 2 ** 32;
   const aggregateFee = (getFee: (hint: HopHint) => number) =>
     hints.reduceRight((sum, hint) => {
       const millionths = (getFee(hint) + sum) * 1e6 + sum * hint.feeProportionalMillionths;
-      return Math.floor(((millionths + 999_999) >>> 0) / 1e6);
+      return Math.floor(((millionths + 999_999) % modulus) / 1e6);
     }, 0);
   const blindingPoint = randomKey();
   const finalHopData = Buffer.concat([Buffer.from(identity, "hex"), options.paymentAddr]);

@@ -5,6 +5,7 @@ import {
   blindedInvoiceFeatures,
   defaultRoutingConfig,
   featuresInRelease,
+  hasChange,
   invoiceFeatures,
   LndError,
   type LndRelease,
@@ -16,6 +17,7 @@ import { sha256 } from "@leaderlab/lnd-node/crypto";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { type DecodedAddress, decodeAddress } from "../chain/address.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
+import { findDisallowedCharacter } from "../encoding/bolt-text.ts";
 import { blockPadding } from "../htlc/check-limits.ts";
 import { encodePaymentRequest } from "../payment-request/encode-payment-request.ts";
 import {
@@ -117,6 +119,9 @@ export function draftInvoice(
       deps,
     ),
   };
+  const character = findDisallowedCharacter(request.description ?? "");
+  if (character && hasChange(deps.release, "memoCharacters"))
+    throw new LndError("descriptionCharacter", character);
   const paymentRequest = encodePaymentRequest(request, (digest) =>
     // Signing with the node's own key would reveal the payee behind the blinded paths.
     options.is_blinded ? signDigest(deps.random.nextBytes(32), digest) : deps.keys.sign(digest),
@@ -169,7 +174,7 @@ function buildRoutingFields(
     const request = { identity, ledger, random, config, amountMsat, paymentAddr, finalCltvDelta };
     return {
       routeHints,
-      blindedPaths: buildBlindedPaths({ ...request, blinding: routing.blinding }),
+      blindedPaths: buildBlindedPaths({ ...request, blinding: routing.blinding, release }),
       features: blindedInvoiceFeatures,
     };
   }

@@ -1,6 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Channel, DeferredClose, Ledger, Transaction } from "@leaderlab/ledger";
-import { LndError, until } from "@leaderlab/lnd-node";
+import { hasChange, LndError, type LndRelease, until } from "@leaderlab/lnd-node";
 import { isLedgerError } from "../onchain/check-spendable.ts";
 import type { NodeStreams } from "../streams/node-streams.ts";
 import { redialMs } from "./peer-connections.ts";
@@ -9,6 +9,7 @@ import { redialMs } from "./peer-connections.ts";
 export interface DrainDeps {
   readonly ledger: Ledger;
   readonly identity: string;
+  readonly release: LndRelease;
   readonly streams: NodeStreams;
   readonly clock: Clock;
   /** Aborts when the node shuts down. */
@@ -17,13 +18,13 @@ export interface DrainDeps {
 
 /**
  * Closes a channel that has no HTLCs. If the two sides cannot agree on the fee, the funder hangs up,
- * and they close at the estimate after this node has dialed again. The funder then gets an
- * `LndError`. Its peer never hears of the outcome, and gets undefined.
+ * and they close at the estimate after this node has dialed again. The caller then gets an
+ * `LndError`. Before 0.21.5, the funder's peer never hears of the outcome, and gets undefined.
  */
 export function negotiateClose(
   channel: Channel,
   order: DeferredClose,
-  { ledger, identity, clock, stopping }: DrainDeps,
+  { ledger, identity, release, clock, stopping }: DrainDeps,
 ): Transaction | undefined {
   try {
     return ledger.closeChannel({ ...order, channel, isForced: false });
@@ -31,7 +32,10 @@ export function negotiateClose(
     if (channel.interruptedClose === undefined) throw error;
     const redial = () => ledger.isOnline(identity) && ledger.reconnect(identity);
     clock.sleep(redialMs, stopping).then(redial, () => {});
-    if (channel.terms.funder !== identity) return undefined;
+    if (channel.terms.funder !== identity) {
+      if (hasChange(release, "abandonedClose")) throw new LndError("peerExiting");
+      return undefined;
+    }
     throw isLedgerError(error, "closeFeeTooHigh")
       ? new LndError("closeFeeOverMax", ...(error.args as [bigint, bigint]))
       : new LndError("closeFeeUnaffordable");

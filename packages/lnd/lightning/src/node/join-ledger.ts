@@ -8,7 +8,7 @@ import type {
   LedgerEvent,
   LedgerNode,
 } from "@leaderlab/ledger";
-import { defaultPeerPort } from "@leaderlab/lnd-node";
+import { defaultPeerPort, type LndRelease } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { pendingUpdate } from "../chain/channel-point.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
@@ -34,6 +34,7 @@ import type { PeerConnections } from "./peer-connections.ts";
 export interface JoinLedgerDeps extends ChannelServices {
   readonly ledger: Ledger;
   readonly identity: string;
+  readonly release: LndRelease;
   readonly forwarder: HtlcInterceptor;
   /** The ports of `--listen`. */
   readonly peerPorts: readonly number[];
@@ -93,6 +94,7 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<void> {
     closeConfirmations: deps.channelSettings.closeConfirmations,
     incomingBroadcastDelta: deps.incomingBroadcastDelta,
     acceptsAnyRbfScript: deps.channelSettings.acceptsAnyRbfScript,
+    marksClosesEarly: deps.channelSettings.marksClosesEarly,
     negotiate: (proposal) => acceptChannel(proposal, deps),
     forwarder: {
       rejectsForwards: forwarder.rejectsForwards,

@@ -6,9 +6,11 @@ import {
   hasChange,
   type KeyValueStore,
   type LndConfig,
+  type LndRelease,
   type Log,
   type MacaroonService,
   type NodeKeys,
+  readWalletBirthday,
 } from "@leaderlab/lnd-node";
 import { selectPaymentsStore } from "@leaderlab/lnd-node/postgres";
 import type { BackendClient } from "../chain/backend-client.ts";
@@ -20,7 +22,7 @@ import type { InvoiceDependencies } from "../invoices/draft-invoice.ts";
 import { deleteCanceledInvoices } from "../invoices/invoice-gc.ts";
 import { createInvoiceStore } from "../invoices/invoice-store.ts";
 import { type AddressBook, createAddressBook } from "../onchain/addresses.ts";
-import type { GetCapacity } from "../payments/describe-payment.ts";
+import type { RouteViewer } from "../payments/describe-payment.ts";
 import { createNodeStreams, type NodeStreams } from "../streams/node-streams.ts";
 import { type ChannelServices, createChannelServices } from "./channel-services.ts";
 import { joinLedger } from "./join-ledger.ts";
@@ -42,8 +44,10 @@ export interface NodeServices extends PaymentServices, ChannelServices {
   readonly connections: PeerConnections | undefined;
   /** The lab's chain and channels, if the node has any. */
   readonly ledger: Ledger | undefined;
-  /** Looks up `Hop.chan_capacity` in the node's graph, which lnd did until 0.21. */
-  readonly getHopCapacity: GetCapacity;
+  readonly release: LndRelease;
+  /** Reads the time from which the wallet scans the chain, in Unix seconds. */
+  readonly readBirthday: () => Promise<number>;
+  readonly routeViewer: RouteViewer;
   readonly streams: NodeStreams;
   /** Aborts when the node shuts down. */
   readonly stopping: AbortSignal;
@@ -113,10 +117,14 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     drawTransitMs: (hopCount) => channels.lag?.drawTransitMs(hopCount),
     onHtlc: (htlc) => streams.htlcs.publish(htlc),
   });
-  const addresses = createAddressBook(store, keys, network, deps.isSettingUp);
-  const channels = createChannelServices({ ...deps, ledger, addresses, keys, network, identity });
-  if (activity) trackWallet(channels.coins, ledger, activity);
   const { release } = config;
+  const addresses = createAddressBook(store, keys, network, {
+    isSettingUp: deps.isSettingUp,
+    listNamedAccounts: () => ledger?.accounts.of(identity) ?? [],
+  });
+  const wallet = { addresses, keys, network, identity, release };
+  const channels = createChannelServices({ ...deps, ...wallet, ledger });
+  if (activity) trackWallet(channels.coins, ledger, activity);
   const defaultCltvDelta = config.channelSettings.policy.timeLockDelta;
   const { routing } = config.payments;
   const invoiceDeps = { keys, network, clock, random, ledger, release, defaultCltvDelta, routing };
@@ -131,6 +139,7 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   const ledgerDeps = {
     ...channels,
     ...peerDeps,
+    release,
     isSettingUp: deps.isSettingUp?.() === true,
     peerPorts: config.peerPorts,
     // A shared database gets every write at once, because its traffic is part of what is simulated.
@@ -156,9 +165,14 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     connections,
     reads: createChannelReads(store, config.db, deps.isSettingUp),
     ledger,
-    getHopCapacity: hasChange(release, "hopCapacity")
-      ? () => undefined
-      : (id) => ledger?.gossip.viewOf(identity).channelOf(id)?.terms.capacity,
+    release,
+    readBirthday: () => readWalletBirthday(store),
+    routeViewer: {
+      identity,
+      getCapacity: hasChange(release, "hopCapacity")
+        ? () => undefined
+        : (id) => ledger?.gossip.viewOf(identity).channelOf(id)?.terms.capacity,
+    },
     streams,
     ...paymentServices,
     invoiceDeps: { ...invoiceDeps, connections },

@@ -149,6 +149,7 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
   const rejectDelta = finalCltvRejectDelta(config.release);
   const htlcInterceptor = new HtlcInterceptor({
     rejectDelta,
+    repeatsForwards: !hasChange(config.release, "resumedForwards"),
     identity,
     ledger,
     config: config.payments,

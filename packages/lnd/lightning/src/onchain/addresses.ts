@@ -11,17 +11,12 @@ import pLimit from "p-limit";
 import { type AddressKind, publicKeyToAddress } from "../chain/address.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { addressToScript } from "../chain/script.ts";
-
-/** The BIP 43 purpose for each address type. Mirrors: BIP 49, 84, 86. */
-export const purposes: { readonly [K in AddressKind]: number } = {
-  nested: 49,
-  witness: 84,
-  taproot: 86,
-};
+import { type Account, defaultAccounts, purposes, toAccountPath } from "./accounts.ts";
 
 /** An address that the wallet has issued, with its derivation path. */
 export interface IssuedAddress {
   readonly address: string;
+  readonly account: Account;
   readonly kind: AddressKind;
   readonly branch: 0 | 1;
   readonly index: number;
@@ -30,13 +25,13 @@ export interface IssuedAddress {
   readonly script: string;
 }
 
-/** Issues the addresses of the default account in sequence. */
+/** Issues the addresses of each account in sequence. */
 export interface AddressBook {
+  /** The default accounts, and then the named ones in the order of their creation. */
+  readonly accounts: readonly Account[];
   /** Returns a new address, from the change branch if `isChange` is set. */
-  next(kind: AddressKind, isChange?: boolean): Promise<string>;
-  /** Returns the most recently issued address, or issues the first one. */
-  unused(kind: AddressKind): Promise<string>;
-  /** Returns a receiving address without issuing it. */
+  next(account: Account, isChange?: boolean): Promise<string>;
+  /** Returns a receiving address of a default account without issuing it. */
   peek(kind: AddressKind, index: number): IssuedAddress;
   /** Marks the receiving addresses up to `index` as issued. */
   issueThrough(kind: AddressKind, index: number): Promise<void>;
@@ -44,6 +39,24 @@ export interface AddressBook {
   issued(): Promise<readonly IssuedAddress[]>;
   /** Returns the next index in one of lnd's key families, starting at 0. */
   nextKeyIndex(family: number): Promise<number>;
+  /** Returns whether a key family has an account. The first 256 have one from the start. */
+  hasFamily(family: number): Promise<boolean>;
+  /** Creates the account of a key family, unless it has one. */
+  addFamily(family: number): Promise<void>;
+}
+
+/** The number of key families that every wallet has. */
+export const keyFamilyCount = 256;
+
+/** What an address book needs to know of its lab. */
+export interface AddressBookOptions {
+  readonly isSettingUp?: (() => boolean) | undefined;
+  readonly listNamedAccounts?: () => readonly Account[];
+}
+
+/** Names the stored index of an account's branch. */
+function toCounter({ kind, number }: Account, branch: 0 | 1): string {
+  return `${purposes[kind]}-${branch}${number === 0 ? "" : `-${number}`}`;
 }
 
 /**
@@ -55,7 +68,7 @@ export function createAddressBook(
   store: KeyValueStore,
   keys: NodeKeys,
   network: NetworkParams,
-  isSettingUp?: () => boolean,
+  { isSettingUp, listNamedAccounts }: AddressBookOptions = {},
 ): AddressBook {
   const deriveAddress = createDeriver(keys, network);
   const lastIndexes = new Map<string, number>();
@@ -95,27 +108,36 @@ export function createAddressBook(
     if (!loadedIndexes.has(counter)) loadedIndexes.set(counter, index);
     return index;
   };
+  const listAccounts = () => [...Object.values(defaultAccounts), ...(listNamedAccounts?.() ?? [])];
+  const listIssued = createIssuedList(getLastIndex, deriveAddress, getAddressCache(keys, network));
   return {
-    issued: createIssuedList(getLastIndex, deriveAddress, getAddressCache(keys, network)),
-    async next(kind, isChange = false) {
-      const branch = isChange ? 1 : 0;
-      return deriveAddress(kind, branch, await advance(`${purposes[kind]}-${branch}`, 1)).address;
+    get accounts() {
+      return listAccounts();
     },
-    peek: (kind, index) => deriveAddress(kind, 0, index),
-    issueThrough: async (kind, index) => void (await advance(`${purposes[kind]}-0`, 0, index)),
+    issued: () => listIssued(listAccounts()),
+    async next(account, isChange = false) {
+      const branch = isChange ? 1 : 0;
+      return deriveAddress(account, branch, await advance(toCounter(account, branch), 1)).address;
+    },
+    peek: (kind, index) => deriveAddress(defaultAccounts[kind], 0, index),
+    issueThrough: async (kind, index) =>
+      void (await advance(toCounter(defaultAccounts[kind], 0), 0, index)),
     nextKeyIndex: (family) => advance(`family-${family}`, 1),
-    unused: async (kind) => deriveAddress(kind, 0, await advance(`${purposes[kind]}-0`, 0)).address,
+    hasFamily: async (family) =>
+      family < keyFamilyCount || (await getLastIndex(`account-${family}`)) >= 0,
+    async addFamily(family) {
+      if (family >= keyFamilyCount) await advance(`account-${family}`, 0);
+    },
   };
 }
 
 function createDeriver(keys: NodeKeys, network: NetworkParams) {
-  return (kind: AddressKind, branch: 0 | 1, index: number): IssuedAddress => {
-    // lnd uses coin type 0 for these accounts on every network.
-    const path = { purpose: purposes[kind], coinType: 0, account: 0 };
-    const publicKey = keys.addressKey(path, branch, index);
+  return (account: Account, branch: 0 | 1, index: number): IssuedAddress => {
+    const { kind } = account;
+    const publicKey = keys.addressKey(toAccountPath(account), branch, index);
     const address = publicKeyToAddress(publicKey, kind, network);
     const script = addressToScript(address, network) ?? "";
-    return { address, kind, branch, index, publicKey, script };
+    return { address, account, kind, branch, index, publicKey, script };
   };
 }
 
@@ -142,28 +164,26 @@ function getAddressCache(keys: NodeKeys, { name }: NetworkParams): AddressCache 
  */
 const derivationBatchSize = 10;
 
-/** Creates `AddressBook.issued`, which derives each address only once. */
+/** Creates a function that lists the addresses of accounts, and derives each only once. */
 function createIssuedList(
   getLastIndex: (counter: string) => Promise<number>,
-  deriveAddress: (kind: AddressKind, branch: 0 | 1, index: number) => IssuedAddress,
+  deriveAddress: (account: Account, branch: 0 | 1, index: number) => IssuedAddress,
   cached: AddressCache,
-): AddressBook["issued"] {
-  function* derive(list: IssuedAddress[], last: number, kind: AddressKind, branch: 0 | 1) {
+) {
+  function* derive(list: IssuedAddress[], last: number, account: Account, branch: 0 | 1) {
     while (list.length <= last) {
-      list.push(deriveAddress(kind, branch, list.length));
+      list.push(deriveAddress(account, branch, list.length));
       yield;
     }
   }
-  const list = async (kind: AddressKind, branch: 0 | 1): Promise<readonly IssuedAddress[]> => {
-    const counter = `${purposes[kind]}-${branch}`;
+  const list = async (account: Account, branch: 0 | 1): Promise<readonly IssuedAddress[]> => {
+    const counter = toCounter(account, branch);
     const last = await getLastIndex(counter);
-    const addresses = cached.get(counter) ?? [];
-    cached.set(counter, addresses);
-    await workInTurns(derive(addresses, last, kind, branch), derivationBatchSize);
+    const addresses = cached.get(`${counter} ${account.name}`) ?? [];
+    cached.set(`${counter} ${account.name}`, addresses);
+    await workInTurns(derive(addresses, last, account, branch), derivationBatchSize);
     return addresses.slice(0, last + 1);
   };
-  return async () => {
-    const kinds = Object.keys(purposes) as AddressKind[];
-    return (await Promise.all(kinds.flatMap((kind) => [list(kind, 0), list(kind, 1)]))).flat();
-  };
+  return async (accounts: readonly Account[]) =>
+    (await Promise.all(accounts.flatMap((account) => [list(account, 0), list(account, 1)]))).flat();
 }

@@ -27,7 +27,7 @@ async function start() {
 test("a transaction is rejected until the chain has reached its locktime", async () => {
   const { publish, height, mine } = await start();
   const lockTime = height() + 1;
-  assert.equal(await publish({ lockTime }), "UNKNOWN non final");
+  assert.equal(await publish({ lockTime }), "UNKNOWN tx rejected by mempool: non final");
   await mine();
   assert.equal(await publish({ lockTime }), "OK");
 });
@@ -37,7 +37,7 @@ test("a locktime in seconds is compared with the median time of the last 11 bloc
   const lockTime = nowUnix() + 3600;
   await clock.advance(7_200_000);
   await mine(5);
-  assert.equal(await publish({ lockTime }), "UNKNOWN non final");
+  assert.equal(await publish({ lockTime }), "UNKNOWN tx rejected by mempool: non final");
   await mine();
   assert.equal(await publish({ lockTime }), "OK");
 });
@@ -45,8 +45,11 @@ test("a locktime in seconds is compared with the median time of the last 11 bloc
 test("an input is rejected until it is as many blocks old as its sequence number says", async () => {
   const { publish, mine } = await start();
   await mine();
-  assert.equal(await publish({ sequence: 3 }), "UNKNOWN non BIP68 final");
-  assert.equal(await publish({ sequence: (1 << 22) + 100 }), "UNKNOWN non BIP68 final");
+  assert.equal(await publish({ sequence: 3 }), "UNKNOWN tx rejected by mempool: non BIP68 final");
+  assert.equal(
+    await publish({ sequence: (1 << 22) + 100 }),
+    "UNKNOWN tx rejected by mempool: non BIP68 final",
+  );
   await mine();
   assert.equal(await publish({ sequence: 3 }), "OK");
 });
@@ -65,5 +68,5 @@ test("an immature block reward cannot be spent", async () => {
   const { publish, ledger } = await start();
   ledger.mine(1, script);
   const from = { txid: ledger.chain.tip.transactions[0]?.txid ?? "", index: 0 };
-  assert.equal(await publish({ from }), "UNKNOWN non final");
+  assert.equal(await publish({ from }), "UNKNOWN tx rejected by mempool: non final");
 });

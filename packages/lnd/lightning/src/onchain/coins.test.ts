@@ -128,13 +128,8 @@ test("an imported script has the key of BIP 341's test vector; its coins are wat
     internal_public_key,
     full_tree: { all_leaves: [leaf] },
   });
-  await assert.rejects(
-    carol.call(kit.ImportTapscript, {
-      internal_public_key,
-      partial_reveal: { revealed_leaf: leaf },
-    }),
-    /already exists/,
-  );
+  const again = { internal_public_key, partial_reveal: { revealed_leaf: leaf } };
+  assert.deepEqual(await carol.call(kit.ImportTapscript, again), { p2tr_address });
   await network.fund(p2tr_address, 900_000);
   const { utxos } = await carol.call(kit.ListUnspent, { account: "imported" });
   assert.deepEqual(

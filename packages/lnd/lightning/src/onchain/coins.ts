@@ -11,15 +11,23 @@ import type {
   Transaction,
   TxOutput,
 } from "@leaderlab/ledger";
-import { LndError, type NodeKeys } from "@leaderlab/lnd-node";
+import { hasChange, LndError, type LndRelease, type NodeKeys } from "@leaderlab/lnd-node";
 import pLimit from "p-limit";
 import type { AddressKind } from "../chain/address.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { addressToScript } from "../chain/script.ts";
-import { type AddressBook, type IssuedAddress, purposes } from "./addresses.ts";
+import {
+  type Account,
+  defaultAccountName,
+  defaultAccounts,
+  importedAccountName,
+  toAccountPath,
+} from "./accounts.ts";
+import type { AddressBook, IssuedAddress } from "./addresses.ts";
 import { checkOutput } from "./check-output.ts";
 import { checkSpendable, isLedgerError } from "./check-spendable.ts";
 import { PublishedTransactions } from "./published-transactions.ts";
+import { maxSatPerKw, oneSatPerVbyte } from "./read-spending.ts";
 import { inWalletOrder } from "./transaction-order.ts";
 import { WalletScripts } from "./wallet-scripts.ts";
 
@@ -31,6 +39,7 @@ export interface CoinsDeps {
   readonly network: NetworkParams;
   readonly identity: string;
   readonly random: Random;
+  readonly release: LndRelease;
   /** A lagging wallet treats coins above its synced height as unconfirmed. */
   readonly lag?: { readonly syncedHeight: number | undefined } | undefined;
 }
@@ -50,6 +59,8 @@ export interface CoinSelectionOptions {
   readonly isRandom: boolean;
   /** The only coins that may be spent. Empty allows any. */
   readonly from?: readonly Outpoint[];
+  /** The account that pays, and that gets the change. Default: the default accounts. */
+  readonly account?: Account | undefined;
 }
 
 /** Describes a transaction to build from the wallet's coins. */
@@ -100,7 +111,7 @@ export class Coins {
   constructor(deps: CoinsDeps) {
     this.#deps = deps;
     this.scripts = new WalletScripts(deps.addresses, deps.ledger);
-    this.published = new PublishedTransactions(deps.ledger, deps.identity);
+    this.published = new PublishedTransactions(deps.ledger, deps.identity, deps.release);
   }
 
   /** Watch-only scripts. */
@@ -165,50 +176,64 @@ export class Coins {
     return coins;
   }
 
-  /** Returns the wallet's own coins that have enough confirmations and are not leased. */
-  async listAvailable(minConfirmations: number): Promise<readonly WalletCoin[]> {
-    const leases = this.#deps.ledger?.leases;
-    return (await this.list()).filter(
-      (coin) => coin.confirmations >= minConfirmations && leases?.of(coin) === undefined,
+  /** Returns an account's coins that have enough confirmations and are not leased. */
+  async listAvailable(
+    minConfirmations: number,
+    accountName = defaultAccountName,
+  ): Promise<readonly WalletCoin[]> {
+    await this.refresh();
+    return this.#listAvailable(minConfirmations, accountName);
+  }
+
+  #listAvailable(minConfirmations: number, accountName: string): readonly WalletCoin[] {
+    return this.listKnown().filter(
+      (coin) =>
+        coin.issued.account.name === accountName &&
+        coin.confirmations >= minConfirmations &&
+        this.#deps.ledger?.leases.of(coin) === undefined,
     );
   }
 
-  /** Returns the leased coins. A lease lasts until it expires or the coin's spend confirms. */
+  /** Returns the leased coins. Older releases list a coin until its spend has confirmed. */
   async listLeased(): Promise<readonly (Outpoint & TxOutput)[]> {
-    const { ledger } = this.#deps;
+    const { ledger, release } = this.#deps;
     if (ledger === undefined) return [];
-    const unspent = await this.list();
-    const spending = ledger.chain.mempool
-      .flatMap(({ inputs }) => inputs)
-      .map((input) => ({ ...input, ...(ledger.chain.outputOf(input) as TxOutput) }))
-      .filter(({ script }) => this.scripts.all.has(script));
-    return [...unspent, ...spending].filter((coin) => ledger.leases.of(coin));
+    const unspent = (await this.list()).filter((coin) => ledger.leases.of(coin));
+    if (hasChange(release, "spentLeases")) return unspent;
+    const spent = ledger.leases.list().flatMap(({ outpoint, spendConfirmations = 1 }) => {
+      const [output, spender] = [ledger.chain.outputOf(outpoint), ledger.chain.spenderOf(outpoint)];
+      if (!output || !spender || !this.scripts.all.has(output.script)) return [];
+      const { height = Infinity } = spender;
+      const isOver = ledger.chain.tip.height - height + 1 >= spendConfirmations;
+      return isOver ? [] : [{ ...outpoint, ...output }];
+    });
+    return [...unspent, ...spent];
   }
 
   /** The wallet as the ledger's sweeper uses it. */
   readonly forSweeper: SweepWallet = {
     listSpendable: () =>
-      this.listKnown()
-        .filter((coin) => coin.confirmations > 0 && !this.#deps.ledger?.leases.of(coin))
-        .map((coin) => this.#withKeys(coin)),
+      this.#listAvailable(1, defaultAccountName).map((coin) => this.#withKeys(coin)),
+    prefersSmallCoins: () => !hasChange(this.#deps.release, "sweepCoinOrder"),
     findCoin: (output) => {
       const issued = this.findAddress(output.script);
       return issued && this.#withKeys({ ...output, issued, height: undefined, confirmations: 0 });
     },
   };
 
-  /** Returns the transactions of one account, or of all accounts for any other name, oldest first. */
+  /** Returns the transactions of one account, or of all without a name, oldest first. */
   async history(account = ""): Promise<readonly ChainTransaction[]> {
     const { ledger } = this.#deps;
     if (ledger === undefined) return [];
     await this.refresh();
     const found = new Map<string, ChainTransaction>();
-    const ownScripts = account !== "imported" ? this.scripts.all.keys() : [];
-    const imported = account !== "default" ? this.imported : [];
-    for (const script of [...ownScripts, ...imported]) {
+    const includes = (name: string) => account === "" || account === name;
+    const own = [...this.scripts.all.values()].filter((issued) => includes(issued.account.name));
+    const imported = includes(importedAccountName) ? this.imported : [];
+    for (const script of [...own.map(({ script }) => script), ...imported]) {
       for (const tx of ledger.chain.historyOf(script)) found.set(tx.txid, tx);
     }
-    for (const tx of account !== "imported" ? this.published.list() : []) {
+    for (const tx of includes(defaultAccountName) ? this.published.list() : []) {
       // The wallet does not watch these transactions, so it never sees them confirm.
       if (!found.has(tx.txid)) found.set(tx.txid, { ...tx, height: undefined });
     }
@@ -243,7 +268,9 @@ export class Coins {
   ): Promise<bigint> {
     const spent = new Set(inputs.map(formatOutpoint));
     const kept = (await this.listAvailable(0)).filter((coin) => !spent.has(formatOutpoint(coin)));
-    const received = outputs.filter(({ script }) => this.scripts.all.has(script));
+    const received = outputs.filter(
+      ({ script }) => this.findAddress(script)?.account.name === defaultAccountName,
+    );
     const missing = this.reserveWith(newChannels) - sumAmounts(kept) - sumAmounts(received);
     return missing > 0n ? missing : 0n;
   }
@@ -261,12 +288,13 @@ export class Coins {
     minConfirmations,
     isRandom,
     from = [],
+    account,
   }: CoinSelectionOptions): Promise<readonly WalletCoin[]> {
-    const coins = await this.listAvailable(minConfirmations);
+    const coins = await this.listAvailable(minConfirmations, account?.name);
     const byPoint = new Map(coins.map((coin) => [formatOutpoint(coin), coin]));
     const requested = from.map(formatOutpoint).map((point) => {
       const coin = byPoint.get(point);
-      if (coin === undefined) throw new LndError("coinNotEligible", point);
+      if (coin === undefined) throw new LndError(this.#explainIneligible(point), point);
       return coin;
     });
     if (new Set(requested).size < requested.length) throw new LndError("duplicateOutpoints");
@@ -276,6 +304,13 @@ export class Coins {
     return shuffled.sort((a, b) => a.rank - b.rank).map(({ coin }) => coin);
   }
 
+  #explainIneligible(point: string) {
+    const coin = this.listKnown().find((coin) => formatOutpoint(coin) === point);
+    if (coin === undefined) return "coinUnknown";
+    const isFree = coin.issued.account.number === 0 && !this.#deps.ledger?.leases.of(coin);
+    return isFree ? "coinUnconfirmed" : "coinNotEligible";
+  }
+
   /** Selects coins without changing anything. Rejects with an `LndError`. */
   async plan(params: SpendParams): Promise<Selection & { readonly order: SpendOrder }> {
     const { ledger } = this.#deps;
@@ -283,11 +318,16 @@ export class Coins {
     for (const [index, output] of params.outputs.entries()) {
       if (index !== params.changeIndex) checkOutput(output, ledger);
     }
+    // Only btcwallet's own coin selection has this limit.
+    const isLimited = params.estimator === undefined && hasChange(this.#deps.release, "maxFeeRate");
+    if (isLimited && params.satPerKw > maxSatPerKw)
+      throw new LndError("feeRateTooLarge", params.satPerKw * 4n);
     const order = {
       ...params,
-      satPerVbyte: params.satPerKw / 250n,
+      satPerVbyte: params.satPerKw / oneSatPerVbyte,
+      extraWeight: this.#isOlderWallet(params) ? 1n : 0n,
       isOrdered: params.isRandom,
-      change: params.remainderScript ?? placeholderScripts[params.changeKind ?? "taproot"],
+      change: params.remainderScript ?? placeholderScripts[getChangeKind(params)],
       coins: (await this.candidates(params)).map((coin) => this.#withKeys(coin)),
     };
     try {
@@ -301,15 +341,15 @@ export class Coins {
   /** Selects coins, and issues a change address. */
   async prepareSpend(params: SpendParams): Promise<SpendOrder> {
     const { order, outputs } = await this.plan(params);
-    // btcwallet uses up a change address even if it then drops the change as dust.
-    const hasChange = params.estimator === undefined || outputs.length > params.outputs.length;
-    if (params.remainderScript !== undefined || !hasChange) return order;
-    return { ...order, change: await this.newChangeScript(params.changeKind) };
+    // The older wallet uses up a change address even if it then drops the change as dust.
+    const needsAddress = this.#isOlderWallet(params) || outputs.length > params.outputs.length;
+    if (params.remainderScript !== undefined || !needsAddress) return order;
+    return { ...order, change: await this.newChangeScript(getChangeAccount(params)) };
   }
 
-  async newChangeScript(kind: AddressKind = "taproot"): Promise<string> {
+  async newChangeScript(account = defaultAccounts.taproot): Promise<string> {
     const { addresses, network } = this.#deps;
-    const address = await addresses.next(kind, true);
+    const address = await addresses.next(account, true);
     await this.refresh();
     return addressToScript(address, network) ?? "";
   }
@@ -357,16 +397,29 @@ export class Coins {
     });
   }
 
+  /** Whether btcwallet builds a transaction, as it did before lnd 0.22. */
+  #isOlderWallet({ estimator }: SpendParams): boolean {
+    return estimator === undefined && !hasChange(this.#deps.release, "newWallet");
+  }
+
   #withKeys(coin: WalletCoin): OwnCoin {
     const { keys } = this.#deps;
-    const { kind, branch, index, publicKey } = coin.issued;
-    const path = { purpose: purposes[kind], coinType: 0, account: 0 };
+    const { account, kind, branch, index, publicKey } = coin.issued;
+    const path = toAccountPath(account);
     const privateKey = () => keys.addressSecretKey(path, branch, index);
     const { txid, amount, script, height } = coin;
     const output = { txid, index: coin.index, amount, script, height };
-    const steps = [hardened + path.purpose, hardened, hardened, branch, index];
+    const steps = [hardened + path.purpose, hardened, hardened + path.account, branch, index];
     return Object.assign(output, { lock: kind, publicKey, privateKey, path: steps });
   }
+}
+
+function getChangeAccount({ account, changeKind = "taproot" }: SpendParams): Account {
+  return account ?? defaultAccounts[changeKind];
+}
+
+function getChangeKind(params: SpendParams): keyof typeof placeholderScripts {
+  return getChangeAccount(params).kind === "taproot" ? "taproot" : "witness";
 }
 
 /** Returns the total amount of coins or outputs, in satoshis. */

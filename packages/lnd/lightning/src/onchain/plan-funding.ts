@@ -1,4 +1,4 @@
-import { bitcoins, LndError } from "@leaderlab/lnd-node";
+import { bitcoins, hasChange, LndError, type LndRelease } from "@leaderlab/lnd-node";
 import {
   type CoinSelectionOptions,
   type Coins,
@@ -13,7 +13,7 @@ import {
  * insufficient or the fee is too high. Mirrors: lnd chanfunding.CoinSelect.
  */
 export async function checkFunding(
-  coins: Coins,
+  { coins, release }: { readonly coins: Coins; readonly release: LndRelease },
   params: SpendParams,
   maxFeeRatio = 0.2,
 ): Promise<void> {
@@ -30,12 +30,20 @@ export async function checkFunding(
       availableSat < outputsSat ? outputsSat : error.needed - sumAmounts(params.given ?? []);
     throw new LndError("noFundingCoins", bitcoins(requiredSat), bitcoins(availableSat));
   });
-  if (!(maxFeeRatio > 0 && maxFeeRatio <= 1))
-    throw new LndError("feeRatioRange", maxFeeRatio.toFixed(2));
+  const [limit, reason] = hasChange(release, "maxFeeRatio")
+    ? ([5, "feeRatioRange"] as const)
+    : ([1, "narrowFeeRatioRange"] as const);
+  if (!(maxFeeRatio > 0 && maxFeeRatio <= limit))
+    throw new LndError(reason, maxFeeRatio.toFixed(2));
   // Once lnd has to select coins, it measures the fee against only what they pay for.
   const total = sumAmounts(outputs) - (selected.length > 0 ? sumAmounts(params.given ?? []) : 0n);
   const max = BigInt(Math.floor(Number(total) * maxFeeRatio));
   if (fee > max) throw new LndError("feeOverRatio", fee, max, total, maxFeeRatio.toFixed(2));
+}
+
+/** Returns the error that wraps a failure to select coins for a PSBT without inputs. */
+export function getSelectionError(release: LndRelease) {
+  return hasChange(release, "newWallet") ? "psbtFunds" : "psbtWithoutCoins";
 }
 
 /**
@@ -47,14 +55,22 @@ export async function computeMaxFunding(
   selection: CoinSelectionOptions,
   newChannels: number,
 ): Promise<bigint> {
-  const unselectedSat =
-    sumAmounts(await coins.listAvailable(selection.minConfirmations)) -
-    sumAmounts(await coins.candidates(selection));
-  const amount = coins.reserveWith(newChannels) - unselectedSat;
+  const candidates = await coins.candidates(selection);
+  const availableSat = sumAmounts(await coins.listAvailable(selection.minConfirmations));
+  const spendableSat = availableSat - coins.reserveWith(newChannels);
+  // The smallest coins stay in the wallet if they are part of the reserve anyway.
+  const from = [];
+  let amount = -spendableSat;
+  for (const coin of candidates.toSorted((a, b) => Number(b.amount - a.amount))) {
+    if (amount >= 0n && from.length > 0) break;
+    from.push(coin);
+    amount += coin.amount;
+  }
   const reserveOutputs = amount > 0n ? [{ amount, script: placeholderScripts.taproot }] : [];
   try {
     const { outputs, changeIndex } = await coins.plan({
       ...selection,
+      from,
       outputs: reserveOutputs,
       isAll: true,
       estimator: "funding",

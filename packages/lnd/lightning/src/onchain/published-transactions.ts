@@ -1,22 +1,23 @@
 import type { ChainTransaction, Channel, Ledger } from "@leaderlab/ledger";
+import { hasChange, type LndRelease } from "@leaderlab/lnd-node";
 
 /**
- * The transactions that a node has published. lnd publishes through its wallet, which lists and
- * announces them even if they touch none of its coins.
+ * The transactions that a node has published. Before 0.22, lnd's wallet lists and announces them
+ * even if they touch none of its coins. For later releases, there are none.
  */
 export class PublishedTransactions {
   readonly #ledger: Ledger | undefined;
   readonly #identity: string;
   readonly #txids = new Set<string>();
 
-  constructor(ledger: Ledger | undefined, identity: string) {
-    this.#ledger = ledger;
+  constructor(ledger: Ledger | undefined, identity: string, release: LndRelease) {
+    this.#ledger = hasChange(release, "walletTransactions") ? undefined : ledger;
     this.#identity = identity;
   }
 
   /** Call this before the broadcast. Closing transactions count without it. */
   add(txid: string): void {
-    this.#txids.add(txid);
+    if (this.#ledger !== undefined) this.#txids.add(txid);
   }
 
   has(txid: string): boolean {

@@ -10,15 +10,25 @@ import type { CoinSelectionOptions } from "./coins.ts";
 export const oneSatPerVbyte = 250n;
 /** The minimum relay fee rate. */
 export const floorSatPerKw = 253n;
+/** 1,000 sat/vbyte: the highest rate of a sweep, and of a transaction that btcwallet creates. */
+export const maxSatPerKw = 250_000n;
 const psbtMagic = Buffer.from("psbt\xff", "latin1");
 const maxLabelBytes = 500;
 
 /** The request fields that can set a fee rate. */
 interface FeeRequest {
   readonly sat_per_vbyte?: string | undefined;
-  readonly sat_per_byte?: string;
   readonly sat_per_kw?: string | undefined;
   readonly target_conf?: number | undefined;
+}
+
+/** Throws an `LndError` if a request has the field that `sat_per_vbyte` has replaced. */
+export function rejectSatPerByte({
+  sat_per_byte,
+}: {
+  readonly sat_per_byte: string | number;
+}): void {
+  if (Number(sat_per_byte) !== 0) throw new LndError("satPerByteRemoved");
 }
 
 /**
@@ -26,10 +36,8 @@ interface FeeRequest {
  * `LndError` if fields conflict. Mirrors: lnd lnrpc.CalculateFeeRate.
  */
 export function readFeeRate(request: FeeRequest, ledger?: Ledger): bigint {
-  const { sat_per_vbyte = "0", sat_per_byte = "0", sat_per_kw = "0", target_conf = 0 } = request;
-  if (sat_per_vbyte !== "0" && sat_per_byte !== "0") throw new LndError("twoByteRates");
-  const rate =
-    (BigInt(sat_per_vbyte) || BigInt(sat_per_byte)) * oneSatPerVbyte || BigInt(sat_per_kw);
+  const { sat_per_vbyte = "0", sat_per_kw = "0", target_conf = 0 } = request;
+  const rate = BigInt(sat_per_vbyte) * oneSatPerVbyte || BigInt(sat_per_kw);
   if (rate !== 0n && target_conf !== 0) throw new LndError("feePreferenceConflict");
   if (rate === 0n) return ledger?.fees.satPerKw ?? floorSatPerKw;
   return rate > floorSatPerKw ? rate : floorSatPerKw;

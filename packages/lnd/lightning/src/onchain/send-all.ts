@@ -8,11 +8,10 @@ import {
   type SpendParams,
   sumAmounts,
 } from "./coins.ts";
+import { maxSatPerKw } from "./read-spending.ts";
 
 /** The weight of a transaction without inputs and outputs, and of an output without its script. */
 const weights = { base: 40, output: 36 } as const;
-/** Mirrors: lnd sweep.DefaultMaxFeeRate. */
-const maxSatPerKw = 250_000n;
 
 /**
  * Builds a transaction that pays all eligible coins to a script, except the anchor reserve. Rejects

@@ -22,10 +22,15 @@ export function inWalletOrder(
 
 /**
  * Puts unconfirmed transactions first, and then the newer blocks. The order within each stays.
- * Deviates: lnd's sort can shuffle a block if it lists more than 12 transactions.
+ * Deviates: before 0.22, lnd's sort can shuffle a block if it lists more than 12 transactions.
  */
 export function newestFirst(transactions: readonly ChainTransaction[]): ChainTransaction[] {
   return transactions.toSorted((a, b) => getSortHeight(b) - getSortHeight(a));
+}
+
+/** Puts the older blocks first, and unconfirmed transactions last. The order within each stays. */
+export function oldestFirst(transactions: readonly ChainTransaction[]): ChainTransaction[] {
+  return transactions.toSorted((a, b) => getSortHeight(a) - getSortHeight(b));
 }
 
 function getSortHeight({ height = Number.MAX_SAFE_INTEGER }: ChainTransaction): number {

@@ -1,4 +1,5 @@
 import type { Ledger } from "@leaderlab/ledger";
+import { defaultAccounts } from "./accounts.ts";
 import type { AddressBook, IssuedAddress } from "./addresses.ts";
 
 /**
@@ -35,7 +36,9 @@ export class WalletScripts {
   async refresh(): Promise<void> {
     if (this.#ledger === undefined) return;
     const issued = await this.#addresses.issued();
-    const count = issued.filter(({ kind, branch }) => kind === "taproot" && branch === 0).length;
+    const count = issued.filter(
+      ({ account, branch }) => account === defaultAccounts.taproot && branch === 0,
+    ).length;
     if (issued.length !== this.#issuedCount) {
       for (const address of issued) this.#byScript.set(address.script, address);
       this.#issuedCount = issued.length;

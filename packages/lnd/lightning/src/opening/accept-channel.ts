@@ -4,6 +4,7 @@ import {
   type ChannelSettings,
   channelSizes,
   LndError,
+  type LndRelease,
   toChannelLimits,
   toChannelPolicy,
 } from "@leaderlab/lnd-node";
@@ -12,7 +13,7 @@ import { txidToBytes } from "../chain/channel-point.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { readOptionalScript } from "../onchain/read-spending.ts";
 import type { ChannelAcceptors } from "./channel-acceptors.ts";
-import { bothSupport } from "./channel-type.ts";
+import { bothSupport, isDeprecatedType } from "./channel-type.ts";
 import { checkLimits, dustLimit, htlcCounts, withOverrides } from "./limits.ts";
 import { isValidUpfrontScript, type UpfrontScriptSource } from "./upfront-script.ts";
 
@@ -20,6 +21,7 @@ import { isValidUpfrontScript, type UpfrontScriptSource } from "./upfront-script
 export interface FundeeDeps {
   readonly ledger: Ledger;
   readonly identity: string;
+  readonly release: LndRelease;
   readonly network: NetworkParams;
   readonly channelSettings: ChannelSettings;
   readonly acceptors: ChannelAcceptors;
@@ -58,6 +60,8 @@ export async function acceptChannel(
     throw new LndError("belowMinChanSize", capacity, BigInt(settings.minSize));
   if (settings.rejectsPush && pushed > 0n) throw new LndError("pushRejected");
   const { closeScript, depth, isZeroConf, ...demands } = await queryAcceptors(proposal, deps);
+  if (isDeprecatedType(proposal.commitment, deps.release))
+    throw new LndError("proposedTypeDeprecated");
   const isMismatch = isZeroConf
     ? !bothSupport(ledger, [funder, identity], "alias")
     : proposal.wantsZeroConf;

@@ -1,5 +1,5 @@
 import type { ChannelProposal, CommitmentType, Ledger } from "@leaderlab/ledger";
-import { LndError } from "@leaderlab/lnd-node";
+import { hasChange, LndError, type LndRelease } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 
 /** The feature bit that both nodes must announce for each channel type or option. */
@@ -10,7 +10,8 @@ const bits = {
   ANCHORS: 23,
   alias: 47,
   zeroConf: 51,
-  rbfClose: 161,
+  rbfClose: 61,
+  stagingRbfClose: 161,
   TAPROOT: 81,
   SIMPLE_TAPROOT: 181,
 } as const;
@@ -27,19 +28,31 @@ export function bothSupport(
   return sides.every((side) => ledger.nodeOf(side)?.features?.includes(bits[feature]));
 }
 
+/** Returns whether a release neither opens nor accepts new channels of a type. */
+export function isDeprecatedType(commitment: CommitmentType, release: LndRelease): boolean {
+  if (commitment === "LEGACY") return hasChange(release, "legacyCommitment");
+  return commitment === "STATIC_REMOTE_KEY" && hasChange(release, "anchorsRequired");
+}
+
 /**
  * Returns the requested channel type, or undefined if the request leaves it open. Throws an
  * `LndError` if the type is invalid.
  */
 export function readChannelType(
   request: Pick<lnd.OpenChannelRequest, "commitment_type" | "zero_conf" | "scid_alias" | "private">,
+  release: LndRelease,
 ): ChannelType | undefined {
   const { commitment_type: name, zero_conf, scid_alias } = request;
   if (name === "UNKNOWN_COMMITMENT_TYPE") {
     if (zero_conf) throw new LndError("zeroConfWithoutType");
     return undefined;
   }
-  if (name === "LEGACY" || name === "STATIC_REMOTE_KEY") return withoutOptions(name);
+  if (name === "LEGACY" || name === "STATIC_REMOTE_KEY") {
+    if (!isDeprecatedType(name, release)) return withoutOptions(name);
+    throw new LndError(
+      hasChange(release, "anchorsRequired") ? "deprecatedChannelType" : "legacyChannelType",
+    );
+  }
   const commitment = name === "SIMPLE_TAPROOT_FINAL" ? "TAPROOT" : name;
   if (commitment !== "ANCHORS" && commitment !== "TAPROOT" && commitment !== "SIMPLE_TAPROOT") {
     throw new LndError("unsupportedChannelType");
@@ -56,10 +69,14 @@ export function negotiateChannelType(
   ledger: Ledger,
   sides: readonly string[],
   requested: ChannelType | undefined,
+  release: LndRelease,
 ): ChannelType {
   const has = (feature: keyof typeof bits) => bothSupport(ledger, sides, feature);
-  if (requested === undefined)
-    return withoutOptions(has("ANCHORS") ? "ANCHORS" : "STATIC_REMOTE_KEY");
+  if (requested === undefined) {
+    if (has("ANCHORS")) return withoutOptions("ANCHORS");
+    if (hasChange(release, "anchorsRequired")) throw new LndError("noAnchorSupport");
+    return withoutOptions("STATIC_REMOTE_KEY");
+  }
   const { commitment, wantsZeroConf, wantsAlias } = requested;
   const lacksZeroConf = wantsZeroConf && !has("zeroConf");
   const lacksAlias = wantsAlias && !has("alias");

@@ -16,12 +16,13 @@ import type { MemoryNode } from "../testing/memory-node.ts";
 
 const lab = await createChainLab();
 const modern = ["--maxpendingchannels=100", "--protocol.zero-conf", "--protocol.option-scid-alias"];
+/** The last release that opens channels without anchors. */
+const older = "--sim.version=0.21.8";
 const [alice, bob, picky] = [
-  await lab.start(...modern, "--protocol.simple-taproot-chans"),
+  await lab.start(older, ...modern, "--protocol.simple-taproot-chans"),
   await lab.start(...modern, "--protocol.simple-taproot-chans", "--acceptortimeout=3s"),
   await lab.start(
-    ...["--minchansize=50000", "--maxchansize=60000", "--rejectpush"],
-    "--sim.version=0.21",
+    ...[older, "--minchansize=50000", "--maxchansize=60000", "--rejectpush"],
     ...["--protocol.no-anchors", "--bitcoin.maxlocaldelay=200", "--bitcoin.defaultchanconfs=2"],
   ),
 ];
@@ -305,8 +306,17 @@ test("a funding ends with its own peer's connection, after ten minutes, or with 
   assert.match(await last.finalStatus(), /is not online/);
 });
 
-test("a legacy channel opens, and the peer's share of a force close reaches its wallet", async () => {
-  const { alice, bob, network, open } = await startChannelLab();
+test("a node on 0.22 neither opens nor accepts a channel without anchors", async () => {
+  const [newer, old] = [await lab.start(), await lab.start(older, "--protocol.no-anchors")];
+  await assert.rejects(lab.open(newer, old), /peer does not support the anchors commitment type/);
+  await assert.rejects(
+    lab.open(old, newer),
+    /received funding error .*err=channel type deprecated/,
+  );
+});
+
+test("before 0.21.4 a legacy channel opens, and the peer's share of a force close reaches its wallet", async () => {
+  const { alice, bob, network, open } = await startChannelLab({ flags: ["--sim.version=0.21.3"] });
   const { point } = await open(alice, bob, { commitment_type: "LEGACY", push_sat: 100_000 });
   const { commitment_type, static_remote_key, commit_weight } = await bob.channel(point);
   assert.deepEqual([commitment_type, static_remote_key, commit_weight], ["LEGACY", false, "724"]);

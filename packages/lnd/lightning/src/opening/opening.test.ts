@@ -152,7 +152,7 @@ test("the limits of a request bind the peer, and its fees are the funder's polic
 });
 
 for (const [commitment_type, cost] of [
-  ["STATIC_REMOTE_KEY", 362],
+  ["ANCHORS", 562 + 660],
   ["SIMPLE_TAPROOT", 484 + 660],
 ] as const) {
   test(`a ${commitment_type} channel costs its funder ${cost} satoshis, and can be force closed`, async () => {

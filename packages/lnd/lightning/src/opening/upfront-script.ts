@@ -1,4 +1,5 @@
 import { type ChannelSettings, LndError, startupTexts, wrapError } from "@leaderlab/lnd-node";
+import { defaultAccounts } from "../onchain/accounts.ts";
 import type { CoinsDeps } from "../onchain/coins.ts";
 import { readOptionalScript, readScript } from "../onchain/read-spending.ts";
 
@@ -31,7 +32,7 @@ export function createUpfrontScriptSource(
   }
   return async () =>
     configured === undefined && issuesUpfrontAddresses
-      ? readScript(await addresses.next("taproot", false), network)
+      ? readScript(await addresses.next(defaultAccounts.taproot), network)
       : configured;
 }
 

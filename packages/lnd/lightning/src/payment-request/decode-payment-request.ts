@@ -6,20 +6,18 @@ import {
   verifyDigest,
 } from "@leaderlab/lnd-node";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
-import { decodeBech32, toBytes, wordsToNumber } from "../encoding/bech32-words.ts";
-import { decodeAmount } from "./amount.ts";
+import { toBytes } from "../encoding/bech32-words.ts";
+import {
+  checkComplete,
+  checkUnambiguous,
+  parsePaymentRequest,
+  type RequestNetwork,
+} from "./parse-payment-request.ts";
 import {
   defaultExpirySeconds,
   defaultFinalCltvDelta,
-  maxRequestLength,
   type PaymentRequest,
 } from "./payment-request.ts";
-import {
-  lenientReaders,
-  readRequestFields,
-  signatureWords,
-  timestampWords,
-} from "./request-fields.ts";
 
 /** A decoded payment request, with its payee and all defaults filled in. */
 export interface DecodedRequest extends PaymentRequest {
@@ -27,13 +25,6 @@ export interface DecodedRequest extends PaymentRequest {
   readonly destination: Buffer;
   readonly expirySeconds: number;
   readonly minFinalCltvDelta: number;
-}
-
-/** The network that a payment request must be for. */
-export interface RequestNetwork {
-  readonly name: string;
-  /** The prefix after `ln`, such as `bcrt`. */
-  readonly prefix: string;
 }
 
 /**
@@ -44,39 +35,19 @@ export function decodePaymentRequest(
   network: RequestNetwork,
   release: LndRelease,
 ): DecodedRequest {
-  if (text.length > maxRequestLength) throw new LndError("requestTooLarge");
-  const { prefix, words } = decodeBech32(text);
-  if (prefix.length < 3) throw new LndError("requestPrefixTooShort");
-  if (!prefix.startsWith("ln")) throw new LndError("requestPrefix");
-  if (!prefix.startsWith(network.prefix, 2)) throw new LndError("requestNetwork", network.name);
-  const amount = prefix.slice(2 + network.prefix.length);
-  const amountMsat = amount === "" ? undefined : decodeAmount(amount);
-  if (words.length < signatureWords) throw new LndError("shortRequest");
-  const signedWords = words.slice(0, -signatureWords);
-  if (signedWords.length < timestampWords)
-    throw new LndError("shortRequestData", signedWords.length);
-  const readers = hasChange(release, "strictInvoiceDecoding") ? undefined : lenientReaders;
-  const fields = readRequestFields(signedWords.slice(timestampWords), readers);
-  const signedBytes = Buffer.concat([Buffer.from(prefix), toBytes(signedWords, true)]);
-  const signature = toBytes(words.slice(-signatureWords), true);
-  const digest = sha256(signedBytes);
+  const parsed = parsePaymentRequest(text, network, release);
+  const { amountText, signedWords, signature, ...fields } = parsed;
+  const prefix = Buffer.from(`ln${network.prefix}${amountText}`);
+  const digest = sha256(Buffer.concat([prefix, toBytes(signedWords, true)]));
   const destination = verifyPayee(fields.destination, digest, signature);
-  const { paymentHash, description, descriptionHash } = fields;
-  if (paymentHash === undefined) throw new LndError("requestWithoutHash");
-  if (description !== undefined && descriptionHash !== undefined) {
-    throw new LndError("requestDescribedTwice");
-  }
-  if (description === undefined && descriptionHash === undefined) {
-    throw new LndError("requestNotDescribed");
-  }
+  const paymentHash = checkComplete(fields);
+  checkUnambiguous(parsed, release);
   return {
     features: [],
     expirySeconds: defaultExpirySeconds,
     minFinalCltvDelta: assumedCltvDelta(release),
     ...fields,
     networkPrefix: network.prefix,
-    ...(amountMsat !== undefined && { amountMsat }),
-    timestampUnix: Number(wordsToNumber(signedWords.slice(0, timestampWords))),
     paymentHash,
     destination,
   };

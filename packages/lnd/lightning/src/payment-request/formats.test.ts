@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { createECDH } from "node:crypto";
 import { test } from "node:test";
-import { describeFeatures, latestRelease, signDigest } from "@leaderlab/lnd-node";
+import { describeFeatures, getRelease, latestRelease, signDigest } from "@leaderlab/lnd-node";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import { assertHas } from "@leaderlab/lnd-node/testing";
 import * as lnd from "@leaderlab/proto/lnd";
@@ -87,7 +87,7 @@ test("BOLT 11's example of a cup of coffee is decoded, also in upper case", () =
   );
 });
 
-test("of two fields the first counts; unknown ones and hashes of another length are skipped", () => {
+test("0.21.2 takes the first of two fields, and skips unknown ones and hashes of another length", () => {
   const skipped = [
     field(0, [1]),
     field(23, [1]),
@@ -95,7 +95,10 @@ test("of two fields the first counts; unknown ones and hashes of another length 
     field(9, [2, 0]),
     field(1, toWords(bytes(32, 2))),
   ];
-  assertHas(decodeWith(...skipped), {
+  const text = encode("lnbc", [hashField, descriptionField, ...skipped]);
+  const { encodeResponse, decodeResponse } = lnd.lightning.methods.DecodePayReq;
+  const described = describePaymentRequest(text, mainnet, getRelease("0.21.2"));
+  assertHas(decodeResponse(encodeResponse(described)), {
     payment_hash: "01".repeat(32),
     destination: key.toString("hex"),
     timestamp: "1",

@@ -1,4 +1,4 @@
-import { LndError } from "@leaderlab/lnd-node";
+import { hasChange, LndError, type LndRelease } from "@leaderlab/lnd-node";
 import type { FallbackAddress } from "../chain/fallback-address.ts";
 import { checksumWords, toBytes, toValues, wordsToNumber } from "../encoding/bech32-words.ts";
 import { parsePublicKey } from "../encoding/parse-public-key.ts";
@@ -17,21 +17,17 @@ export type RequestFields = { -readonly [F in keyof PaymentRequest]?: PaymentReq
   routeHints: (readonly HopHint[])[];
 };
 
-/**
- * Parses the tagged fields. Ignores unknown fields and later duplicates. Throws an `LndError` for
- * an invalid field.
- */
-export function readRequestFields(
-  words: readonly number[],
-  readers: FieldReaders = allReaders,
-): RequestFields {
+/** Parses the tagged fields that have a reader. Throws an `LndError` for an invalid field. */
+export function readRequestFields(words: readonly number[], readers: FieldReaders): RequestFields {
   const fields: RequestFields = { routeHints: [] };
+  const seen = new Set<number>();
   for (let offset = 0; offset < words.length;) {
     if (words.length - offset < 3) throw new LndError("brokenTaggedField");
     const [kind = 0, high = 0, low = 0] = words.slice(offset, offset + 3);
     const end = offset + 3 + (high << 5) + low;
     if (end > words.length) throw new LndError("invalidFieldLength");
-    readers[kind]?.(fields, words.slice(offset + 3, end));
+    readers[kind]?.(fields, words.slice(offset + 3, end), seen.has(kind));
+    seen.add(kind);
     offset = end;
   }
   return fields;
@@ -57,7 +53,7 @@ function toFieldWords(text: string) {
   return words.slice(timestampWords, -signatureWords);
 }
 
-type ReadField = (fields: RequestFields, words: readonly number[]) => void;
+type ReadField = (fields: RequestFields, words: readonly number[], isRepeat: boolean) => void;
 
 /**
  * Creates a reader that keeps only the first occurrence of a field. `read` returns undefined to
@@ -74,22 +70,38 @@ function firstOccurrence<F extends keyof RequestFields>(
   };
 }
 
-const readHash = (words: readonly number[]) =>
+/** Makes a reader reject a second field of its kind. */
+function once(reason: "duplicateHash" | "twoPaymentAddrs", read: ReadField): ReadField {
+  return (fields, words, isRepeat) => {
+    if (isRepeat) throw new LndError(reason);
+    read(fields, words, isRepeat);
+  };
+}
+
+function requireLength(words: readonly number[], length: number): Buffer {
+  if (words.length !== length) throw new LndError("fixedFieldLength", words.length, length);
+  return toBytes(words);
+}
+
+const readHash = (words: readonly number[]) => requireLength(words, hashWords);
+const readHashOrSkip = (words: readonly number[]) =>
   words.length === hashWords ? toBytes(words) : undefined;
 
 interface FieldReaders {
   readonly [kind: number]: ReadField;
 }
 
-const hashReaders: FieldReaders = { [fieldKinds.p]: firstOccurrence("paymentHash", readHash) };
+const hashReaders: FieldReaders = {
+  [fieldKinds.p]: firstOccurrence("paymentHash", readHashOrSkip),
+};
 
 const allReaders: FieldReaders = {
-  ...hashReaders,
-  [fieldKinds.s]: firstOccurrence("paymentAddr", readHash),
+  [fieldKinds.p]: once("duplicateHash", firstOccurrence("paymentHash", readHash)),
+  [fieldKinds.s]: once("twoPaymentAddrs", firstOccurrence("paymentAddr", readHash)),
   [fieldKinds.h]: firstOccurrence("descriptionHash", readHash),
   [fieldKinds.d]: firstOccurrence("description", (words) => readText(toBytes(words))),
   [fieldKinds.n]: firstOccurrence("destination", (words) =>
-    words.length === publicKeyWords ? parsePublicKey(toBytes(words)) : undefined,
+    parsePublicKey(requireLength(words, publicKeyWords)),
   ),
   [fieldKinds.x]: firstOccurrence("expirySeconds", readExpiry),
   [fieldKinds.c]: firstOccurrence("minFinalCltvDelta", (words) =>
@@ -105,15 +117,34 @@ const allReaders: FieldReaders = {
   },
 };
 
-/** The readers of lnd before 0.20, which accepted any description and empty route hints. */
-export const lenientReaders: FieldReaders = {
-  ...allReaders,
+/** These skip a field of the wrong length, and a second payment address. */
+const skippingReaders: FieldReaders = {
+  [fieldKinds.p]: once("duplicateHash", firstOccurrence("paymentHash", readHashOrSkip)),
+  [fieldKinds.s]: firstOccurrence("paymentAddr", readHashOrSkip),
+  [fieldKinds.h]: firstOccurrence("descriptionHash", readHashOrSkip),
+  [fieldKinds.n]: firstOccurrence("destination", (words) =>
+    words.length === publicKeyWords ? parsePublicKey(toBytes(words)) : undefined,
+  ),
+};
+
+/** These accept any description, and empty route hints. */
+const lenientReaders: FieldReaders = {
   [fieldKinds.d]: firstOccurrence("description", (words) => toBytes(words).toString()),
   [fieldKinds.r]: (fields, words) => {
     const bytes = toBytes(words);
     if (bytes.length > 0) fields.routeHints.push(readHops(bytes, parsePublicKey));
   },
 };
+
+/** Returns the readers of a release. An older one accepts more. */
+export function selectReaders(release: LndRelease): FieldReaders {
+  return {
+    ...allReaders,
+    ...(!hasChange(release, "unambiguousInvoices") && skippingReaders),
+    ...(!hasChange(release, "duplicatePaymentHash") && hashReaders),
+    ...(!hasChange(release, "strictInvoiceDecoding") && lenientReaders),
+  };
+}
 
 const trustedReaders: FieldReaders = {
   [fieldKinds.h]: firstOccurrence("descriptionHash", readHash),

@@ -15,14 +15,16 @@ import {
 
 const noPreimage = "00".repeat(32);
 
-/** Returns the capacity to report for a hop's channel, or undefined to report the HTLC's amount. */
-export type GetCapacity = (channelId: string) => bigint | undefined;
+/** The node that reports a route. */
+export interface RouteViewer {
+  /** Its public key in hex. A route starts there unless it names another source. */
+  readonly identity: string;
+  /** Returns the capacity to report for a hop's channel, or undefined to report the HTLC's amount. */
+  getCapacity(channelId: string): bigint | undefined;
+}
 
 /** Converts a payment to its RPC message. Mirrors: lnd routerrpc MarshallPayment. */
-export function describePayment(
-  payment: PaymentRecord,
-  getCapacity?: GetCapacity,
-): lnd.PaymentInput {
+export function describePayment(payment: PaymentRecord, viewer?: RouteViewer): lnd.PaymentInput {
   const feeMsat = payment.attempts
     .filter(({ status }) => status === "SUCCEEDED")
     .reduce((sum, { route }) => sum + routeFeeMsat(route), 0n);
@@ -39,7 +41,7 @@ export function describePayment(
     payment_request: payment.paymentRequest,
     status: payment.status,
     creation_time_ns: nanoseconds(payment.createdUnixMs),
-    htlcs: payment.attempts.map((attempt) => describeAttempt(attempt, getCapacity)),
+    htlcs: payment.attempts.map((attempt) => describeAttempt(attempt, viewer)),
     payment_index: payment.index,
     failure_reason: payment.failureReason,
     first_hop_custom_records: toRpcRecords(payment.firstHopRecords),
@@ -58,7 +60,7 @@ export function withoutHops(payment: lnd.PaymentInput): lnd.PaymentInput {
 /** Converts a payment attempt to its RPC message. */
 export function describeAttempt(
   attempt: PaymentAttempt,
-  getCapacity?: GetCapacity,
+  viewer?: RouteViewer,
 ): lnd.HTLCAttemptInput {
   const { failure, route } = attempt;
   return {
@@ -68,7 +70,7 @@ export function describeAttempt(
     resolve_time_ns: nanoseconds(attempt.endUnixMs),
     preimage: fromHex(attempt.preimage),
     route: {
-      ...describeRoute(route, getCapacity),
+      ...describeRoute(route, viewer),
       first_hop_amount_msat: route.totalMsat,
     },
     ...(failure !== undefined && { failure: describeFailure(failure, route) }),
@@ -106,15 +108,16 @@ function describeFailure(
 }
 
 /** Converts a route to its RPC message. */
-export function describeRoute(route: PaymentRoute, getCapacity?: GetCapacity): lnd.RouteInput {
+export function describeRoute(route: PaymentRoute, viewer?: RouteViewer): lnd.RouteInput {
   return {
+    source_pub_key: route.source ?? viewer?.identity,
     total_time_lock: route.totalTimeLock,
     total_fees: toSat(routeFeeMsat(route)),
     total_fees_msat: String(routeFeeMsat(route)),
     total_amt: toSat(route.totalMsat),
     total_amt_msat: route.totalMsat,
     hops: route.hops.map((hop, index) =>
-      describeHop(hop, incomingMsat(route, index), route, getCapacity?.(hop.chanId)),
+      describeHop(hop, incomingMsat(route, index), route, viewer?.getCapacity(hop.chanId)),
     ),
   };
 }

@@ -31,9 +31,19 @@ async function passForward(...flags: string[]) {
   return { lab, alice, bob, carol, client, offer, key, settle };
 }
 
-test("with --requireinterceptor, a restarted node offers a resumed HTLC to its next client", async () => {
-  const { lab, bob, offer, key, settle } = await passForward("--requireinterceptor");
+/** The last release that offers a resumed forward again. */
+const repeating = "--sim.version=0.21.3";
+
+test("with --requireinterceptor, a restarted node lets a resumed HTLC settle without a client", async () => {
+  const { lab, bob, settle } = await passForward("--requireinterceptor");
   await lab.restart(bob, "--requireinterceptor");
+  assert.deepEqual(await bob.bidi(router.HtlcInterceptor).take(), []);
+  assert.deepEqual(await settle(), ["SUCCEEDED", "5001", "5000"]);
+});
+
+test("before 0.21.4, such a node offers the resumed HTLC to its next client", async () => {
+  const { lab, bob, offer, key, settle } = await passForward(repeating, "--requireinterceptor");
+  await lab.restart(bob, repeating, "--requireinterceptor");
   const client = bob.bidi(router.HtlcInterceptor);
   assert.deepEqual(await client.one(), offer);
   client.send({ ...key, action: "RESUME" });
@@ -41,7 +51,7 @@ test("with --requireinterceptor, a restarted node offers a resumed HTLC to its n
 });
 
 test("failing the repeat after the payer's restart loses the amount, even if the payee restarts", async () => {
-  const { lab, alice, carol, client, offer, key, settle } = await passForward();
+  const { lab, alice, carol, client, offer, key, settle } = await passForward(repeating);
   await lab.restart(alice);
   assert.deepEqual(await client.one(), offer);
   client.send({ ...key, action: "FAIL" });

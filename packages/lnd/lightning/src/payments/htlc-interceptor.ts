@@ -39,6 +39,8 @@ export interface HtlcInterceptorDeps {
   readonly config: PaymentConfig;
   /** How many blocks before its expiry a held HTLC is failed. */
   readonly rejectDelta: number;
+  /** Whether a resumed forward is offered again when its incoming link restarts, as in older releases. */
+  readonly repeatsForwards: boolean;
   /** Aborts when the node shuts down. Held HTLCs then wait for the next leader. */
   readonly signal: AbortSignal;
 }
@@ -47,8 +49,8 @@ export interface HtlcInterceptorDeps {
  * Lets one client of Router.HtlcInterceptor decide on each forward. Mirrors: lnd
  * htlcswitch.InterceptableSwitch.
  *
- * A forward that is still pending is offered again when its incoming link restarts, and once more
- * when a force close of that channel is final.
+ * A forward that is still pending is offered again when a force close of its incoming channel is
+ * final.
  */
 export class HtlcInterceptor implements Forwarder {
   readonly rejectsForwards: boolean;
@@ -100,7 +102,7 @@ export class HtlcInterceptor implements Forwarder {
         this.#repeats.delete(getCircuitKey(forward));
         this.#offer(forward);
       }
-    } else if (change === "ACTIVE_CHANNEL") {
+    } else if (change === "ACTIVE_CHANNEL" && this.#deps.repeatsForwards) {
       const forwarded = ledger?.payments.splits.listForwarded(identity) ?? [];
       for (const forward of forwarded.filter(isIncoming)) this.#repeat(forward);
     }

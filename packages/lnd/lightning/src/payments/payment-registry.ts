@@ -16,6 +16,7 @@ import type { HtlcSender } from "./htlc-sender.ts";
 import {
   type AttemptResult,
   hasTimedOut,
+  isDecided,
   isNewer,
   liveAttempts,
   needsAttempt,
@@ -145,7 +146,7 @@ export class PaymentRegistry {
         if (attempt.endUnixMs > resetUnixMs) missionControl.reportResult(attempt);
       const isActive = this.#activeIndexes.has(payment.index);
       if (isActive) continue;
-      if (payment.status === "IN_FLIGHT") this.#start(payment);
+      if (payment.status === "IN_FLIGHT") this.#start(payment, undefined, true);
       else this.#onEnd(payment);
     }
   }
@@ -257,17 +258,24 @@ export class PaymentRegistry {
     };
   }
 
-  #start(payment: PaymentRecord, getInterruption?: GetInterruption): void {
+  #start(payment: PaymentRecord, getInterruption?: GetInterruption, isResumed = false): void {
     this.#activeIndexes.add(payment.index);
-    this.#runPayment(payment, getInterruption)
+    this.#runPayment(payment, getInterruption, isResumed)
       .catch((error) => {
         if (!this.#deps.signal.aborted) this.#deps.onFault(error);
       })
       .finally(() => this.#activeIndexes.delete(payment.index));
   }
 
-  /** Sends attempts until they add up to the payment's amount, and retries failed attempts. */
-  async #runPayment(started: PaymentRecord, getInterruption?: GetInterruption): Promise<void> {
+  /**
+   * Sends attempts until they add up to the payment's amount, and retries failed attempts. lnd does
+   * not store what a retry needs, so it retries no attempt that an earlier process had sent.
+   */
+  async #runPayment(
+    started: PaymentRecord,
+    getInterruption: GetInterruption | undefined,
+    isResumed: boolean,
+  ): Promise<void> {
     const { sender, signal } = this.#deps;
     const pendingResults = new Map<number, Promise<readonly [id: number, AttemptResult]>>();
     // lnd first asks for the height. If that fails, the payment stays in flight until the next start.
@@ -292,7 +300,8 @@ export class PaymentRegistry {
         const [id, result] = await Promise.race(pendingResults.values());
         pendingResults.delete(id);
         payment = await this.#resolveAttempt(payment, id, result);
-        const reason = getInterruption?.();
+        const isUnretried = isResumed && result.preimage === undefined && !isDecided(payment);
+        const reason = isUnretried ? "FAILURE_REASON_NO_ROUTE" : getInterruption?.();
         // lnd stores an interruption after each result, even a final one. Subscribers to all
         // payments then get a second final event. Mirrors: lnd paymentLifecycle.checkContext.
         if (reason !== undefined) payment = await this.#fail(payment, reason);

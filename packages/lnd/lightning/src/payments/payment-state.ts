@@ -39,10 +39,14 @@ export function hasTimedOut({ createdUnixMs, limits }: PaymentRecord, nowUnixMs:
   return nowUnixMs - createdUnixMs >= (limits?.timeoutMs ?? Infinity);
 }
 
+/** Returns whether a part of a payment has succeeded, or the payment has a reason to fail. */
+export function isDecided({ preimage, failureReason }: PaymentRecord): boolean {
+  return preimage !== "" || failureReason !== "FAILURE_REASON_NONE";
+}
+
 /** Returns whether the node has to find another route. */
 export function needsAttempt(payment: PaymentRecord): boolean {
-  const isDecided = payment.preimage !== "" || payment.failureReason !== "FAILURE_REASON_NONE";
-  return !isDecided && !payment.isManual && remainingMsat(payment) > 0n;
+  return !isDecided(payment) && !payment.isManual && remainingMsat(payment) > 0n;
 }
 
 /**

@@ -127,8 +127,8 @@ async function processHtlc(
   // After a failover the same HTLC is replayed, and it must get the same result.
   if (existing && findHtlc(existing, payment)) return invoices.receive(payment, signal);
   if (typeof spontaneous === "string") return { outcome: "refused", detail: spontaneous };
-  // As in lnd, every such HTLC tries to add its invoice, which can use up an index.
-  if (spontaneous) {
+  // Before 0.22, every such HTLC tries to add its invoice, which can use up an index.
+  if (spontaneous && (existing === undefined || invoices.rules.addsForEveryHtlc)) {
     const added = await invoices.add(spontaneous).catch(ignoreDuplicate);
     if (added?.isHold) deps.keysendTimers.start(added.hash, deps.keysendHoldMs ?? 0);
   }

@@ -272,15 +272,15 @@ async function blind(config: lnd.BlindedPathConfigInput, value_msat = 1_000_000,
   return { request, paths: decoded.blinded_paths as lnd.BlindedPaymentPathInput[] };
 }
 
-test("a blinded path sums the policies of its hops, each raised by a tenth, and pads with dummy hops", async () => {
+test("a blinded path sums the policies of its hops, each raised by a tenth, and pads with free dummy hops", async () => {
   await charge(1000, 3000, { min_htlc_msat: 2000, min_htlc_msat_specified: true });
   const { paths } = await blind({});
   const limits = { htlc_max_msat: String(3_960_000_000 * 0.9) };
   assertHas(paths, [
     {
       ...limits,
-      base_fee_msat: "2201",
-      proportional_fee_rate: 3,
+      base_fee_msat: "1100",
+      proportional_fee_rate: 1,
       total_cltv_delta: 88 + 88 + 83,
       htlc_min_msat: "1100",
       blinded_path: { introduction_node: carol.keyBytes, blinded_hops: [{}, {}, {}] },
@@ -296,7 +296,7 @@ test("a blinded path sums the policies of its hops, each raised by a tenth, and 
     },
   ]);
   assertHas((await blind({ max_num_paths: 1 }, 1000)).paths, [
-    { htlc_min_msat: "1000", base_fee_msat: "2001" },
+    { htlc_min_msat: "1000", base_fee_msat: "1000" },
   ]);
   for (const msat of [0, 999])
     await assert.rejects(blind({}, msat), /could not build any blinded paths/);
@@ -305,7 +305,7 @@ test("a blinded path sums the policies of its hops, each raised by a tenth, and 
   ]);
   assertHas((await blind({ min_num_real_hops: 0, num_hops: 1, max_num_paths: 1 })).paths, [
     {
-      base_fee_msat: "1100",
+      base_fee_msat: "0",
       total_cltv_delta: 88 + 83,
       blinded_path: { introduction_node: dave.keyBytes },
     },

@@ -108,11 +108,13 @@ export class Pathfinder {
    */
   async buildRoute(
     nodes: readonly string[],
-    query: Pick<RouteQuery, "amountMsat" | "finalCltvDelta" | "firstChannels">,
+    query: Pick<RouteQuery, "from" | "amountMsat" | "finalCltvDelta" | "firstChannels">,
   ): Promise<PaymentRoute | number> {
-    const { identity: from, blockHeight, network } = this.#deps;
+    const { identity, blockHeight, network } = this.#deps;
+    const { from = identity } = query;
     const ledger = getRoutingLedger(network);
     if (ledger === undefined) {
+      if (from !== identity) return nodes.length - 1;
       const amountMsat = query.amountMsat || 1n;
       const found = await this.#findDirect({
         ...query,
@@ -123,8 +125,8 @@ export class Pathfinder {
       return typeof found === "string" || nodes.length > 1 ? nodes.length - 1 : found.route;
     }
     const finalExpiry = blockHeight() + query.finalCltvDelta;
-    const built = ledger.buildRoute({ ...query, from, nodes, finalExpiry });
-    return typeof built === "number" ? built : toPaymentRoute(built);
+    const built = ledger.buildRoute({ ...query, viewer: identity, from, nodes, finalExpiry });
+    return typeof built === "number" ? built : { ...toPaymentRoute(built), source: from };
   }
 
   async #findUnblinded(query: RouteQuery): Promise<FoundPath> {

@@ -1,5 +1,5 @@
 import type { GraphView, Ledger } from "@leaderlab/ledger";
-import { LndError } from "@leaderlab/lnd-node";
+import { LndError, readHex, wrapError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { AmpShare } from "../htlc/amp.ts";
 import { encodeRecords, readRecords } from "../htlc/custom-records.ts";
@@ -15,8 +15,11 @@ export function readRoute(
   identity: string,
   ledger: Ledger | undefined,
 ): PaymentRoute {
+  const source = wrapError("invalidRouteSource", () =>
+    readSource(route.source_pub_key || identity),
+  );
   if (route.hops.length === 0) throw new LndError("emptyRoute");
-  let pubKey = identity;
+  let pubKey = source;
   let availableBytes: number = onionSize.bytes;
   const hops = route.hops.map((hop): PaymentHop => {
     pubKey = readHopNode(hop, pubKey, ledger?.gossip.viewOf(identity));
@@ -36,10 +39,16 @@ export function readRoute(
     };
   });
   return {
+    ...(source !== identity && { source }),
     hops,
     totalMsat: readMsat(route.total_amt_msat, route.total_amt),
     totalTimeLock: route.total_time_lock,
   };
+}
+
+function readSource(text: string): string {
+  if (text.length !== 66) throw new LndError("vertexTextLength", text.length);
+  return readHex(text).toString("hex");
 }
 
 /** Returns an amount in millisatoshis. Older clients set only the satoshi field. */

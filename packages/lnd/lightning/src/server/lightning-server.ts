@@ -2,6 +2,7 @@ import { goJoinPath } from "@leaderlab/golang";
 import {
   type ChannelBackups,
   describeFlags,
+  hasChange,
   type KeyValueStore,
   LndError,
   type Log,
@@ -105,6 +106,7 @@ export function createLightningServer(
       ],
       view: {
         schema: VersionSchema.of(release),
+        omitsFieldInErrors: !hasChange(release, "jsonErrorField"),
         onUnknown(kind, name) {
           for (const counter of counters) counter.onUnknown(kind, name, release);
         },

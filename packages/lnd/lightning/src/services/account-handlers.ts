@@ -1,14 +1,21 @@
-import { GoValueError, parseGoBase64 } from "@leaderlab/golang";
-import { LndError, recoverPublicKey, signDigest } from "@leaderlab/lnd-node";
-import { sha256 } from "@leaderlab/lnd-node/crypto";
+import { hasChange, LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
 import { HDKey } from "@scure/bip32";
-import { type AddressKind, decodeAddress, publicKeyToAddress } from "../chain/address.ts";
-import { compactSize } from "../encoding/compact-size.ts";
-import { type IssuedAddress, purposes } from "../onchain/addresses.ts";
+import type { AddressKind } from "../chain/address.ts";
+import type { NodeServices } from "../node/node-services.ts";
+import { requireLedger } from "../node/on-chain.ts";
+import {
+  type Account,
+  defaultAccountName,
+  findAccount,
+  findAccounts,
+  importedAccountName,
+  purposes,
+  toAccountPath,
+} from "../onchain/accounts.ts";
+import { type IssuedAddress, keyFamilyCount } from "../onchain/addresses.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
-import { checkAccount } from "./lightning/chain-handlers.ts";
 
 /** lnd's account type for each address type. */
 const accountTypes = {
@@ -21,153 +28,149 @@ const kinds = ["nested", "witness", "taproot"] as const;
  * The BIP 43 purpose under which lnd derives its own keys. Each key family is an account under it.
  */
 const lndPurpose = 1017;
-const keyFamilyCount = 256;
 /** The version bytes of an extended public key on mainnet and elsewhere, by purpose (SLIP 132). */
 const keyVersions: Readonly<Record<number, readonly [number, number]>> = {
   49: [0x049d7cb2, 0x044a5262],
   84: [0x04b24746, 0x045f1cf6],
 };
 const defaultKeyVersions = [0x0488b21e, 0x043587cf] as const;
-const compactHeader = 31;
+/** Each account adds reads of the database to every call of the wallet. */
+const maxAccounts = 100;
 
-/** Returns WalletKit's handlers for accounts, addresses, and signing messages with an address. */
+type AccountPath = ReturnType<typeof toAccountPath>;
+
+/** Returns WalletKit's handlers that create and list accounts, and list their addresses. */
 export function accountHandlers({
   getServices,
 }: HandlerDeps): Handlers<lnd.walletrpc.WalletKitService> {
-  const requireIssuedAddress = async (address: string): Promise<IssuedAddress> => {
-    const issued = (await getServices().addresses.issued()).find(
-      (entry) => entry.address === address,
-    );
-    if (issued === undefined) throw new LndError("addressNotInWallet", address);
-    return issued;
-  };
   return {
+    XCreateAccount({ name, address_type, i_know_what_i_am_doing: isConfirmed }) {
+      if (!isConfirmed) throw new LndError("accountUnconfirmed");
+      const kind = readAccountKind(address_type);
+      if (name === "") throw new LndError("noAccountName");
+      if (name === defaultAccountName || name === importedAccountName)
+        throw new LndError("reservedAccountName", name);
+      const services = requireLedger(getServices(), "XCreateAccount");
+      const { ledger, identity } = services;
+      const existing = ledger.accounts.of(identity);
+      if (existing.some((account) => account.name === name))
+        throw new LndError("accountExists", name);
+      if (existing.length >= maxAccounts)
+        throw new LndError("notSimulated", `a wallet with more than ${maxAccounts} named accounts`);
+      return { account: describeAccount(services, ledger.accounts.add(identity, name, kind), []) };
+    },
     async ListAccounts({ name, address_type }) {
-      await getServices().coins.refresh();
-      const issued = await getServices().addresses.issued();
-      const matchesFilter = (account: lnd.walletrpc.AccountInput) =>
-        (name === "" || account.name === name) &&
-        (address_type === "UNKNOWN" || account.address_type === address_type);
-      const defaults = kinds.map((kind) => {
-        const countIssued = (branch: number) =>
-          issued.filter((entry) => entry.kind === kind && entry.branch === branch).length;
-        return {
-          ...describeAccount(purposes[kind], 0, 0),
-          name: "default",
-          address_type: accountTypes[kind],
-          external_key_count: countIssued(0),
-          internal_key_count: countIssued(1),
-        };
-      });
-      const { coinType } = getServices().keys;
-      const families = Array.from({ length: keyFamilyCount }, (_value, family) => ({
-        name: family === 0 ? "default" : `act:${family}`,
-        address_type: accountTypes.witness,
-        family,
-      }));
+      const services = getServices();
+      await services.coins.refresh();
+      const issued = await services.addresses.issued();
+      const kind = kinds.find((kind) => accountTypes[kind] === address_type);
+      if (kind !== undefined && name !== "" && name !== importedAccountName)
+        findAccount(services.addresses.accounts, name, kind);
       // lnd looks a name up among the wallet's address accounts only.
-      if (name !== "imported") checkAccount(name);
+      const accounts = [
+        ...listAccounts(services, name).map((account) =>
+          describeAccount(services, account, issued),
+        ),
+        ...(name === "" ? describeFamilies(services) : []),
+      ];
       return {
-        accounts: [
-          ...defaults.filter(matchesFilter),
-          ...(name === "" ? families : []).filter(matchesFilter).map(({ family, ...row }) => ({
-            ...describeAccount(lndPurpose, coinType, family),
-            ...row,
-          })),
-        ],
+        accounts: accounts.filter(
+          (account) => address_type === "UNKNOWN" || account.address_type === address_type,
+        ),
+        master_key_birthday_timestamp: await services.readBirthday(),
       };
     },
     async ListAddresses({ account_name }) {
-      if (account_name !== "" && account_name !== "default") {
-        throw new LndError("accountNotFound", account_name);
-      }
       const { coins, addresses } = getServices();
+      const accounts = listAccounts(getServices(), account_name);
       await coins.refresh();
       const issued = await addresses.issued();
       const balances = new Map<string, bigint>();
       for (const { script, amount } of await coins.list()) {
         balances.set(script, (balances.get(script) ?? 0n) + amount);
       }
+      const isListed = (account: Account) => filterByAccount(issued, account).length > 0;
       return {
-        account_with_addresses: kinds.map((kind) => ({
-          name: "default",
-          address_type: accountTypes[kind],
-          derivation_path: `m/${purposes[kind]}'/0'/0'`,
-          addresses: issued
-            .filter((entry) => entry.kind === kind)
-            .map((entry) => ({
+        account_with_addresses: accounts.filter(isListed).map((account) => {
+          const path = formatPath(toAccountPath(account));
+          return {
+            name: account.name,
+            address_type: accountTypes[account.kind],
+            derivation_path: path,
+            addresses: filterByAccount(issued, account).map((entry) => ({
               address: entry.address,
               is_internal: entry.branch === 1,
               balance: String(balances.get(entry.script) ?? 0n),
-              derivation_path: `m/${purposes[kind]}'/0'/0'/${entry.branch}/${entry.index}`,
+              derivation_path: `${path}/${entry.branch}/${entry.index}`,
               public_key: entry.publicKey,
             })),
-        })),
+          };
+        }),
       };
     },
-    async SignMessageWithAddr({ msg, addr }) {
-      if (!isForNetwork(addr)) throw new LndError("signOnWrongNetwork", addr);
-      const { kind, branch, index } = await requireIssuedAddress(addr);
-      const path = { purpose: purposes[kind], coinType: 0, account: 0 };
-      const secret = getServices().keys.addressSecretKey(path, branch, index);
-      const { signature, recoveryId } = signDigest(secret, messageDigest(msg));
-      const compact = Buffer.concat([Buffer.from([compactHeader + recoveryId]), signature]);
-      return { signature: compact.toString("base64") };
-    },
-    VerifyMessageWithAddr({ msg, signature, addr }) {
-      const bytes = decodeSignature(signature);
-      if (bytes.length !== 65) throw new LndError("compactSignatureSize", bytes.length);
-      const recoveryId = ((bytes[0] ?? 0) - 27) & 3;
-      const key = recoverPublicKey(bytes.subarray(1), recoveryId, messageDigest(msg));
-      if (key === undefined) return { valid: false };
-      if (!isForNetwork(addr)) throw new LndError("verifyOnWrongNetwork", addr);
-      const { network } = getServices();
-      const matchesAddress = (kind: AddressKind) => publicKeyToAddress(key, kind, network) === addr;
-      return { valid: kinds.some(matchesAddress), pubkey: key };
-    },
   };
-
-  /** Whether an address belongs to the node's network. Throws an LndError if it is malformed. */
-  function isForNetwork(address: string): boolean {
-    const { network } = getServices();
-    try {
-      const decoded = decodeAddress(address, network);
-      return decoded.kind === "publicKey" || decoded.isForNetwork;
-    } catch (error) {
-      throw error instanceof LndError ? new LndError("undecodableAddress", error.message) : error;
-    }
-  }
-
-  function describeAccount(purpose: number, coinType: number, account: number) {
-    const { keys, network } = getServices();
-    const key = keys.account({ purpose, coinType, account });
-    const { publicKey, chainCode, depth, index, parentFingerprint } = key;
-    const version = (keyVersions[purpose] ?? defaultKeyVersions)[
-      network.name === "mainnet" ? 0 : 1
-    ];
-    const versions = { public: version, private: 0 };
-    if (publicKey === null || chainCode === null) throw new Error("an account has no public key");
-    const position = { depth, index, parentFingerprint };
-    const extendedKey = new HDKey({ versions, publicKey, chainCode, ...position });
-    return {
-      extended_public_key: extendedKey.publicExtendedKey,
-      derivation_path: `m/${purpose}'/${coinType}'/${account}'`,
-    };
-  }
 }
 
-function decodeSignature(text: string): Buffer {
-  try {
-    return parseGoBase64(text);
-  } catch (error) {
-    throw error instanceof GoValueError ? new LndError("signatureNotBase64", error.message) : error;
-  }
+function readAccountKind(type: lnd.walletrpc.AddressType): AddressKind {
+  if (type === "NESTED_WITNESS_PUBKEY_HASH") throw new LndError("nestedAccount");
+  const kind = type === "UNKNOWN" ? "taproot" : kinds.find((kind) => accountTypes[kind] === type);
+  if (kind === undefined) throw new LndError("accountType", type);
+  return kind;
 }
 
-/** Returns the digest that is signed for a message. Mirrors: Bitcoin Core's signmessage. */
-function messageDigest(message: Buffer): Buffer {
-  const prefix = Buffer.from("Bitcoin Signed Message:\n");
-  return sha256(
-    sha256(Buffer.concat([compactSize(prefix), prefix, compactSize(message), message])),
-  );
+/** Returns the accounts of one name, or all of them, in the order of their key paths. */
+function listAccounts({ addresses: { accounts } }: NodeServices, name: string): readonly Account[] {
+  if (name === importedAccountName) return [];
+  const found = name === "" ? accounts : findAccounts(accounts, name);
+  return found.toSorted((a, b) => purposes[a.kind] - purposes[b.kind]);
+}
+
+function filterByAccount(issued: readonly IssuedAddress[], { name, kind }: Account) {
+  return issued.filter((entry) => entry.account.name === name && entry.kind === kind);
+}
+
+function describeAccount(
+  services: NodeServices,
+  account: Account,
+  issued: readonly IssuedAddress[],
+): lnd.walletrpc.AccountInput {
+  const branches = filterByAccount(issued, account).map(({ branch }) => branch);
+  return {
+    ...describeKey(services, toAccountPath(account)),
+    name: account.name,
+    address_type: accountTypes[account.kind],
+    external_key_count: branches.filter((branch) => branch === 0).length,
+    internal_key_count: branches.filter((branch) => branch === 1).length,
+  };
+}
+
+function describeFamilies(services: NodeServices): readonly lnd.walletrpc.AccountInput[] {
+  const { coinType } = services.keys;
+  return Array.from({ length: keyFamilyCount }, (_value, family) => ({
+    ...describeKey(services, { purpose: lndPurpose, coinType, account: family }),
+    name: family === 0 ? defaultAccountName : `act:${family}`,
+    address_type: accountTypes.witness,
+  }));
+}
+
+function describeKey({ keys, network, release }: NodeServices, path: AccountPath) {
+  const { publicKey, chainCode, depth, index, parentFingerprint } = keys.account(path);
+  const version = (keyVersions[path.purpose] ?? defaultKeyVersions)[
+    network.name === "mainnet" ? 0 : 1
+  ];
+  const versions = { public: version, private: 0 };
+  if (publicKey === null || chainCode === null) throw new Error("an account has no public key");
+  const position = { depth, index, parentFingerprint };
+  const extendedKey = new HDKey({ versions, publicKey, chainCode, ...position });
+  return {
+    extended_public_key: extendedKey.publicExtendedKey,
+    derivation_path: formatPath(path),
+    ...(hasChange(release, "accountDetails") && {
+      master_key_fingerprint: keys.masterFingerprint(),
+    }),
+  };
+}
+
+function formatPath({ purpose, coinType, account }: AccountPath): string {
+  return `m/${purpose}'/${coinType}'/${account}'`;
 }

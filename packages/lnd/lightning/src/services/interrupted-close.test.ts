@@ -25,7 +25,7 @@ async function listActive(node: MemoryNode): Promise<readonly boolean[]> {
 test("a close at too low a fee interrupts the peers' other channels until they reconnect", async () => {
   const { lab, alice, close, channel } = await prepare();
   assert.match(await close({ sat_per_vbyte: 2 }), /latest fee proposal exceeds max fee/);
-  assert.deepEqual([await listActive(alice), lab.ledger.chain.mempool], [[false], []]);
+  assert.deepEqual([await listActive(alice), lab.ledger.chain.mempool], [[false, false], []]);
   await lab.clock.advance(1000);
   assert.deepEqual(await listActive(alice), [true]);
   assert.equal(channel.closing?.payouts.get(alice.key), 800_000n - 4825n);

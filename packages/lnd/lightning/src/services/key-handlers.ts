@@ -1,16 +1,17 @@
 import { LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
+import { findAccount } from "../onchain/accounts.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
-import { checkAccount } from "./lightning/chain-handlers.ts";
 
 /** Returns WalletKit's handlers that derive keys and addresses. */
 export function keyHandlers({
   getServices,
 }: HandlerDeps): Handlers<lnd.walletrpc.WalletKitService> {
   return {
-    DeriveKey({ key_family, key_index }) {
+    async DeriveKey({ key_family, key_index }) {
       if (key_family < 0 || key_index < 0) throw new LndError("notSimulated", "a negative key");
+      await getServices().addresses.addFamily(key_family);
       return describeKey(
         getServices().keys.familyPublicKey(key_family, key_index),
         key_family,
@@ -20,11 +21,11 @@ export function keyHandlers({
     async DeriveNextKey({ key_family }) {
       if (key_family < 0) throw new LndError("accountNumber");
       const { keys, addresses } = getServices();
+      await addresses.addFamily(key_family);
       const index = await addresses.nextKeyIndex(key_family);
       return describeKey(keys.familyPublicKey(key_family, index), key_family, index);
     },
     async NextAddr({ account, type, change }) {
-      checkAccount(account);
       if (type === "HYBRID_NESTED_WITNESS_PUBKEY_HASH") throw new LndError("nextAddressType", type);
       const { addresses, coins } = getServices();
       const kind =
@@ -33,8 +34,9 @@ export function keyHandlers({
           : type === "TAPROOT_PUBKEY"
             ? "taproot"
             : "witness";
+      const owner = findAccount(addresses.accounts, account, kind);
       await coins.refresh();
-      const addr = await addresses.next(kind, change);
+      const addr = await addresses.next(owner, change);
       await coins.refresh();
       return { addr };
     },

@@ -72,7 +72,7 @@ test("signing and verifying refuse a bad address or signature in lnd's words", a
   await node.assertRejects(kit.SignMessageWithAddr, {}, [
     [{ addr: "x" }, "unable to decode address: decoded address is of unknown format"],
     [{ addr: mainnetAddress }, "encoded address is for the wrong network"],
-    [{ addr: "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080" }, "unable to find key for addr"],
+    [{ addr: "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080" }, "address not found: addr="],
   ]);
 });
 

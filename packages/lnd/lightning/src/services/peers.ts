@@ -2,6 +2,7 @@ import {
   AddressError,
   defaultPeerPort,
   formatAddress,
+  hasChange,
   LndError,
   parseListenAddress,
   wrapError,
@@ -9,13 +10,14 @@ import {
 import * as lnd from "@leaderlab/proto/lnd";
 import { type Implementation, implement } from "@leaderlab/rpc";
 import { applyFeatureUpdates, checkFeatureChange } from "../channels/update-features.ts";
+import { findDisallowedCharacter } from "../encoding/bolt-text.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 
 const maxAliasBytes = 32;
 const maxAddresses = 1000;
 
 /** Creates lnd's Peers service, which updates the node's announcement. */
-export function createPeersService({ getServices }: HandlerDeps): Implementation {
+export function createPeersService({ getServices, release }: HandlerDeps): Implementation {
   return implement(lnd.peers, {
     UpdateNodeAnnouncement(request) {
       const { announcement, ledger, identity } = getServices();
@@ -26,6 +28,9 @@ export function createPeersService({ getServices }: HandlerDeps): Implementation
       const alias = request.alias || announcement.alias;
       const color = request.color.toLowerCase() || announcement.color;
       if (!/^#[0-9a-f]{6}$/.test(color)) throw new LndError("announcedColor");
+      const character = findDisallowedCharacter(request.alias);
+      if (character && hasChange(release, "aliasCharacters"))
+        throw new LndError("aliasCharacter", character);
       const bytes = Buffer.byteLength(alias);
       if (bytes > maxAliasBytes) throw new LndError("announcedAlias", bytes, maxAliasBytes);
       const { addresses, actions } = wrapError("announcedAddresses", () =>

@@ -1,9 +1,15 @@
 import type { FundedPsbt } from "@leaderlab/ledger";
-import { LndError, type NodeKeys, rethrowAs, wrapError } from "@leaderlab/lnd-node";
+import { hasChange, LndError, type NodeKeys, rethrowAs, wrapError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
 import { addressToScript } from "../chain/script.ts";
 import { type OnChainServices, requireLedger } from "../node/on-chain.ts";
+import {
+  defaultAccountName,
+  defaultAccounts,
+  findAccounts,
+  importedAccountName,
+} from "../onchain/accounts.ts";
 import { checkOutput } from "../onchain/check-output.ts";
 import {
   type CoinSelectionOptions,
@@ -11,7 +17,7 @@ import {
   hardened,
   type SpendParams,
 } from "../onchain/coins.ts";
-import { checkFunding } from "../onchain/plan-funding.ts";
+import { checkFunding, getSelectionError } from "../onchain/plan-funding.ts";
 import {
   readCoinSelection,
   readExactRate,
@@ -26,8 +32,8 @@ import {
   isSameOutpoint,
   leaseOutput,
   lockIdBytes,
+  readLeaseTerm,
 } from "./lease-handlers.ts";
-import { checkAccount } from "./lightning/chain-handlers.ts";
 
 type FundingOptions = CoinSelectionOptions & Pick<SpendParams, "changeKind">;
 
@@ -38,18 +44,17 @@ export function psbtHandlers({
   return {
     FundPsbt(request) {
       const services = requireLedger(getServices(), "FundPsbt");
-      const { coin_select, custom_lock_id, change_type, max_fee_ratio } = request;
+      const { coin_select, change_type, max_fee_ratio } = request;
+      const { id, term } = readLease(request);
       if (![request.target_conf, request.sat_per_vbyte, request.sat_per_kw].some(Number))
         throw new LndError("noPsbtFee");
-      if (![0, lockIdBytes].includes(custom_lock_id.length)) throw new LndError("customLockId");
-      wrapError("psbtFunds", () => checkAccount(request.account));
+      const account = wrapError("psbtFunds", () => readNamedAccount(request, services));
       const selection: FundingOptions = {
         ...readCoinSelection(request, services),
         ...readExactRate(request),
+        account,
         changeKind: change_type === "CHANGE_ADDRESS_TYPE_P2TR" ? "taproot" : "witness",
       };
-      const id = custom_lock_id.toString("hex") || internalLockId;
-      const seconds = Number(request.lock_expiration_seconds);
       return services.coins.withCoinSelectLock(async () => {
         const { psbt, coins, changeIndex } =
           coin_select === undefined
@@ -59,7 +64,7 @@ export function psbtHandlers({
           funded_psbt: psbt,
           change_output_index: changeIndex,
           locked_utxos: coins.map((coin) =>
-            describeLease(coin, leaseOutput(services, coin, id, seconds)),
+            describeLease(services, coin, leaseOutput(services, coin, id, term)),
           ),
         };
       });
@@ -76,17 +81,56 @@ export function psbtHandlers({
       return { signed_psbt: psbt, signed_inputs: signed };
     },
     async FinalizePsbt({ funded_psbt, account }) {
-      const { ledger, coins } = requireLedger(getServices(), "FinalizePsbt");
-      const { isFinal } = wrapError("psbtUnreadable", () => readPsbt(funded_psbt, ledger));
-      if (isFinal) throw new LndError("psbtComplete");
-      checkAccount(account);
-      const findCoin = await coins.createCoinLookup();
-      const { psbt, transaction } = wrapError("psbtUnfinished", () =>
-        ledger.psbt.finalize(ledger.psbt.sign(funded_psbt, findCoin).psbt),
+      const { ledger, coins, keys, addresses, release } = requireLedger(
+        getServices(),
+        "FinalizePsbt",
       );
-      return { signed_psbt: psbt, raw_final_tx: transaction.raw };
+      const { isFinal, inputs } = wrapError("psbtUnreadable", () => readPsbt(funded_psbt, ledger));
+      if (isFinal) throw new LndError("psbtComplete");
+      wrapError("psbtUnfinished", () => findAccounts(addresses.accounts, account));
+      const findCoin = await coins.createCoinLookup();
+      const findKey = (path: readonly number[], key: Uint8Array) =>
+        hasChange(release, "finalizeWithPaths") ? findPrivateKey(keys, path, key) : undefined;
+      const { psbt, signed } = wrapError("psbtUnfinished", () =>
+        ledger.psbt.sign(funded_psbt, findCoin, findKey),
+      );
+      try {
+        const final = ledger.psbt.finalize(psbt);
+        return { signed_psbt: final.psbt, raw_final_tx: final.transaction.raw };
+      } catch (error) {
+        const index = inputs.findIndex((_input, index) => !signed.includes(index));
+        return rethrowAs("psbtUnfinished")(
+          index < 0 ? error : new LndError("psbtInputUnsigned", index),
+        );
+      }
     },
   };
+}
+
+/** Reads the id and the term of the inputs' leases. Throws an `LndError` if they are invalid. */
+function readLease(request: lnd.walletrpc.FundPsbtRequest) {
+  const { input_lease_no_expiry: noExpiry, input_release_after_spend_confs: confs } = request;
+  const term = readLeaseTerm(request.lock_expiration_seconds, noExpiry, confs);
+  if (![0, lockIdBytes].includes(request.custom_lock_id.length)) throw new LndError("customLockId");
+  const id = request.custom_lock_id.toString("hex");
+  if (term.spendConfirmations > 0) {
+    const leases = noExpiry ? "no-expiry" : "confirmation-controlled";
+    if (id === "") throw new LndError("lockIdRequired", leases);
+    if (/^0+$/.test(id)) throw new LndError("zeroLockId", leases);
+    if (id === internalLockId) throw new LndError("reservedCustomLockId", leases);
+  }
+  return { id: id || internalLockId, term };
+}
+
+/** Returns the account that pays, or undefined for the default ones. */
+function readNamedAccount(request: lnd.walletrpc.FundPsbtRequest, { addresses }: OnChainServices) {
+  if (["", defaultAccountName].includes(request.account)) return undefined;
+  if (request.coin_select === undefined && request.change_type === "CHANGE_ADDRESS_TYPE_P2TR")
+    throw new LndError("customAccountChange");
+  // Watch-only coins cannot be signed for, so this account has none to select.
+  if (request.account === importedAccountName)
+    return { ...defaultAccounts.witness, name: importedAccountName };
+  return findAccounts(addresses.accounts, request.account)[0];
 }
 
 function readTemplate(
@@ -119,15 +163,24 @@ async function fundFromWallet(
 ): Promise<FundedPsbt> {
   const { inputs, outputs } = wrapError("psbtTemplate", () => readPsbt(psbt, services.ledger));
   if (inputs.length + outputs.length === 0) rethrowAs("psbtFunds")(new LndError("psbtEmpty"));
-  const available = await services.coins.listAvailable(selection.minConfirmations);
+  const available = await services.coins.listAvailable(
+    selection.minConfirmations,
+    selection.account?.name,
+  );
   const missingIndex = inputs.findIndex(
     (input) => !available.some((coin) => isSameOutpoint(coin, input)),
   );
   if (missingIndex >= 0) throw new LndError("psbtInput", missingIndex);
+  const points = inputs.map(formatOutpoint);
+  const repeated = points.find((point, index) => points.indexOf(point) < index);
+  if (repeated !== undefined) {
+    const [first, last] = [points.indexOf(repeated), points.lastIndexOf(repeated)];
+    rethrowAs("psbtFunds")(new LndError("psbtInputTwice", first, last, repeated));
+  }
   for (const output of outputs) wrapError("psbtFunds", () => checkOutput(output, services.ledger));
   const params = { ...selection, outputs, from: inputs, isAll: inputs.length > 0 };
   return fund(services, params, { psbt, isSorted: true }).catch(
-    rethrowAs(params.isAll ? "psbtFunds" : "psbtWithoutCoins"),
+    rethrowAs(params.isAll ? "psbtFunds" : getSelectionError(services.release)),
   );
 }
 
@@ -148,7 +201,7 @@ async function addCoins(
   if (changeIndex === undefined && add === undefined) throw new LndError("noChangeOutput");
   if (changeIndex !== undefined && outputs[changeIndex] === undefined)
     throw new LndError("changeIndexRange", changeIndex);
-  const available = await coins.listAvailable(selection.minConfirmations);
+  const available = await coins.listAvailable(selection.minConfirmations, selection.account?.name);
   const findCoin = await coins.createCoinLookup();
   const prevOutputs = inputs.map((input, index) => {
     if (available.some((coin) => isSameOutpoint(coin, input)))
@@ -164,7 +217,9 @@ async function addCoins(
     changeIndex,
     estimator: "funding",
   } as const;
-  await checkFunding(coins, params, maxFeeRatio || undefined).catch(rethrowAs("psbtCoinSelection"));
+  await checkFunding(services, params, maxFeeRatio || undefined).catch(
+    rethrowAs("psbtCoinSelection"),
+  );
   return fund(services, params, { psbt, isSorted: false }).catch(rethrowAs("psbtCoinSelection"));
 }
 

@@ -22,13 +22,13 @@ import type { HandlerDeps } from "./handler-deps.ts";
 export function routeHandlers({ getServices }: HandlerDeps): Handlers<lnd.routerrpc.RouterService> {
   return {
     BuildRoute: async (request) => ({
-      route: describeRoute(await buildRoute(getServices(), request), getServices().getHopCapacity),
+      route: describeRoute(await buildRoute(getServices(), request), getServices().routeViewer),
     }),
     async SendToRouteV2(request) {
       // As in SendPaymentV2, subscribers that connect at the same time go first.
       await nextTurn();
       const services = getServices();
-      return describeAttempt(await sendToRoute(services, request), services.getHopCapacity);
+      return describeAttempt(await sendToRoute(services, request), services.routeViewer);
     },
     UpdateChanStatus(request) {
       updateChannelStatus(getServices(), request);
@@ -69,6 +69,7 @@ async function buildRoute(
   // channels.
   readRecords(request.first_hop_custom_records, "firstHopRecordType");
   const route = await paths.buildRoute(nodes, {
+    ...(request.source_pub_key.length > 0 && { from: readVertex(request.source_pub_key) }),
     amountMsat: BigInt(request.amt_msat),
     finalCltvDelta: request.final_cltv_delta & 0xffff || channelSettings.policy.timeLockDelta,
     ...(firstChannel !== "0" && { firstChannels: [firstChannel] }),

@@ -21,7 +21,7 @@ export function createRouterService(deps: HandlerDeps): Implementation {
       const isInitiated =
         isInFlight && payment.attempts.length === 0 && getServices().usesInitiatedStatus;
       yield {
-        ...describePayment(payment, getServices().getHopCapacity),
+        ...describePayment(payment, getServices().routeViewer),
         ...(isInitiated && { status: "INITIATED" as const }),
       };
     }

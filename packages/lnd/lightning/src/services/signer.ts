@@ -1,14 +1,16 @@
-import { LndError, type NodeKeys, signDigest, verifyDigest } from "@leaderlab/lnd-node";
+import { hasChange, LndError, type NodeKeys, signDigest, verifyDigest } from "@leaderlab/lnd-node";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import * as lnd from "@leaderlab/proto/lnd";
 import { type Implementation, implement } from "@leaderlab/rpc";
 import { schnorr, secp256k1 } from "@noble/curves/secp256k1.js";
 import { parsePublicKey } from "../encoding/parse-public-key.ts";
+import type { NodeServices } from "../node/node-services.ts";
 import { withErrorContext } from "../signer/in-context.ts";
 import { inputHandlers } from "../signer/input-handlers.ts";
 import { musigHandlers } from "../signer/musig-handlers.ts";
 import {
   getPrivateKey,
+  multiplyByTweak,
   parseCompressedKey,
   signDer,
   signSchnorr,
@@ -28,14 +30,19 @@ export function createSigner({ getServices }: HandlerDeps): Implementation {
   return implement(lnd.signer, {
     ...inputHandlers(getServices),
     ...musigHandlers(getServices),
-    SignMessage: (request) => ({ signature: signMessage(request, getServices().keys) }),
+    SignMessage: async (request) => ({ signature: await signMessage(request, getServices()) }),
     VerifyMessage: (request) => ({ valid: verifyMessage(request) }),
-    DeriveSharedKey({ ephemeral_pubkey: key, key_loc, key_desc }) {
+    async DeriveSharedKey({ ephemeral_pubkey: key, key_loc, key_desc }) {
       if (key.length === 0) throw new LndError("noEphemeralKey");
       const ephemeralKey = withErrorContext("error in ephemeral pubkey", () =>
         parseCompressedKey(key),
       );
       if (key_loc !== null && key_desc !== null) throw new LndError("keyLocatorTwice");
+      await requireFamily(
+        getServices(),
+        key_desc?.key_loc ?? key_loc ?? identityKey,
+        "unable to derive shared key",
+      );
       const { keys } = getServices();
       const secret = key_desc
         ? scanFamily(keys, key_desc)
@@ -45,13 +52,31 @@ export function createSigner({ getServices }: HandlerDeps): Implementation {
   });
 }
 
-function signMessage(request: lnd.signrpc.SignMessageReq, keys: NodeKeys): Uint8Array {
+/** Rejects with an `LndError` unless a key's family has an account. Older releases create it. */
+async function requireFamily(
+  { addresses, release }: NodeServices,
+  { key_family }: lnd.signrpc.KeyLocator,
+  context: string,
+): Promise<void> {
+  if (!hasChange(release, "customKeyFamilies")) await addresses.addFamily(key_family);
+  else if (!(await addresses.hasFamily(key_family)))
+    throw new LndError("familyWithoutAccount", context);
+}
+
+async function signMessage(
+  request: lnd.signrpc.SignMessageReq,
+  services: NodeServices,
+): Promise<Uint8Array> {
+  const { schnorr_sig_mul_tweak: factor } = request;
   const { msg, key_loc, compact_sig, schnorr_sig, schnorr_sig_tap_tweak: root } = request;
   if (msg.length === 0) throw new LndError("signNoMessage");
   if (key_loc === null) throw new LndError("signNoKey");
   if (schnorr_sig && compact_sig) throw new LndError("schnorrCompact");
   if (request.tag.length > 0) checkTag(request);
-  const secret = getPrivateKey(keys, key_loc);
+  if (factor.length > 0 && !schnorr_sig) throw new LndError("mulTweakWithoutSchnorr");
+  await requireFamily(services, key_loc, "can't sign the hash");
+  const key = getPrivateKey(services.keys, key_loc);
+  const secret = factor.length > 0 ? multiplyByTweak(key, factor) : key;
   const digest = hashMessage(request.double_hash ? sha256(msg) : msg, request.tag);
   if (schnorr_sig)
     return signSchnorr(root.length > 0 ? taprootSecret(secret, root) : secret, digest);

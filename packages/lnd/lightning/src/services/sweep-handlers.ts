@@ -6,7 +6,7 @@ import type { Handlers } from "@leaderlab/rpc";
 import { describeOutpoint, formatChannelPoint, requireChannel } from "../chain/channel-point.ts";
 import type { NodeServices } from "../node/node-services.ts";
 import { describeTransaction, sweepLabel } from "../onchain/describe-transaction.ts";
-import { oneSatPerVbyte, readOutpoint } from "../onchain/read-spending.ts";
+import { oneSatPerVbyte, readOutpoint, rejectSatPerByte } from "../onchain/read-spending.ts";
 import { newestFirst } from "../onchain/transaction-order.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 
@@ -69,6 +69,7 @@ async function bumpFee(
   { coins, ledger, identity }: NodeServices,
   request: lnd.walletrpc.BumpFeeRequest,
 ): Promise<lnd.walletrpc.BumpFeeResponseInput> {
+  rejectSatPerByte(request);
   const outpoint = readOutpoint(request.outpoint);
   const changes = readBumpRequest(request, ledger);
   await coins.refresh();
@@ -113,7 +114,7 @@ async function bumpForceClose(
     budget,
     deadline_delta,
   };
-  const changes = readBumpRequest({ ...fields, sat_per_byte: 0, force: false }, ledger);
+  const changes = readBumpRequest({ ...fields, force: false }, ledger);
   for (const anchor of anchors) ledger.sweeper.offer(identity, { ...anchor, ...changes });
   return {
     status:
@@ -123,13 +124,12 @@ async function bumpForceClose(
 
 /** Returns the parameters that a request sets. Mirrors: lnd walletrpc validateBumpFeeRequest. */
 function readBumpRequest(
-  request: Omit<lnd.walletrpc.BumpFeeRequest, "outpoint">,
+  request: Omit<lnd.walletrpc.BumpFeeRequest, "outpoint" | "sat_per_byte">,
   ledger: Ledger | undefined,
 ): Partial<SweepParams> {
-  const { sat_per_byte, sat_per_vbyte, target_conf, force, immediate, deadline_delta } = request;
-  const rate = (BigInt(sat_per_vbyte) || BigInt(sat_per_byte)) * oneSatPerVbyte;
+  const { sat_per_vbyte, target_conf, force, immediate, deadline_delta } = request;
+  const rate = BigInt(sat_per_vbyte) * oneSatPerVbyte;
   const budget = BigInt(request.budget);
-  if (sat_per_byte !== 0 && sat_per_vbyte !== "0") throw new LndError("twoBumpRates");
   if (target_conf !== 0 && rate !== 0n) throw new LndError("bumpRateAndTarget");
   if (force && immediate) throw new LndError("forceAndImmediate");
   if (deadline_delta !== 0 && budget === 0n) throw new LndError("deadlineWithoutBudget");

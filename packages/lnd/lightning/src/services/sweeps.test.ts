@@ -11,8 +11,8 @@ test("a sweep waits for the next block unless it is immediate, and is listed unt
   const confirmed = await lab.fund(payer, 100_000);
   const { address } = await node.call(ln.NewAddress, { type: "TAPROOT_PUBKEY" });
   await payer.assertRejects(kit.BumpFee, { outpoint: confirmed.outpoint }, [
-    [{ sat_per_byte: 1, sat_per_vbyte: 1 }, "SatPerByte or SatPerVbyte"],
-    [{ sat_per_byte: 1, target_conf: 1 }, "TargetConf or SatPerVbyte"],
+    [{ sat_per_byte: 1 }, "sat_per_byte is no longer supported"],
+    [{ sat_per_vbyte: 1, target_conf: 1 }, "TargetConf or SatPerVbyte"],
     [{ force: true, immediate: true }, "Force or Immediate"],
     [{ deadline_delta: 1 }, "budget must be set"],
     [{}, "unable to bump fee of a confirmed transaction"],
@@ -44,7 +44,7 @@ test("a sweep waits for the next block unless it is immediate, and is listed unt
   assertHas(await pending(), [{ broadcast_attempts: 1, sat_per_vbyte: "1", deadline_height }]);
   await bump({ force: true });
   assertHas(await pending(), [{ broadcast_attempts: 2, sat_per_vbyte: "2", budget: "555" }]);
-  await bump({ immediate: true, sat_per_byte: 9 });
+  await bump({ immediate: true, sat_per_vbyte: 9 });
   // The budget caps the rate.
   assertHas(await pending(), [{ broadcast_attempts: 3, sat_per_vbyte: "4", deadline_height }]);
   const listed = async (start_height: number) =>

@@ -1,4 +1,4 @@
-import { LndError, wrapError } from "@leaderlab/lnd-node";
+import { hasChange, LndError, wrapError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
 import { schnorr } from "@noble/curves/secp256k1.js";
@@ -29,8 +29,9 @@ export function tapscriptHandlers({
         ? internalKey.toString("hex")
         : outputKey(point, readMerkleRoot(request));
       const script = `5120${key}`;
-      if (coins.watches(script)) throw new LndError("scriptImported", key);
-      if (coins.imported.size >= maxImported)
+      if (coins.watches(script) && !hasChange(getServices().release, "newWallet"))
+        throw new LndError("scriptImported", key);
+      if (!coins.watches(script) && coins.imported.size >= maxImported)
         throw new LndError("notSimulated", `importing more than ${maxImported} scripts`);
       coins.importScript(script);
       return { p2tr_address: describeScript(script, network).address };

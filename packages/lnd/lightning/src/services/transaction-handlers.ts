@@ -47,10 +47,11 @@ export function transactionHandlers({
       }));
       const remaining = sumAmounts(await coins.listAvailable(0)) - sumAmounts(outputs);
       if (remaining < coins.reserve) throw new LndError("outputsOverReserve");
-      // lnd takes the rate as it is, so the mempool rejects a request without one.
+      // lnd takes the rate as it is, so the mempool rejects one that is too low.
       const satPerKw = BigInt(request.sat_per_kw);
       await coins.plan({ ...selection, outputs });
-      if (satPerKw < oneSatPerVbyte) throw new LndError("insufficientFee");
+      if (satPerKw < oneSatPerVbyte)
+        throw new LndError(satPerKw > 0n ? "insufficientFee" : "noFeeRate");
       const { raw } = await coins.send(
         { ...selection, satPerKw, outputs },
         readLabel(request.label),

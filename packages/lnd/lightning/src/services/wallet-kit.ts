@@ -1,8 +1,9 @@
-import { LndError } from "@leaderlab/lnd-node";
+import { hasChange, LndError } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
 import { type Implementation, implement } from "@leaderlab/rpc";
 import { floorSatPerKw, oneSatPerVbyte } from "../onchain/read-spending.ts";
 import { accountHandlers } from "./account-handlers.ts";
+import { addressMessageHandlers } from "./address-message-handlers.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 import { keyHandlers } from "./key-handlers.ts";
 import { leaseHandlers } from "./lease-handlers.ts";
@@ -17,6 +18,7 @@ export function createWalletKit(deps: HandlerDeps): Implementation {
   const { getServices } = deps;
   return implement(lnd.walletKit, {
     ...accountHandlers(deps),
+    ...addressMessageHandlers(deps),
     ...leaseHandlers(deps),
     ...psbtHandlers(deps),
     ...keyHandlers(deps),
@@ -36,9 +38,10 @@ export function createWalletKit(deps: HandlerDeps): Implementation {
       if (conf_target <= 0) throw new LndError("confirmationTarget");
       const { ledger } = getServices();
       const estimate = ledger?.fees.satPerKw ?? floorSatPerKw;
-      // lnd reports its own floor as the relay fee, with bitcoind and without a chain backend. A
-      // lab's default estimates imitate `--fee.url`, whose relay fee lnd does not round up.
-      const minRelay = ledger && ledger.fees.rate === undefined ? oneSatPerVbyte : floorSatPerKw;
+      // A lab's default estimates imitate `--fee.url`, whose relay fee older releases don't round up.
+      const isRounded = hasChange(deps.release, "relayFeeFloor");
+      const minRelay =
+        ledger && ledger.fees.rate === undefined && !isRounded ? oneSatPerVbyte : floorSatPerKw;
       return { sat_per_kw: String(estimate), min_relay_fee_sat_per_kw: String(minRelay) };
     },
   });

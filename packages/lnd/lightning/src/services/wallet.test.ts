@@ -116,8 +116,8 @@ test("a request to send coins is checked before anything is spent", async () => 
   const node = await lab.start();
   const { outpoint, txid } = await lab.fund(node, 100_000);
   await node.assertRejects(ln.SendCoins, toForeign, [
-    [{ sat_per_byte: 1, sat_per_vbyte: 1 }, "SatPerByte or SatPerVByte"],
-    [{ sat_per_byte: 1, target_conf: 1 }, "fee preference conflict"],
+    [{ sat_per_byte: 1 }, "sat_per_byte is no longer supported"],
+    [{ sat_per_vbyte: 1, target_conf: 1 }, "fee preference conflict"],
     [{ min_confs: -1 }, "must be a non-negative number"],
     [{ min_confs: 1, spend_unconfirmed: true }, "SpendUnconfirmed set to true"],
     [{ min_confs: 2 }, "insufficient funds available"],
@@ -131,7 +131,7 @@ test("a request to send coins is checked before anything is spent", async () => 
     [{ amount: "2100000000000001" }, "exceeds maximum value"],
     [{ amount: "2100000000000000" }, "insufficient funds available"],
     [{ outpoints: [outpoint, outpoint] }, "duplicate values"],
-    [{ outpoints: [{ ...outpoint, output_index: 9 }] }, `not eligible for spending: ${txid}:9`],
+    [{ outpoints: [{ ...outpoint, output_index: 9 }] }, "unknown output"],
     [{ outpoints: [{ txid_str: "zz" }] }, "cannot create chainhash"],
   ]);
   await node.assertRejects(ln.SendMany, {}, [[{}, "no outputs"]]);
@@ -254,11 +254,11 @@ test("a PSBT is funded with the requested change and lock, and published only wh
     [{ custom_lock_id: bytes(1) }, "custom lock ID must be exactly 32 bytes"],
     [{ account: "x" }, "account name 'x' not found"],
     [{ raw: undefined }, "transaction template missing"],
-    [{ raw: {} }, "must contain at least one input or output"],
+    [{ raw: {} }, "psbt packet has no outputs"],
     [{ raw: { inputs: [{ ...outpoint, output_index: 9 }] } }, "input 0 not found"],
     [
       { raw: { outputs: { [foreignAddress]: 200_000 } } },
-      "wallet couldn't fund PSBT: error creating funding TX: insufficient funds",
+      "wallet couldn't fund PSBT: insufficient funds available",
     ],
     [{ raw: { inputs: [outpoint], outputs: { [foreignAddress]: 200_000 } } }, "PSBT: insufficient"],
     [{ raw: undefined, psbt: bytes(0) }, "could not parse PSBT: EOF"],
@@ -312,8 +312,8 @@ test("coin_select needs outputs, a place for change, locked inputs and a bearabl
     [{ coin_select: { psbt, existing_output_index: 1 } }, "index out of range: 1"],
     [{ coin_select: { psbt: makePsbt([own]), add: true } }, "is not locked"],
     [{ coin_select: { psbt: foreign, add: true } }, "error estimating input weight"],
-    [{ max_fee_ratio: 1.01 }, "between 0.00 and 1.00 got 1.01"],
-    [{ max_fee_ratio: -1 }, "between 0.00 and 1.00 got -1.00"],
+    [{ max_fee_ratio: 5.01 }, "between 0.00 and 5.00, got 5.01"],
+    [{ max_fee_ratio: -1 }, "between 0.00 and 5.00, got -1.00"],
     [{ max_fee_ratio: 0.001 }, "exceeds max fee (0.00000099 BTC)"],
     [{ sat_per_vbyte: 200 }, "with max fee ratio of 0.20"],
   ]);
@@ -329,7 +329,8 @@ test("coin_select needs outputs, a place for change, locked inputs and a bearabl
 });
 
 test("the reserve is 10,000 satoshis for each public channel, up to ten of them", async () => {
-  const [node, peer] = [await lab.start(), await lab.start()];
+  const older = "--sim.version=0.21.8";
+  const [node, peer] = [await lab.start(older), await lab.start(older)];
   const reserve = async (additional_public_channels: number) =>
     +(await node.call(kit.RequiredReserve, { additional_public_channels })).required_reserve;
   await lab.open(node, peer, { private: true });

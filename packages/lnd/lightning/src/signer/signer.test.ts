@@ -69,10 +69,10 @@ test("keys of a family and addresses of each kind are handed out in order", asyn
     [locator(0, -1), "a negative key"],
   ]);
   await node.assertRejects(kit.NextAddr, {}, [
-    [{ account: "x" }, "account name 'x' not found"],
+    [{ account: "x" }, 'account "x" in scope 84/0: account not found'],
     [{ type: "HYBRID_NESTED_WITNESS_PUBKEY_HASH" }, "invalid address type"],
   ]);
-  await node.assertRejects(ln.NewAddress, {}, [[{ account: "x" }, "account name 'x' not found"]]);
+  await node.assertRejects(ln.NewAddress, {}, [[{ account: "x" }, 'account "x" in scope 84/0']]);
   for (const [type, name, start] of [
     ["NESTED_WITNESS_PUBKEY_HASH", "NESTED_PUBKEY_HASH", /^2/],
     ["WITNESS_PUBKEY_HASH", "WITNESS_PUBKEY_HASH", /^bcrt1q/],
@@ -101,7 +101,7 @@ test("an account's extended key derives its addresses, which sign messages as Bi
   assertHas(account, { depth: 3, index: 2 ** 31 });
   const public_key = Buffer.from(account.deriveChild(1).deriveChild(0).publicKey ?? []);
   const listed = await node.call(kit.ListAddresses, { account_name: "default" });
-  assertHas(listed.account_with_addresses[1]?.addresses, [
+  assertHas(listed.account_with_addresses[0]?.addresses, [
     { is_internal: false },
     { is_internal: false },
     {
@@ -382,8 +382,13 @@ test("an imported script tree is built as btcd builds it, and a leaf with its pr
   const proving = (...proof: Buffer[]) => ({
     partial_reveal: { revealed_leaf: leaves[0], full_inclusion_proof: Buffer.concat(proof) },
   });
+  const importAs = (script: object) =>
+    node.call(kit.ImportTapscript, { internal_public_key, ...script });
+  assert.deepEqual(
+    await importAs(proving(leaf(2), right)),
+    await importAs({ full_tree: { all_leaves: leaves } }),
+  );
   await node.assertRejects(kit.ImportTapscript, { internal_public_key }, [
-    [proving(leaf(2), right), "already exists"],
     [proving(bytes(33)), "expected multiple of 32, got 1"],
     [{ partial_reveal: {} }, "missing revealed leaf"],
     [{}, "invalid script"],

@@ -5,7 +5,8 @@ import { schnorr, secp256k1 } from "@noble/curves/secp256k1.js";
 import { bytesToNumberBE } from "@noble/curves/utils.js";
 import { parsePublicKey } from "../encoding/parse-public-key.ts";
 import type { NodeServices } from "../node/node-services.ts";
-import { type IssuedAddress, purposes } from "../onchain/addresses.ts";
+import { toAccountPath } from "../onchain/accounts.ts";
+import type { IssuedAddress } from "../onchain/addresses.ts";
 
 const { Fn } = secp256k1.Point;
 const toScalar = (bytes: Uint8Array) => Fn.create(bytesToNumberBE(bytes.subarray(0, 32)));
@@ -22,9 +23,9 @@ export function getPrivateKey(
 /** Returns the private key for one of the wallet's addresses. */
 export function addressPrivateKey(
   keys: NodeKeys,
-  { kind, branch, index }: IssuedAddress,
+  { account, branch, index }: IssuedAddress,
 ): Uint8Array {
-  return keys.addressSecretKey({ purpose: purposes[kind], coinType: 0, account: 0 }, branch, index);
+  return keys.addressSecretKey(toAccountPath(account), branch, index);
 }
 
 /** Parses a public key that must be compressed. */
@@ -60,6 +61,15 @@ export async function findSecret(
 /** Adds a tweak to a private key, as for per-commitment keys. Mirrors: BOLT 3. */
 export function addTweak(secret: Uint8Array, tweak: Uint8Array): Uint8Array {
   return Fn.toBytes(Fn.add(toScalar(secret), toScalar(tweak)));
+}
+
+/** Multiplies a private key by a tweak. Throws an `LndError` unless that is a scalar other than 0. */
+export function multiplyByTweak(secret: Uint8Array, tweak: Uint8Array): Uint8Array {
+  if (tweak.length !== 32) throw new LndError("mulTweakLength");
+  const factor = bytesToNumberBE(tweak);
+  if (factor === 0n) throw new LndError("mulTweakRange", "zero multiplier");
+  if (factor >= Fn.ORDER) throw new LndError("mulTweakRange", "tweak exceeds the curve order");
+  return Fn.toBytes(Fn.mul(toScalar(secret), factor));
 }
 
 /** Derives the revocation key from a base key and a per-commitment secret. Mirrors: BOLT 3. */

@@ -2,7 +2,7 @@
  * Every difference that an app can see between lnd's two stores for invoices and payments. The
  * stories `key-value` and `native-sql` hold these to recordings of real lnd.
  */
-import { hasChange, type LndConfig, LndError } from "@leaderlab/lnd-node";
+import { hasChange, type LndConfig, LndError, type LndRelease } from "@leaderlab/lnd-node";
 
 /** How a store of invoices behaves. */
 export interface InvoiceStoreRules {
@@ -15,6 +15,8 @@ export interface InvoiceStoreRules {
   readonly skipsAfterDeletedIndex: boolean;
   /** Whether an invoice that is refused as a duplicate uses up an add index. */
   readonly duplicateUsesIndex: boolean;
+  /** Whether a keysend or AMP HTLC tries to add its invoice even if that exists. */
+  readonly addsForEveryHtlc: boolean;
   /**
    * Whether each HTLC of an AMP payment uses up a settle index. The first is stored, but the
    * notification has the last.
@@ -52,6 +54,7 @@ export const keyValueInvoices: InvoiceStoreRules = {
   replaysByCreation: false,
   skipsAfterDeletedIndex: true,
   duplicateUsesIndex: false,
+  addsForEveryHtlc: false,
   numbersEachAmpHtlc: false,
   sumsAmpFromHtlcs: false,
   reportsNoInvoices: true,
@@ -59,10 +62,11 @@ export const keyValueInvoices: InvoiceStoreRules = {
   checkMemo() {},
 };
 
-const nativeSqlInvoices: InvoiceStoreRules = {
+const nativeSqlInvoices = (release: LndRelease): InvoiceStoreRules => ({
   replaysByCreation: true,
   skipsAfterDeletedIndex: false,
   duplicateUsesIndex: true,
+  addsForEveryHtlc: !hasChange(release, "spontaneousIndexes"),
   numbersEachAmpHtlc: true,
   sumsAmpFromHtlcs: true,
   reportsNoInvoices: false,
@@ -74,7 +78,7 @@ const nativeSqlInvoices: InvoiceStoreRules = {
       `unable to add invoice(${hash}): unknown postgres error: ERROR: invalid byte sequence for encoding "UTF8": 0x00 (SQLSTATE 22021)`,
     );
   },
-};
+});
 
 export const keyValuePayments: PaymentStoreRules = {
   duplicateUsesIndex: true,
@@ -103,7 +107,16 @@ const errorPrefixes: Partial<Record<LndError["reason"], string>> = {
   partsExceedAmount: notVerified,
 };
 
-const nativeSqlPayments: PaymentStoreRules = {
+/** Words the refusal of a number beyond 32 bits. Mirrors: pgx 5, and pgx 4 before lnd 0.21.5. */
+function describeOverflow(cursor: bigint, release: LndRelease): string {
+  if (!hasChange(release, "offsetRangeText"))
+    return `${cursor} is greater than maximum value for Int4`;
+  const format = "into binary format for int4 (OID 23)";
+  const bound = cursor < 0n ? "less than minimum" : "greater than maximum";
+  return `failed to encode args[0]: unable to encode sql.NullInt64{Int64:${cursor}, Valid:true} ${format}: unable to encode ${cursor} ${format}: ${cursor} is ${bound} value for int4`;
+}
+
+const nativeSqlPayments = (release: LndRelease): PaymentStoreRules => ({
   duplicateUsesIndex: false,
   indexBlockSize: 1,
   includesEndSecond: false,
@@ -114,7 +127,7 @@ const nativeSqlPayments: PaymentStoreRules = {
     if (cursor === BigInt.asIntN(32, cursor)) return;
     throw new LndError(
       "refusedValue",
-      `failed to query payments: failed to fetch page with cursor ${cursor}: ${cursor} is greater than maximum value for Int4`,
+      `failed to query payments: failed to fetch page with cursor ${cursor}: ${describeOverflow(cursor, release)}`,
     );
   },
   describeError({ reason, message }, hash) {
@@ -126,7 +139,7 @@ const nativeSqlPayments: PaymentStoreRules = {
     const prefix = errorPrefixes[reason];
     return prefix === undefined ? message : `${prefix}: ${message}`;
   },
-};
+});
 
 /**
  * Returns the rules of a node's stores. They depend only on `--db.use-native-sql` and the release,
@@ -136,8 +149,11 @@ const nativeSqlPayments: PaymentStoreRules = {
 export function selectStoreRules({ db, release }: Pick<LndConfig, "db" | "release">) {
   const isNative = db.postgres.usesNativeSql === true;
   return {
-    invoices: isNative ? nativeSqlInvoices : keyValueInvoices,
-    payments: isNative && hasChange(release, "migrations21") ? nativeSqlPayments : keyValuePayments,
+    invoices: isNative ? nativeSqlInvoices(release) : keyValueInvoices,
+    payments:
+      isNative && hasChange(release, "migrations21")
+        ? nativeSqlPayments(release)
+        : keyValuePayments,
     hasSqlGraph: isNative && hasChange(release, "migrations20"),
   };
 }

@@ -16,11 +16,12 @@ export function hasMethod(release: LndRelease, path: string): boolean {
 export function adaptToVersion(release: LndRelease, endpoint: Endpoint): Endpoint {
   const { method } = endpoint;
   const { requestType, responseType } = method;
-  const { schema, routedMethod, changes, isUnchanged } = findDifferences(release, method);
+  const { schema, routedMethod, changes, removals, isUnchanged } = findDifferences(release, method);
   const routedEndpoint = { ...endpoint, method: routedMethod };
   if (isUnchanged) return routedEndpoint;
   return mapMessages(routedEndpoint, () => ({
     request(original) {
+      for (const change of removals) change.rejectRemoved?.(original);
       // Decoding fills in the defaults that handlers rely on.
       let request = method.decodeRequest(
         method.encodeRequest(schema.restrict(requestType, original)),
@@ -68,6 +69,9 @@ function listDifferences(release: LndRelease, method: Method) {
     routedMethod: { ...method, bindings },
     changes: behaviourChanges.filter(
       (change) => change.method === method && !hasChange(release, change.id),
+    ),
+    removals: behaviourChanges.filter(
+      (change) => change.method === method && change.rejectRemoved && hasChange(release, change.id),
     ),
     isUnchanged:
       release === latestRelease &&

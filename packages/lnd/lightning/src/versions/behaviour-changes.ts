@@ -1,31 +1,16 @@
-import { LndError, type VersionChangeId } from "@leaderlab/lnd-node";
-import type { MethodDefinition, MethodTypes } from "@leaderlab/proto";
-import { invoices, lightning, router, walletKit } from "@leaderlab/proto/lnd";
-
-/**
- * Connects a row of the version table to one method. The hooks make the handler, which is written
- * for the newest release, behave like a release without the change. Changes that hooks cannot express call
- * `hasChange` in the handler instead.
- */
-export interface BehaviourChange<T extends MethodTypes = MethodTypes> {
-  readonly id: VersionChangeId;
-  readonly method: MethodDefinition<T>;
-  /** Tests the row's `when` condition. */
-  applies?(request: T["request"]): boolean;
-  /** Rewrites a request that the change applies to, or throws the older release's error. */
-  request?(request: T["request"]): T["request"];
-  response?(response: T["responseInput"]): T["responseInput"];
-  /** Returns the older release's error, or undefined if it is the same. */
-  error?(error: LndError): Error | undefined;
-}
-
-function change<T extends MethodTypes>(
-  id: VersionChangeId,
-  method: MethodDefinition<T>,
-  hooks: Omit<BehaviourChange<T>, "id" | "method">,
-): BehaviourChange {
-  return { id, method, ...hooks } as unknown as BehaviourChange;
-}
+import { LndError } from "@leaderlab/lnd-node";
+import {
+  type CommitmentType,
+  invoices,
+  lightning,
+  peers,
+  router,
+  walletKit,
+} from "@leaderlab/proto/lnd";
+import { findDisallowedCharacter } from "../encoding/bolt-text.ts";
+import { findRequestFault } from "../payment-request/parse-payment-request.ts";
+import { type BehaviourChange, change } from "./behaviour-change.ts";
+import { walletChanges } from "./wallet-changes.ts";
 
 const ln = lightning.methods;
 const { SendPaymentV2, SendToRouteV2 } = router.methods;
@@ -54,8 +39,62 @@ function withoutNotFound(reason: LndError["reason"]) {
     error.reason === reason ? new LndError("refusedValue", error.message) : undefined;
 }
 
+const hasDisallowedMemo = (invoice: { readonly memo: string; readonly description_hash: Buffer }) =>
+  invoice.description_hash.length === 0 && findDisallowedCharacter(invoice.memo) !== undefined;
+
+/** Returns the conditions of a row under which payment requests fail to decode for these reasons. */
+function decodingChanges(id: BehaviourChange["id"], reasons: readonly LndError["reason"][]) {
+  const faults = new Set<LndError["reason"] | undefined>(reasons);
+  const fails = (text: string) => faults.has(findRequestFault(text));
+  return [
+    change(id, ln.DecodePayReq, { applies: ({ pay_req }) => fails(pay_req) }),
+    change(id, SendPaymentV2, { applies: ({ payment_request }) => fails(payment_request) }),
+    change(id, router.methods.EstimateRouteFee, {
+      applies: ({ payment_request }) => fails(payment_request),
+    }),
+  ];
+}
+
+/** Returns the conditions of a row under which channels of one type are refused. */
+function channelTypeChanges(id: BehaviourChange["id"], type: CommitmentType) {
+  const applies = ({ commitment_type }: { readonly commitment_type: CommitmentType }) =>
+    commitment_type === type;
+  return [
+    change(id, ln.OpenChannel, { applies }),
+    change(id, ln.OpenChannelSync, { applies }),
+    change(id, ln.BatchOpenChannel, { applies: ({ channels }) => channels.some(applies) }),
+  ];
+}
+
+const isBlinded = ({ is_blinded }: { readonly is_blinded: boolean }) => is_blinded;
+
 /** The conditions and hooks of the version table's rows. */
 export const behaviourChanges: readonly BehaviourChange[] = [
+  ...walletChanges,
+  ...decodingChanges("duplicatePaymentHash", ["duplicateHash"]),
+  ...decodingChanges("unambiguousInvoices", [
+    "twoPaymentAddrs",
+    "fixedFieldLength",
+    "requestHighS",
+    "ambiguousRequest",
+  ]),
+  ...channelTypeChanges("legacyCommitment", "LEGACY"),
+  ...channelTypeChanges("anchorsRequired", "STATIC_REMOTE_KEY"),
+  change("memoCharacters", ln.AddInvoice, { applies: hasDisallowedMemo }),
+  change("memoCharacters", invoices.methods.AddHoldInvoice, { applies: hasDisallowedMemo }),
+  change("aliasCharacters", peers.methods.UpdateNodeAnnouncement, {
+    applies: ({ alias }) => findDisallowedCharacter(alias) !== undefined,
+  }),
+  change("freeDummyHops", ln.AddInvoice, { applies: isBlinded }),
+  change("blindedFeeOverflow", ln.AddInvoice, { applies: isBlinded }),
+  change("contestedForceClose", ln.CloseChannel, { applies: ({ force }) => force }),
+  change("remoteSignerEntity", ln.BakeMacaroon, {
+    applies: ({ permissions }) => permissions.some(({ entity }) => entity === "remotesigner"),
+    error: ({ message }) =>
+      message.includes("supported entities")
+        ? new LndError("refusedValue", message.replace(" remotesigner ", " "))
+        : undefined,
+  }),
   change("deleteAllPayments", ln.DeleteAllPayments, {
     applies: (request) =>
       !request.all_payments && !request.failed_payments_only && !request.failed_htlcs_only,

@@ -79,6 +79,7 @@ export const onChainCommands: readonly Command[] = [
       ),
       integerFlag("unsigned", "index_offset", "the number of entries to skip"),
       integerFlag("unsigned", "max_transactions", "the maximum number of entries to list"),
+      booleanFlag("reverse", "list the oldest first"),
     ],
     needsMacaroon,
     load: async () => (await loadCoins()).runListTransactions,

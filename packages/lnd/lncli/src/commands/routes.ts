@@ -93,6 +93,7 @@ export const routeCommands: readonly Command[] = [
       stringFlag("dest", "the payee's public key"),
       amount,
       stringFlag("pay_req", "a payment request to probe instead"),
+      listFlag("outgoing_chan_id", "a channel for the first hop"),
       {
         names: ["timeout"],
         kind: "duration",

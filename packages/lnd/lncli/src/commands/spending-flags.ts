@@ -3,7 +3,7 @@ import { type Flag, integerFlag, listFlag, stringFlag } from "../core/flag.ts";
 /** Flags that set the on-chain fee. */
 export const feeFlags: readonly Flag[] = [
   integerFlag("integer", "conf_target", "the confirmation target for fee estimation, in blocks"),
-  integerFlag("unsigned", "sat_per_vbyte, sat_per_byte", "the fee rate"),
+  integerFlag("unsigned", "sat_per_vbyte", "the fee rate"),
 ];
 /** Restricts coin selection to confirmed coins. */
 export const minConfsFlag: Flag = {

@@ -12,7 +12,6 @@ const closeFeeFlags = [
     "the confirmation target for the first fee rate, in blocks",
   ),
   integerFlag("unsigned", "sat_per_vbyte", "the first fee rate"),
-  integerFlag("unsigned", "sat_per_byte", "refused; use --sat_per_vbyte"),
   booleanFlag("immediate", "do not wait for the next block"),
   booleanFlag("force", "the deprecated name of --immediate"),
   integerFlag("unsigned", "budget", "the highest fee, in satoshis"),

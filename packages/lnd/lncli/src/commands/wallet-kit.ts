@@ -81,6 +81,19 @@ export const walletKitCommands: readonly Command[] = [
     load: async () => (await import("../handlers/accounts.ts")).runListAccounts,
   },
   {
+    name: "wallet accounts create",
+    category,
+    usage: "Creates an account with coins of its own.",
+    argsUsage: "name",
+    flags: [
+      stringFlag("address_type", "p2wkh, np2wkh-p2wkh or p2tr; default: p2tr"),
+      booleanFlag("i_know_what_i_am_doing", "accept that the seed alone does not restore it"),
+    ],
+    needsMacaroon,
+    connectsLazily: true,
+    load: async () => (await import("../handlers/accounts.ts")).runCreateAccount,
+  },
+  {
     name: "wallet addresses list",
     category,
     usage: "Lists the wallet's addresses and their balances.",

@@ -14,7 +14,7 @@ export const walletCommands: readonly Command[] = [
     description: ["The type is p2wkh, np2wkh (nested in p2sh) or p2tr."],
     flags: [
       stringFlag("account", "the account to use; a simulated wallet only has the default account"),
-      booleanFlag("unused", "return the last address again if it is still unused"),
+      booleanFlag("unused", "return the oldest unused address, if there is one"),
     ],
     needsMacaroon,
     connectsLazily: true,

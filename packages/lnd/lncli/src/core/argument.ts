@@ -1,4 +1,10 @@
-import { GoValueError, parseGoBase64, parseGoHex, parseGoInteger } from "@leaderlab/golang";
+import {
+  GoValueError,
+  parseGoBase64,
+  parseGoFloat,
+  parseGoHex,
+  parseGoInteger,
+} from "@leaderlab/golang";
 import type { CommandContext } from "./command.ts";
 import type { FlagValues } from "./flag.ts";
 import { LncliError, lncliTexts } from "./lncli-texts.ts";
@@ -23,11 +29,20 @@ export function parseInteger(text: string, formatError: ErrorFormatter = unchang
 }
 
 /** Parses an unsigned decimal argument. Throws LncliError. */
-export function parseUnsigned(text: string, formatError: ErrorFormatter = unchanged): bigint {
+export function parseUnsigned(
+  text: string,
+  formatError: ErrorFormatter = unchanged,
+  bits: 32 | 64 = 64,
+): bigint {
   return parseOrThrow(
-    () => parseGoInteger(text, { isSigned: false, bits: 64, anyBase: false }),
+    () => parseGoInteger(text, { isSigned: false, bits, anyBase: false }),
     formatError,
   );
+}
+
+/** Parses a floating-point argument. Throws LncliError. */
+export function parseFloatArgument(text: string, formatError: ErrorFormatter): number {
+  return parseOrThrow(() => parseGoFloat(text), formatError);
 }
 
 /** Parses a base64 argument. Throws LncliError. */

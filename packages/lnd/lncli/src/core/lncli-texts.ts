@@ -160,7 +160,28 @@ export const lncliTexts = {
   invalidOutpoint: "outpoint should be of the form txid:index",
   coinStrategy: (name: string) => `unknown coin selection strategy ${name}`,
   channelAction: 'action must be one of "enable", "disable", or "auto"',
-  inboundFeePair: "inbound_base_fee_msat and inbound_fee_rate_ppm must be set together",
+  policy: {
+    undecodable: (name: string) => (reason: string) => `unable to decode ${name}: ${reason}`,
+    twoRates: "fee_rate or fee_rate_ppm can not both be set",
+    unparsableDelta: (text: string) => (reason: string) =>
+      `failed to parse time_lock_delta: ${text} to uint64, err: ${reason}`,
+    deltaTooBig: (max: bigint) => `time_lock_delta is too big, max value is ${max}`,
+    zeroDelta: "time_lock_delta must be greater than 0",
+    incomplete:
+      "positional arguments require base_fee_msat, fee_rate and time_lock_delta to all be set, use the flags to update individual fields",
+    nothingToUpdate: "no policy fields to update",
+    unexpected: (argument: string) => `unexpected argument: ${argument}`,
+    secondPoint: (argument: string) =>
+      `unexpected argument: ${argument}, chan_point is already set`,
+    unparsablePoint: (reason: string) => `unable to parse chan_point: ${reason}`,
+    outOfRange: (name: string) => `${name} out of range`,
+    inboundFeePair:
+      "both parameters must be provided: inbound_base_fee_msat and inbound_fee_rate_ppm",
+    versionUnknown:
+      "unable to check that lnd supports partial policy updates (needs info:read permission), pass base_fee_msat and fee_rate or fee_rate_ppm as well",
+    partialUnsupported: (version: string) =>
+      `lnd ${version} doesn't support partial policy updates, pass base_fee_msat and fee_rate or fee_rate_ppm as well`,
+  },
   noBackupChannel: "must specify chan_point if --all isn't set",
   unreadableBackup: (reason: string) => `unable to decode packed backup: ${reason}`,
   invalidJson: (example: string) => `expected JSON such as ${example}`,
@@ -202,7 +223,12 @@ export const lncliTexts = {
   expiryMissing: "expiry not specified or invalid",
   accountAddressType:
     "invalid address type, supported address types are: p2wkh, p2tr, np2wkh, and np2wkh-p2wkh",
-  deprecatedFeeRate: "deprecated, use sat_per_vbyte instead",
+  extraArguments: (count: number) => `expected at most 1 positional argument, got ${count}`,
+  outpointTwice: "cannot specify both --outpoint flag and positional outpoint argument",
+  nestedAccount:
+    "np2wkh accounts cannot be created; a wallet-derived account of that key scope provides the hybrid scheme, so use np2wkh-p2wkh instead",
+  accountNote:
+    "NOTE: a seed-only restore will not find funds in this account. Record its derivation path (above) with your seed before depositing.",
   targetRange: "conf_target out of range",
   templateMissing: "must specify either template_psbt or inputs/outputs flag",
   invalidTemplate: (reason: string) => `error creating template PSBT: ${reason}`,

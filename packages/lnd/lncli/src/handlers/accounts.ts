@@ -1,6 +1,8 @@
 import { walletKit } from "@leaderlab/proto/lnd";
 import { requireArguments } from "../core/argument.ts";
+import type { FlagValues } from "../core/flag.ts";
 import { LncliError, lncliTexts, NoHelpTopicError } from "../core/lncli-texts.ts";
+import { printReply } from "../core/print-reply.ts";
 import { callAndPrint } from "./call-and-print.ts";
 
 const { methods } = walletKit;
@@ -13,14 +15,35 @@ const addressTypes = [
   ["p2tr", "TAPROOT_PUBKEY"],
 ] as const;
 
+function readAddressType(flags: FlagValues) {
+  const type = addressTypes.find(([name]) => name === flags.string("address_type"))?.[1];
+  if (type === undefined) throw new LncliError(lncliTexts.accountAddressType);
+  return type;
+}
+
 /** `lncli wallet accounts list` */
 export const runListAccounts = callAndPrint(
   () => methods.ListAccounts,
   ({ flags, args, showHelp }) => {
     if (args.length > 0) return showHelp();
-    const address_type = addressTypes.find(([name]) => name === flags.string("address_type"))?.[1];
-    if (address_type === undefined) throw new LncliError(lncliTexts.accountAddressType);
-    return { name: flags.string("name"), address_type };
+    return { name: flags.string("name"), address_type: readAddressType(flags) };
+  },
+);
+
+/** `lncli wallet accounts create` */
+export const runCreateAccount = callAndPrint(
+  () => methods.XCreateAccount,
+  ({ flags, args, showHelp }) => {
+    if (args.length !== 1) return showHelp();
+    const address_type = readAddressType(flags);
+    if (address_type === "NESTED_WITNESS_PUBKEY_HASH")
+      throw new LncliError(lncliTexts.nestedAccount);
+    const i_know_what_i_am_doing = flags.boolean("i_know_what_i_am_doing");
+    return { name: args[0], address_type, i_know_what_i_am_doing };
+  },
+  (terminal, type, reply) => {
+    printReply(terminal, type, reply);
+    terminal.err(`\n${lncliTexts.accountNote}\n`);
   },
 );
 

@@ -174,9 +174,14 @@ test("closechannel reports pending HTLCs and the closing transaction, with --blo
   assert.equal(blocked.stdout, json({ closing_txid: "0201" }, { closing_txid: "0403" }));
 });
 
-test("updatechanpolicy changes one channel or all, with inbound fees only as a pair", async () => {
+test("updatechanpolicy changes one channel or all, and marks the fields that it was given", async () => {
   const { UpdateChannelPolicy } = methods;
-  const policy = { base_fee_msat: 1, fee_rate: 0.5, time_lock_delta: 40 };
+  const policy = {
+    base_fee_msat: 1,
+    fee_rate: 0.5,
+    time_lock_delta: 40,
+    partial_update: { base_fee_msat: true, fee_rate: true, time_lock_delta: true },
+  };
   await assertSends("updatechanpolicy 1 0.5 40", UpdateChannelPolicy, { ...policy, global: true });
   for (const given of ["1 0.5 40 ab:2", "--fee_rate 0.5 --chan_point ab:2 1 40"]) {
     const request = { ...policy, chan_point: point };
@@ -194,11 +199,10 @@ test("updatechanpolicy changes one channel or all, with inbound fees only as a p
       inbound_fee: { base_fee_msat: -2, fee_rate_ppm: -3 },
     },
   );
-  await assertRejected({
-    "updatechanpolicy 1 0.5": "time_lock_delta argument missing",
-    "updatechanpolicy 1 half 40": "unable to decode fee_rate: half",
-    "updatechanpolicy 1 0.5 40 --inbound_fee_rate_ppm=-3":
-      "inbound_base_fee_msat and inbound_fee_rate_ppm must be set together",
+  await assertSends("updatechanpolicy --fee_rate_ppm 7 ab:2", UpdateChannelPolicy, {
+    fee_rate_ppm: 7,
+    chan_point: point,
+    partial_update: { fee_rate: true },
   });
 });
 

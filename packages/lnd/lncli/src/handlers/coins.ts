@@ -91,5 +91,6 @@ export const runListTransactions = callAndPrint(
     max_transactions: Number(flags.unsigned("max_transactions")),
     start_height: Number(flags.integer("start_height")),
     end_height: flags.isSet("end_height") ? Number(flags.integer("end_height")) : -1,
+    reverse: flags.boolean("reverse"),
   }),
 );

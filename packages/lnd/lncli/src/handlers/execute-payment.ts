@@ -1,6 +1,7 @@
 import * as lnd from "@leaderlab/proto/lnd";
 import { parseHex, parseUnsigned } from "../core/argument.ts";
 import type { CommandContext } from "../core/command.ts";
+import { toDisplayText } from "../core/display-text.ts";
 import type { FlagValues } from "../core/flag.ts";
 import { LncliError, lncliTexts } from "../core/lncli-texts.ts";
 import { Prompt } from "../core/prompt.ts";
@@ -99,7 +100,7 @@ async function confirmFeeLimit(
   terminal.out(
     [
       `Payment hash: ${decoded.payment_hash}`,
-      `Description: ${decoded.description}`,
+      `Description: ${toDisplayText(decoded.description)}`,
       `Amount (in satoshis): ${amount}`,
       `Fee limit (in satoshis): ${feeLimit}`,
       `Destination: ${decoded.destination}`,

@@ -28,8 +28,10 @@ export const runLeaseOutput = callAndPrint(
 export const runReleaseOutput = callAndPrint(
   () => methods.ReleaseOutput,
   (call) => {
-    // Like lncli, this also shows the help for `--outpoint` with `--lockid`.
-    if (call.args.length !== 1 && call.flags.count !== 1) return call.showHelp();
+    const { length } = call.args;
+    if (length === 0 && call.flags.count === 0) return call.showHelp();
+    if (length > 1) throw new LncliError(lncliTexts.extraArguments(length));
+    if (length > 0 && call.flags.isSet("outpoint")) throw new LncliError(lncliTexts.outpointTwice);
     const text = requireArguments(call, "outpoint").outpoint;
     const outpoint = parseOutpoint(text, errorParsing("outpoint"));
     const id = parseHex(call.flags.string("lockid"), errorParsing("lockid"));

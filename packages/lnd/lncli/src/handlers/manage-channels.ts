@@ -1,11 +1,10 @@
 import * as lnd from "@leaderlab/proto/lnd";
 import { parseInteger } from "../core/argument.ts";
 import type { CommandHandler } from "../core/command.ts";
-import type { FlagValues } from "../core/flag.ts";
 import { LncliError, lncliTexts } from "../core/lncli-texts.ts";
 import { printJson } from "../core/print-reply.ts";
 import { callAndPrint } from "./call-and-print.ts";
-import { feeFields, formatTxid, parseChannelPoint, readChannelPoint } from "./chain-arguments.ts";
+import { feeFields, formatTxid, readChannelPoint } from "./chain-arguments.ts";
 import { printChannels } from "./print-channels.ts";
 
 const { methods } = lnd.lightning;
@@ -96,49 +95,3 @@ export const runUpdateAnnouncement = callAndPrint(
     };
   },
 );
-
-/** `lncli updatechanpolicy` */
-export const runUpdatePolicy = callAndPrint(
-  ({ lightning }) => lightning.methods.UpdateChannelPolicy,
-  ({ flags, args }) => {
-    const remaining = [...args];
-    const requireArgument = (name: string) => {
-      const next = remaining.shift();
-      if (next === undefined) throw new LncliError(lncliTexts.missing(name));
-      return next;
-    };
-    const base = flags.isSet("base_fee_msat")
-      ? String(flags.integer("base_fee_msat"))
-      : String(parseInteger(requireArgument("base_fee_msat")));
-    const hasPpm = flags.isSet("fee_rate_ppm");
-    const rate = flags.isSet("fee_rate")
-      ? flags.string("fee_rate")
-      : hasPpm
-        ? "0"
-        : requireArgument("fee_rate");
-    const delta = flags.isSet("time_lock_delta")
-      ? flags.integer("time_lock_delta")
-      : parseInteger(requireArgument("time_lock_delta"));
-    const point = flags.isSet("chan_point") ? flags.string("chan_point") : remaining.shift();
-    if (!Number.isFinite(Number(rate))) throw new LncliError(`unable to decode fee_rate: ${rate}`);
-    return {
-      base_fee_msat: base,
-      fee_rate: Number(rate),
-      fee_rate_ppm: Number(flags.unsigned("fee_rate_ppm")),
-      time_lock_delta: Number(delta),
-      inbound_fee: readInboundFee(flags),
-      min_htlc_msat: String(flags.unsigned("min_htlc_msat")),
-      min_htlc_msat_specified: flags.isSet("min_htlc_msat"),
-      max_htlc_msat: String(flags.unsigned("max_htlc_msat")),
-      create_missing_edge: flags.boolean("create_missing_edge"),
-      ...(point === undefined ? { global: true } : { chan_point: parseChannelPoint(point) }),
-    };
-  },
-);
-
-function readInboundFee(flags: FlagValues): lnd.InboundFeeInput | undefined {
-  const [base, rate] = ["inbound_base_fee_msat", "inbound_fee_rate_ppm"];
-  if (flags.isSet(base) !== flags.isSet(rate)) throw new LncliError(lncliTexts.inboundFeePair);
-  if (!flags.isSet(base)) return undefined;
-  return { base_fee_msat: Number(flags.integer(base)), fee_rate_ppm: Number(flags.integer(rate)) };
-}

@@ -21,7 +21,7 @@ test("sendcoins takes the address and the amount as flags or as arguments", asyn
     await assertSends(`sendcoins ${given}`, methods.SendCoins, request);
   }
   await assertSends(
-    `sendcoins bc1 --sweepall --utxo ${txid}:2 --min_confs 0 --sat_per_byte 3 --label rent`,
+    `sendcoins bc1 --sweepall --utxo ${txid}:2 --min_confs 0 --sat_per_vbyte 3 --label rent`,
     methods.SendCoins,
     {
       addr: "bc1",

@@ -19,9 +19,9 @@ const { methods } = lnd.lightning;
 const cancelTimeoutMs = 2000;
 const channelTypes = new Map<string, lnd.CommitmentType>([
   ["", "UNKNOWN_COMMITMENT_TYPE"],
-  ["tweakless", "STATIC_REMOTE_KEY"],
   ["anchors", "ANCHORS"],
-  ["taproot", "SIMPLE_TAPROOT"],
+  ["taproot", "TAPROOT"],
+  ["taproot-staging", "SIMPLE_TAPROOT"],
   ["taproot-final", "TAPROOT"],
 ]);
 

@@ -1,4 +1,5 @@
 import type * as lnd from "@leaderlab/proto/lnd";
+import { toDisplayText } from "../core/display-text.ts";
 
 /** Looks up a node's alias by its public key. */
 export type GetAlias = (publicKey: string) => Promise<string>;
@@ -54,7 +55,7 @@ async function attemptRow(
 ): Promise<string[]> {
   const hops = route?.hops ?? [];
   const aliases: string[] = [];
-  for (const { pub_key } of hops) aliases.push(await getAlias(pub_key));
+  for (const { pub_key } of hops) aliases.push(toDisplayText(await getAlias(pub_key)));
   const formatElapsed = (ns: string) =>
     ns === "0" ? "-" : secondsBetween(payment.creation_time_ns, ns);
   const state =

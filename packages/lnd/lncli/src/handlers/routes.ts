@@ -132,13 +132,22 @@ export const runBuildRoute = callAndPrint(
 export const runEstimateRouteFee = callAndPrint(
   ({ router }) => router.methods.EstimateRouteFee,
   ({ flags }) => {
+    const outgoing_chan_ids = readChannelIds(flags, "outgoing_chan_id");
     if (flags.isSet("dest")) {
       if (flags.isSet("pay_req")) throw new LncliError(lncliTexts.destAndRequest);
-      return { dest: parseHex(flags.string("dest")), amt_sat: String(flags.integer("amt")) };
+      return {
+        outgoing_chan_ids,
+        dest: parseHex(flags.string("dest")),
+        amt_sat: String(flags.integer("amt")),
+      };
     }
     if (!flags.isSet("pay_req")) throw new LncliError(lncliTexts.estimateMissing);
     const timeout = Number(flags.duration("timeout") / 1_000_000_000n);
-    return { payment_request: stripLightningPrefix(flags.string("pay_req")), timeout };
+    return {
+      payment_request: stripLightningPrefix(flags.string("pay_req")),
+      timeout,
+      outgoing_chan_ids,
+    };
   },
 );
 

@@ -28,7 +28,6 @@ export const runBumpForceCloseFee = callAndFormat(
   ({ flags, args, showHelp }) => {
     if (args.length !== 1) return showHelp();
     const chan_point = parseChannelPoint(args[0] ?? "", unchanged);
-    if (flags.isSet("sat_per_byte")) throw new LncliError(lncliTexts.deprecatedFeeRate);
     if (flags.isSet("immediate") && flags.isSet("force"))
       throw new LncliError(lncliTexts.conflict("immediate and force flag"));
     return {

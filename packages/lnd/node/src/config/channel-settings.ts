@@ -50,6 +50,8 @@ export interface ChannelSettings {
   readonly closeConfirmations?: number;
   /** Whether its peer's rbf-coop-close may pay any script, as in older releases. Default: false. */
   readonly acceptsAnyRbfScript?: boolean;
+  /** Whether a close counts as broadcast while it is negotiated, as before 0.21.3. Default: false. */
+  readonly marksClosesEarly?: boolean;
   /** Whether `maxSize` also limits `fund_max`, as before lnd 0.21. Default: false. */
   readonly limitsFundMax?: boolean;
   /** The close address of new channels that name none. */
@@ -92,6 +94,7 @@ export function readChannelSettings(values: FlagValues): ChannelSettings {
     issuesUpfrontAddresses: values.get("enable-upfront-shutdown"),
     ...(!hasChange(values.release, "closeConfirmations") && { closeConfirmations: 1 }),
     ...(!hasChange(values.release, "rbfDeliveryScript") && { acceptsAnyRbfScript: true }),
+    ...(!hasChange(values.release, "negotiatingClose") && { marksClosesEarly: true }),
     ...(!hasChange(values.release, "fundMaxLimit") && { limitsFundMax: true }),
     ...(!hasChange(values.release, "feeBuffer") && { hasFeeBuffer: false }),
   };

@@ -2,7 +2,7 @@ import { goJoinPath, goReadError } from "@leaderlab/golang";
 import { nearest } from "@leaderlab/text";
 import { configTexts, simulationTexts } from "../errors/config-texts.ts";
 import { flagTexts } from "../errors/flag-texts.ts";
-import { subsystems } from "../log/debug-level.ts";
+import { listSubsystems } from "../log/debug-level.ts";
 import type { LogLevel } from "../log/log.ts";
 import { hasChange } from "../versions/version-changes.ts";
 import { cleanAndExpandPath } from "./clean-path.ts";
@@ -178,7 +178,7 @@ function readConfig(
   const testFlags = listSetFlags(values, "testBuild");
   if (strict && testFlags[0]) throw new FlagError(flagTexts.unknownFlag(testFlags[0]));
   if (values.get("debuglevel") === "show") {
-    return exitWith(`Supported subsystems [${subsystems.join(" ")}]`);
+    return exitWith(`Supported subsystems [${listSubsystems(release).join(" ")}]`);
   }
   const validated = validateConfig(values, environment, { strict, output });
   if (file.problem !== undefined) output.log("WRN", file.problem);

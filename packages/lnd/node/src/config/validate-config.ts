@@ -102,7 +102,7 @@ function checkActiveChain(values: FlagValues): string | undefined {
 
 function readDebugLevels(values: FlagValues): DebugLevels {
   try {
-    return parseDebugLevels(values.get("debuglevel"));
+    return parseDebugLevels(values.get("debuglevel"), values.release);
   } catch (error) {
     if (!(error instanceof DebugLevelError)) throw error;
     throw new ConfigError(error.message, { isLogged: true, showsUsageHint: true });

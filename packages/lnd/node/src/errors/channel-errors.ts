@@ -36,6 +36,13 @@ export const channelErrors = {
   publicTaproot: goError("taproot channels must be private"),
   publicAlias: goError("option-scid-alias chantype for public channel"),
   unsupportedChannelType: goError("requested channel type not supported"),
+  deprecatedChannelType: goError(
+    "the legacy and static remote key commitment types are deprecated, new channels must use the anchors commitment type or later",
+  ),
+  proposedTypeDeprecated: goError("channel type deprecated"),
+  noAnchorSupport: goError(
+    "peer does not support the anchors commitment type, which is required for new channels",
+  ),
   channelMemoTooLong: goError(
     (memo: string, bytes: number, max: number) =>
       `provided memo (${memo}) is of length ${bytes}, exceeds ${max}`,
@@ -225,6 +232,14 @@ export const channelErrors = {
   announcementUnchanged: goError("unable to detect any new values to update the node announcement"),
   announcedColor: goError(
     "unable to parse color: color must be specified using a hexadecimal value in the form #RRGGBB",
+  ),
+  aliasCharacter: goError(
+    (character: string) =>
+      `invalid alias value: invalid node alias: disallowed Unicode character ${character}`,
+  ),
+  unmarkedPolicyField: codedError(
+    "INVALID_ARGUMENT",
+    (field: string) => `${field} set but not marked in partial_update`,
   ),
   announcedAlias: goError(
     (bytes: number, max: number) =>

@@ -1,7 +1,10 @@
 import { bitcoins } from "./channel-errors.ts";
-import { goError, wrappingError } from "./error-definition.ts";
+import { codedError, goError, wrappingError } from "./error-definition.ts";
 
-/** lnd's errors about the on-chain wallet. From the source of v0.21. */
+/** What the wallet puts before the reason for which the mempool refuses a transaction. */
+export const mempoolPrefix = "tx rejected by mempool: ";
+
+/** lnd's errors about the on-chain wallet. */
 export const coinErrors = {
   // Spending.
   invalidOutpoints: goError("can't create outpoints cannot create chainhash"),
@@ -15,7 +18,14 @@ export const coinErrors = {
     (inputs: string, outputs: string) =>
       `insufficient input to create sweep tx: input_sum=${inputs}, output_sum=${outputs}`,
   ),
-  twoByteRates: goError("either SatPerByte or SatPerVByte should be set, but not both"),
+  satPerByteRemoved: codedError(
+    "INVALID_ARGUMENT",
+    "sat_per_byte is no longer supported, use sat_per_vbyte instead",
+  ),
+  feeRateTooLarge: goError(
+    (satPerKvb: bigint) =>
+      `fee rate too large: fee rate of ${satPerKvb}.000 sat/kvb is too high, max sane fee rate is 1000000.000 sat/kvb`,
+  ),
   feePreferenceConflict: goError("fee preference conflict"),
   negativeMinConfs: goError("minimum number of confirmations must be a non-negative number"),
   unconfirmedAndMinConfs: goError("SpendUnconfirmed set to true with MinConfs > 0"),
@@ -28,7 +38,10 @@ export const coinErrors = {
   noOutpoint: goError("empty outpoint provided"),
   noOutpointTxid: goError("TxidBytes and TxidStr are both unspecified"),
   duplicateOutpoints: goError("selected outpoints contain duplicate values"),
-  coinNotEligible: wrappingError("selected outpoint not eligible for spending"),
+  coinUnknown: goError((_point: string) => "unknown output"),
+  coinUnconfirmed: goError((_point: string) => "utxo not eligible to spend"),
+  coinNotEligible: wrappingError("utxo not eligible to spend"),
+  noFeeRate: goError("missing fee rate"),
   reserveInvalidated: goError(
     "reserved wallet balance invalidated: transaction would leave insufficient funds for fee bumping anchor channel closings (see debug log for details)",
   ),
@@ -39,17 +52,17 @@ export const coinErrors = {
   noOutputsToCreate: goError("must specify at least one output to create"),
   nothingToPublish: goError("must provide a transaction to publish"),
   doubleSpend: goError("transaction rejected: output already spent"),
-  inputsBelowOutputs: goError("bad txns in belowout"),
-  notFinal: goError("non final"),
-  sequenceLocked: goError("non BIP68 final"),
-  dustRejected: goError("dust"),
-  mempoolChainTooLong: goError("too long mempool chain"),
+  inputsBelowOutputs: goError(`${mempoolPrefix}bad txns in belowout`),
+  notFinal: goError(`${mempoolPrefix}non final`),
+  sequenceLocked: goError(`${mempoolPrefix}non BIP68 final`),
+  dustRejected: goError(`${mempoolPrefix}dust`),
+  mempoolChainTooLong: goError(`${mempoolPrefix}too long mempool chain`),
   sweepUnpublished: wrappingError("unable to broadcast sweep transaction"),
   batchUnpublished: wrappingError("error publishing final batch transaction"),
-  insufficientFee: goError("insufficient fee"),
+  insufficientFee: goError(`${mempoolPrefix}insufficient fee`),
   invalidSignature: goError(
     (input: string, spent: string) =>
-      `undefined: failed to validate input ${input} which references output ${spent}`,
+      `${mempoolPrefix}undefined: failed to validate input ${input} which references output ${spent}`,
   ),
   psbtAddress: goError(
     (address: string, network: string, reason: string) =>
@@ -75,12 +88,26 @@ export const coinErrors = {
   ),
   addressNotInWallet: goError(
     (address: string) =>
-      `address could not be found in the wallet database: unable to find key for addr ${address}`,
+      `address could not be found in the wallet database: address not found: addr=${address}`,
   ),
   noNotifierScript: goError("an output script must be provided"),
   noHeightHint: goError("a height hint greater than 0 must be provided"),
+  leaseLifetimeConflict: goError("no-expiry cannot be combined with a duration"),
+  spendConfsRemoved: goError(
+    "release_after_spend_confs and input_release_after_spend_confs are no longer supported; use no_expiry or input_lease_no_expiry",
+  ),
+  /** `leases` is "no-expiry" or, in 0.21, "confirmation-controlled". */
+  lockIdRequired: goError((leases: string) => `custom lock ID required for ${leases} input leases`),
+  zeroLockId: goError(
+    (leases: string) => `custom lock ID must not be all zeros for ${leases} input leases`,
+  ),
+  reservedCustomLockId: goError(
+    (leases: string) => `reserved custom lock ID cannot be used for ${leases} input leases`,
+  ),
+  leasedCoinUnknown: goError("unknown output: lease output: unknown output"),
+  releasedCoinUnknown: goError("unknown output: unknown output"),
   reservedLockId: goError("reserved id cannot be used"),
-  unlockNotAllowed: goError("output unlock not alowed"),
+  unlockNotAllowed: goError("output unlock not alowed: output unlock not allowed"),
   confirmationCount: goError(
     (max: number) => `number of confirmations must be between 1 and ${max}`,
   ),
@@ -90,7 +117,15 @@ export const coinErrors = {
   psbtFormat: goError("Invalid PSBT serialization format"),
   psbtFunds: wrappingError("wallet couldn't fund PSBT"),
   psbtWithoutCoins: wrappingError("wallet couldn't fund PSBT: error creating funding TX"),
-  psbtEmpty: goError("PSBT packet must contain at least one input or output"),
+  psbtEmpty: goError("psbt packet has no outputs"),
+  psbtInputTwice: goError(
+    (first: number, second: number, point: string) =>
+      `duplicate psbt input outpoint: inputs ${first} and ${second} spend ${point}`,
+  ),
+  psbtInputUnsigned: goError(
+    (index: number) =>
+      `input ${index}: psbt input needs an existing signature: signing key does not satisfy the psbt input: derivation key is not the wallet's key at its path`,
+  ),
   psbtCoinSelection: wrappingError("error selecting coins"),
   noTemplateOutputs: goError("no outputs specified in template"),
   changeIndexRange: goError((index: number) => `change output index out of range: ${index}`),
@@ -98,7 +133,7 @@ export const coinErrors = {
   inputNotLocked: goError((point: string) => `input ${point} is not locked`),
   inputWeightUnknown: goError("error estimating input weight: input doesn't specify any UTXO info"),
   feeRatioRange: goError(
-    (ratio: string) => `maxFeeRatio must be between 0.00 and 1.00 got ${ratio}`,
+    (ratio: string) => `maxFeeRatio must be between 0.00 and 5.00, got ${ratio}`,
   ),
   feeOverRatio: goError(
     (fee: bigint, max: bigint, total: bigint, ratio: string) =>
@@ -111,7 +146,6 @@ export const coinErrors = {
   psbtComplete: goError("PSBT is already fully signed"),
 
   // Fee bumps.
-  twoBumpRates: goError("either SatPerByte or SatPerVbyte should be set, but not both"),
   bumpRateAndTarget: goError(
     "either TargetConf or SatPerVbyte should be set, to specify the starting fee rate of the fee function",
   ),
@@ -121,6 +155,28 @@ export const coinErrors = {
   bumpWithoutAnchors: goError("not able to bump the fee of a non-anchor channel"),
   noPendingAnchors: goError("unable to find pending anchor outputs"),
   bumpConfirmed: goError("unable to bump fee of a confirmed transaction"),
+
+  // Accounts.
+  accountUnconfirmed: goError(
+    "XCreateAccount is experimental: funds in a created account are NOT rediscovered by a seed-only restore. Set i_know_what_i_am_doing to proceed, having recorded the account's key scope and index",
+  ),
+  nestedAccount: goError(
+    "address type NESTED_WITNESS_PUBKEY_HASH cannot be created; use HYBRID_NESTED_WITNESS_PUBKEY_HASH, which is what a wallet-derived account of this key scope provides",
+  ),
+  accountType: goError((type: string) => `unhandled address type ${type}`),
+  accountNotInScope: goError(
+    (name: string, purpose: number) =>
+      `account not found: get account: account "${name}" in scope ${purpose}/0: account not found`,
+  ),
+  importedAddresses: goError("addresses cannot be generated for the default imported account"),
+  noAccountName: goError("account name is required"),
+  reservedAccountName: goError((name: string) => `account name ${name} is reserved by the wallet`),
+  accountExists: goError((name: string) => `account ${name} already exists`),
+  accountInOtherScope: goError(
+    (name: string, actual: number, requested: number) =>
+      `account ${name} exists under key scope m/${actual}'/0', not m/${requested}'/0'; request the address type belonging to that scope instead`,
+  ),
+  customAccountChange: goError("couldn't select a custom change type for custom accounts"),
 
   // Imports.
   invalidInternalKey: wrappingError("error parsing internal key"),

@@ -48,11 +48,18 @@ export class LndError<N extends LndErrorName = LndErrorName> extends Error {
   readonly code: LndErrorCode;
   /** The error's key in `lndErrors`. */
   readonly reason: LndErrorName;
+  readonly #args: readonly unknown[];
 
   constructor(reason: N, ...args: LndErrorArgs<N>) {
     const text = lndErrors[reason].text as (...args: LndErrorArgs<N>) => string;
     super(text(...args));
     this.code = lndErrors[reason].code;
     this.reason = reason;
+    this.#args = args;
+  }
+
+  /** The arguments of its message. */
+  get args(): readonly unknown[] {
+    return this.#args;
   }
 }

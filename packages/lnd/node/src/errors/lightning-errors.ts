@@ -176,7 +176,7 @@ export const lightningErrors = {
   noDefaultPermissions: goError((path: string) => `no permissions found for full method ${path}`),
 
   // The chain, the graph, channels and peers.
-  accountNotFound: goError((name: string) => `account name '${name}' not found`),
+  accountNotFound: goError((name: string) => `account not found: account name '${name}' not found`),
   activeAndInactive: goError("either `active_only` or `inactive_only` can be set, but not both"),
   publicAndPrivate: goError("either `public_only` or `private_only` can be set, but not both"),
   noFeePreference: goError("no fee preference specified"),
@@ -232,6 +232,7 @@ export const lightningErrors = {
   peerOfflineClose: goError(
     "unable to gracefully close channel while peer is offline (try force closing it instead): channel link not found",
   ),
+  peerExiting: goError("peer exiting"),
   noChannelPoint: goError("must specify channel point in close channel"),
   timeLockDeltaTooSmall: goError(
     (delta: number, min: number) =>
@@ -272,8 +273,7 @@ export const lightningErrors = {
     (type: number) => `msg type: ${type} not in custom range: <unknown> and not overridden`,
   ),
   peerUnknown: codedError("NOT_FOUND", "peer is not connected"),
-  outputLocked: goError("output already locked"),
-  outputNotFound: goError("unknown output"),
+  outputLocked: goError("output already locked: lease output: output already locked"),
   lockId: goError("id must be 32 random bytes"),
 
   // PSBTs. From lnd's source.

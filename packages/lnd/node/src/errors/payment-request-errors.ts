@@ -32,6 +32,17 @@ export const paymentRequestErrors = {
   brokenTaggedField: goError("last tagged field is broken"),
   invalidFieldLength: goError("invalid field length"),
   requestSignature: goError("invalid invoice signature"),
+  requestHighS: goError("invoice signature is not in low-S form"),
+  ambiguousRequest: goError("ambiguous invoice signature boundary"),
+  duplicateHash: goError("invoice contains multiple payment hashes"),
+  twoPaymentAddrs: goError("invoice contains multiple payment addresses"),
+  fixedFieldLength: goError(
+    (words: number, expected: number) =>
+      `invalid data length for fixed length field: got ${words} groups, expected ${expected}`,
+  ),
+  descriptionCharacter: goError(
+    (character: string) => `description contains a disallowed Unicode character ${character}`,
+  ),
   requestWithoutHash: goError("no payment hash found"),
   requestDescribedTwice: goError("both description and description hash set"),
   requestNotDescribed: goError("neither description nor description hash set"),

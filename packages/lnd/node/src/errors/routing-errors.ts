@@ -31,6 +31,7 @@ export const routingErrors = {
   emptyRoute: goError("empty route hops provided"),
   routeFeatureUnknown: goError("unknown required feature"),
   routeFeatureMissing: goError("missing dependent feature"),
+  invalidRouteSource: goError((reason: string) => `invalid source pubkey: ${reason}`),
   undecodableHopKey: goError((key: string) => `cannot decode pubkey ${key}`),
   hopChannelUnknown: goError(
     (id: string) => `unable to fetch channel edges by channel ID ${id}: edge not found`,

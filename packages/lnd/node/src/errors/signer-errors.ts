@@ -1,5 +1,7 @@
 import { goError } from "./error-definition.ts";
 
+const invalidTweak = "can't sign the hash: multiplicative tweak is not a valid non-zero scalar";
+
 /** lnd wraps these errors twice. */
 const combining = "error combining partial signature: ".repeat(2);
 
@@ -42,6 +44,17 @@ export const signerErrors = {
   tapTweakMissing: goError("tap tweak must be specified for key spend with root hash"),
   inputIndexRange: goError((index: number, count: number) => `idx ${index} but ${count} txins`),
   taprootSighashType: goError((type: number) => `invalid taproot sighash type: ${type}`),
+  mulTweakWithoutSchnorr: goError(
+    "multiplicative tweak can only be used when the Schnorr signature option is set",
+  ),
+  mulTweakLength: goError(invalidTweak),
+  mulTweakRange: goError(
+    (reason: "zero multiplier" | "tweak exceeds the curve order") =>
+      `${invalidTweak}: invalid signing parameters: invalid key tweak: ${reason}`,
+  ),
+  familyWithoutAccount: goError(
+    (context: string) => `${context}: account not found: account not in store`,
+  ),
   notWalletOutput: goError("the passed output does not belong to the wallet"),
   /** Not in lnd, which does not check this. */
   signNoOutput: goError("sign_descs.output must be set"),

@@ -8,7 +8,8 @@ export type WrappingName = {
 /** Returns a `catch` handler that wraps an error in the `LndError` with this name and throws it. */
 export function rethrowAs(name: WrappingName): (error: unknown) => never {
   return (error) => {
-    throw error instanceof Error ? new LndError(name, error.message) : error;
+    if (!(error instanceof Error)) throw error;
+    throw Object.defineProperty(new LndError(name, error.message), "cause", { value: error });
   };
 }
 

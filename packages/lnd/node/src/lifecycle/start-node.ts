@@ -74,7 +74,7 @@ export async function startNode(
   createServer: CreateServer = createEmptyServer,
 ): Promise<LndNode> {
   const { clock, random, machine } = options;
-  const logLevels = new LogLevels(config.debugLevels);
+  const logLevels = new LogLevels(config.debugLevels, config.release);
   const logTail = new LogTail(clock);
   const log = logLevels.filter(logTail.record(options.log));
   const middleware = new MiddlewareChain(clock, config.middleware);

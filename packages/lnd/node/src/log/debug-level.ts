@@ -1,3 +1,4 @@
+import type { LndRelease } from "../config/lnd-release.ts";
 import { configTexts } from "../errors/config-texts.ts";
 
 /** lnd's log levels, from the most verbose to none. */
@@ -13,15 +14,21 @@ export interface DebugLevels {
 }
 
 /** lnd's subsystems, as v0.20.1 lists them for `--debuglevel=show`. */
-export const subsystems: readonly string[] = (
+const subsystems: readonly string[] = (
   "ACSM ARPC ATPL BLPT BRAR BTCN BTWL CHAC CHBU CHCL CHDB CHFD CHFT CHIO CHNF CHRE CLUS CMGR " +
   "CNCT CNFG CRTR DISC DRPC FNDG GRDB GRPH HLCK HSWC INVC IRPC LCHN LNWL LTND MSGX NANN NRPC " +
   "NTFN NTFR PEER PFSM PRNF PROM PRPC PYDB RPCC RPCP RPCS RPWL RRPC SGNR SPHX SQLB SQLD SRVR " +
   "SWPR TORC UTXN VRPC WLKT WTCL WTWR"
 ).split(" ");
 
-/** The subsystems of the simulated lnd version, which has two more than v0.20.1. */
-export const simulatedSubsystems: readonly string[] = [...subsystems, "CHST", "OMSG"].sort();
+/** Returns the subsystems of a release. Those before 0.20.1 are assumed to have the same. */
+export function listSubsystems({ minor }: LndRelease): readonly string[] {
+  return [
+    ...subsystems,
+    ...(minor >= 21 ? ["OMSG"] : []),
+    ...(minor >= 22 ? ["B12H", "CHST", "REPM", "SRPC"] : []),
+  ].sort();
+}
 
 const levelAbbreviations: { readonly [L in DebugLevel]: string } = {
   trace: "TRC",
@@ -34,8 +41,11 @@ const levelAbbreviations: { readonly [L in DebugLevel]: string } = {
 };
 
 /** Formats every subsystem's level as the DebugLevel RPC does: `ACSM=INF, ARPC=INF, …`. */
-export function describeLevels({ level, subsystems: overrides }: DebugLevels): string {
-  return simulatedSubsystems
+export function describeLevels(
+  { level, subsystems: overrides }: DebugLevels,
+  release: LndRelease,
+): string {
+  return listSubsystems(release)
     .map((name) => `${name}=${levelAbbreviations[overrides[name] ?? level]}`)
     .join(", ");
 }
@@ -54,10 +64,8 @@ export class DebugLevelError extends Error {
  * Parses `info`, `info,SRVR=debug` or `SRVR=debug,CLUS=trace`. Throws a `DebugLevelError` for
  * invalid input. Mirrors: lnd build.ParseAndSetDebugLevels.
  */
-export function parseDebugLevels(
-  text: string,
-  validSubsystems: readonly string[] = subsystems,
-): DebugLevels {
+export function parseDebugLevels(text: string, release: LndRelease): DebugLevels {
+  const validSubsystems = listSubsystems(release);
   const pairs = text.split(",");
   const first = pairs[0] ?? "";
   const hasGlobalLevel = !first.includes("=");

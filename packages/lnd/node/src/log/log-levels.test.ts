@@ -1,12 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { latestRelease } from "../config/lnd-release.ts";
 import { parseDebugLevels } from "./debug-level.ts";
 import { createTextLog } from "./log.ts";
 import { LogLevels } from "./log-levels.ts";
 
 function linesAt(specification: string) {
   const written: string[] = [];
-  const levels = new LogLevels(parseDebugLevels(specification));
+  const levels = new LogLevels(parseDebugLevels(specification, latestRelease), latestRelease);
   const log = levels.filter((level, subsystem) => written.push(`${level} ${subsystem}`));
   const write = () => {
     written.length = 0;
@@ -35,7 +36,9 @@ test("each level writes its own lines and the more severe ones", () => {
   const severities = ["DBG", "INF", "WRN", "ERR", "CRT"] as const;
   for (const [index, name] of ["debug", "info", "warn", "error", "critical", "off"].entries()) {
     const written: string[] = [];
-    const log = new LogLevels(parseDebugLevels(name)).filter((level) => written.push(level));
+    const log = new LogLevels(parseDebugLevels(name, latestRelease), latestRelease).filter(
+      (level) => written.push(level),
+    );
     for (const level of severities) log(level, "LTND", "text");
     assert.deepEqual(written, severities.slice(index));
   }

@@ -1,9 +1,9 @@
+import type { LndRelease } from "../config/lnd-release.ts";
 import {
   type DebugLevel,
   type DebugLevels,
   describeLevels,
   parseDebugLevels,
-  simulatedSubsystems,
 } from "./debug-level.ts";
 import type { Log, LogLevel } from "./log.ts";
 
@@ -21,9 +21,11 @@ const lineRanks: { readonly [L in LogLevel]: number } = { DBG: 1, INF: 2, WRN: 3
 
 /** A node's current log levels. `--debuglevel` sets them, and the DebugLevel RPC changes them. */
 export class LogLevels {
+  readonly #release: LndRelease;
   #levels: DebugLevels;
 
-  constructor(levels: DebugLevels) {
+  constructor(levels: DebugLevels, release: LndRelease) {
+    this.#release = release;
     this.#levels = levels;
   }
 
@@ -40,12 +42,12 @@ export class LogLevels {
    * `DebugLevelError`.
    */
   set(specification: string): string {
-    const newLevels = parseDebugLevels(specification, simulatedSubsystems);
+    const newLevels = parseDebugLevels(specification, this.#release);
     const { level, subsystems } = this.#levels;
     // Without a global level, subsystems that are not named keep their levels.
     this.#levels = /^[^,=]*=/.test(specification)
       ? { level, subsystems: { ...subsystems, ...newLevels.subsystems } }
       : newLevels;
-    return describeLevels(this.#levels);
+    return describeLevels(this.#levels, this.#release);
   }
 }

@@ -2,6 +2,9 @@ import { methodsOf, notSimulated, simulated } from "./version-change.ts";
 
 const { lightning, router, invoices, walletKit } = methodsOf;
 
+const openings = lightning("OpenChannel", "OpenChannelSync", "BatchOpenChannel");
+const decoders = [...lightning("DecodePayReq"), ...router("SendPaymentV2", "EstimateRouteFee")];
+
 /** Removals, and requests or settings that lnd has begun to reject. */
 export const refusalChanges = {
   litecoin: simulated(
@@ -97,5 +100,61 @@ export const refusalChanges = {
   imageWithoutCurl: notSimulated(
     "0.21",
     "The official image has wget instead of curl. `leaderlab check` reports probes that need curl.",
+  ),
+  // The notes of 0.20.5 list this too, but its source does not have it.
+  legacyCommitment: simulated("0.21.4", "fails; existing channels of that type keep working", {
+    methods: openings,
+    when: "with commitment_type LEGACY",
+  }),
+  duplicatePaymentHash: simulated(["0.20.5", "0.21.4"], "fails instead of using the first", {
+    methods: decoders,
+    when: "with an invoice that has two payment hashes",
+  }),
+  restoredForceClose: notSimulated(
+    ["0.20.8", "0.21.7"],
+    "A force close of a channel that was restored from a backup is refused.",
+  ),
+  satPerByte: simulated("0.22", "fails; use sat_per_vbyte", {
+    methods: [
+      ...lightning("SendCoins", "SendMany", "OpenChannel", "OpenChannelSync", "CloseChannel"),
+      ...walletKit("BumpFee"),
+    ],
+    when: "with sat_per_byte",
+  }),
+  memoCharacters: simulated("0.22", "fails; remove such characters, or use description_hash", {
+    methods: [...lightning("AddInvoice"), ...invoices("AddHoldInvoice")],
+    when: "with a newline, a joiner or another invisible character in the memo",
+  }),
+  aliasCharacters: simulated("0.22", "fails; remove such characters", {
+    methods: ["peersrpc.Peers.UpdateNodeAnnouncement"],
+    when: "with a newline, a joiner or another invisible character in the alias",
+  }),
+  anchorsRequired: simulated("0.22", "fails; existing channels of that type keep working", {
+    methods: openings,
+    when: "with commitment_type STATIC_REMOTE_KEY",
+  }),
+  unambiguousInvoices: simulated("0.22", "fails; ask the payee for another invoice", {
+    methods: decoders,
+    when: "with an invoice that has a field of the wrong length, two payment addresses or an ambiguous signature",
+  }),
+  maxFeeRate: simulated("0.22", "fails", {
+    methods: [
+      ...lightning("SendCoins", "SendMany", "BatchOpenChannel"),
+      ...walletKit("SendOutputs", "FundPsbt"),
+    ],
+    when: "with more than 1000 sat/vbyte",
+  }),
+  leasesWithoutExpiry: simulated(
+    "0.22",
+    "`no_expiry` and `input_lease_no_expiry` replace the leases that last until their spend has a number of confirmations.",
+    { isApiChange: true },
+  ),
+  customKeyFamilies: simulated("0.22", "fails until DeriveKey has been called for that family", {
+    methods: ["signrpc.Signer.SignMessage", "signrpc.Signer.DeriveSharedKey"],
+    when: "with a key family above 255",
+  }),
+  lncliSatPerByte: notSimulated(
+    "0.22",
+    "lncli has lost `--sat_per_byte` and `--channel_type=tweakless`. `leaderlab lncli` lacks them on every release.",
   ),
 } as const;

@@ -211,4 +211,119 @@ export const responseChanges = {
       addsFeatures: [[44, 45], [39]],
     },
   ),
+  negotiatingClose: simulated(
+    "0.21.3",
+    "A channel whose cooperative close has no transaction yet is listed as inactive, instead of as waiting to close.",
+    { methods: lightning("ListChannels", "PendingChannels") },
+  ),
+  resumedForwards: simulated(
+    ["0.20.5", "0.21.4"],
+    "A forward that was resumed is no longer offered again when its incoming peer reconnects.",
+    { methods: router("HtlcInterceptor") },
+  ),
+  brokenAmpSet: notSimulated(
+    ["0.20.5", "0.21.4"],
+    "An AMP payment whose shares are wrong fails alone, instead of canceling its invoice.",
+  ),
+  abandonedClose: simulated(
+    "0.21.5",
+    "If the peer hangs up during a cooperative close, the stream fails with `peer exiting` instead of staying silent.",
+    { methods: lightning("CloseChannel") },
+  ),
+  offsetRangeText: simulated(
+    "0.21.5",
+    "With native SQL, the error of `ListPayments` for an offset beyond 32 bits has a new text.",
+  ),
+  relayFeeFloor: simulated(
+    ["0.20.6", "0.21.5"],
+    "The relay fee of `fee.url` is raised to at least 253 sat/kw.",
+    { methods: walletKit("EstimateFee") },
+  ),
+  commitmentFeeFloor: simulated(
+    ["0.20.6", "0.21.5"],
+    "A commitment pays at least 253 sat/kw, also with `max-commit-fee-rate-anchors=1`.",
+  ),
+  sweepCoinOrder: simulated(
+    ["0.20.8", "0.21.7"],
+    "A sweep that needs a coin for its fee takes the wallet's largest instead of its smallest, which is then unconfirmed.",
+  ),
+  contestedForceClose: simulated(
+    ["0.20.8", "0.21.7"],
+    "succeeds instead of failing if the peer's force close is in the mempool",
+    { methods: lightning("CloseChannel"), when: "with force" },
+  ),
+  batchPublishFailure: simulated(
+    ["0.20.8", "0.21.7"],
+    "If publishing the funding transaction fails, the channels stay pending instead of being abandoned.",
+    { methods: lightning("BatchOpenChannel") },
+  ),
+  freeDummyHops: simulated("0.22", "charges the payer no fee for dummy hops", {
+    methods: lightning("AddInvoice"),
+    when: "with is_blinded",
+  }),
+  blindedFeeOverflow: simulated(
+    "0.22",
+    "states a path's fee correctly above 4294 msat or ppm, where it used to wrap around",
+    { methods: lightning("AddInvoice"), when: "with a blinded path" },
+  ),
+  oldestUnusedAddress: simulated("0.22", "returns the oldest unused address, not the newest", {
+    methods: lightning("NewAddress"),
+    when: "with an UNUSED type",
+  }),
+  spentLeases: simulated(
+    "0.22",
+    "A coin no longer counts as leased once an unconfirmed transaction spends it.",
+    { methods: [...lightning("WalletBalance"), ...walletKit("ListLeases")] },
+  ),
+  walletTransactions: simulated(
+    "0.22",
+    "Transactions that touch none of the wallet's coins are left out, so offsets can shift. `account` is no longer ignored.",
+    { methods: lightning("GetTransactions") },
+  ),
+  accountDetails: simulated(
+    "0.22",
+    "Accounts have the master key's fingerprint, and real lnd lists them in a random order.",
+    { methods: walletKit("ListAccounts") },
+  ),
+  newWallet: simulated(
+    "0.22",
+    "The on-chain wallet is new, and has other texts for many errors, such as those about accounts, coins, leases and the mempool. `ImportTapscript` can be repeated.",
+  ),
+  finalizeWithPaths: simulated(
+    "0.22",
+    "Inputs that are not the wallet's coins are signed too if they have a BIP 32 path of its keys.",
+    { methods: walletKit("FinalizePsbt") },
+  ),
+  closeFeeRounding: simulated(
+    "0.22",
+    "A cooperative close pays for whole virtual bytes, which costs a few satoshis more on a taproot channel.",
+  ),
+  maxFeeRatio: simulated("0.22", "succeeds up to 5 instead of failing", {
+    methods: walletKit("FundPsbt"),
+    when: "with a max_fee_ratio above 1",
+  }),
+  rbfCloseOutputs: simulated("0.22", "With rbf-coop-close, `chan_close` has the outputs too.", {
+    methods: lightning("CloseChannel"),
+  }),
+  stagingRbfCloseBit: simulated(
+    "0.22",
+    "rbf-coop-close is announced only as feature bit 61, and no longer as 161 too.",
+  ),
+  networkTotals: notSimulated(
+    "0.22",
+    "The totals count every channel. Before, real lnd skips some of them at random.",
+    { methods: lightning("GetNetworkInfo") },
+  ),
+  jsonErrorField: simulated(
+    ["0.20.4", "0.22"],
+    "The REST error for a JSON value of the wrong type names its field.",
+  ),
+  spontaneousIndexes: simulated(
+    "0.22",
+    "With native SQL, a keysend or AMP HTLC for an invoice that exists no longer uses up an add index.",
+  ),
+  remoteSignerEntity: simulated("0.22", "succeeds instead of failing", {
+    methods: lightning("BakeMacaroon"),
+    when: "with the entity remotesigner",
+  }),
 } as const;

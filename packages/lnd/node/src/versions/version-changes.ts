@@ -1,5 +1,4 @@
 import type { LndRelease } from "@leaderlab/proto/lnd-history";
-import { announcedChanges } from "./announced-changes.ts";
 import { databaseChanges } from "./database-changes.ts";
 import { defaultChanges } from "./default-changes.ts";
 import { electionChanges } from "./election-changes.ts";
@@ -17,7 +16,6 @@ const table = {
   ...operationChanges,
   ...databaseChanges,
   ...defaultChanges,
-  ...announcedChanges,
 };
 
 /** The key of a row in `versionChanges`. */

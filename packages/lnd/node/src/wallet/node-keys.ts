@@ -1,5 +1,5 @@
 import { type SignDigest, signAndCacheSigner } from "../crypto/public-key.ts";
-import type { ExtendedKey, ExtendedPublicKey } from "../seed/extended-key.ts";
+import { ExtendedKey, type ExtendedPublicKey } from "../seed/extended-key.ts";
 import { type AccountPath, deriveCoinKey, deriveNodeKey } from "../seed/node-key.ts";
 
 /** The keys of an unlocked wallet. */
@@ -12,6 +12,8 @@ export interface NodeKeys {
   readonly sign: SignDigest;
   /** Returns the extended public key of an on-chain account. */
   account(path: AccountPath): ExtendedPublicKey;
+  /** Returns the fingerprint of the wallet's master key, 4 bytes. */
+  masterFingerprint(): Buffer;
   /** Returns the public key of an on-chain address. */
   addressKey(path: AccountPath, branch: 0 | 1, index: number): Uint8Array;
   /** Returns the private key of an on-chain address. */
@@ -77,6 +79,11 @@ function deriveKeys(entropy: Uint8Array, coinType: 0 | 1): NodeKeys {
     identity: publicKey,
     sign: (digest) => signAndCacheSigner(publicKey, privateKey, digest),
     account: (path) => accountKey(path).toPublic(),
+    masterFingerprint() {
+      const bytes = Buffer.alloc(4);
+      bytes.writeUInt32BE(memoize("m", () => ExtendedKey.fromSeed(entropy)).toPublic().fingerprint);
+      return bytes;
+    },
     addressKey: (path, branch, index) => deriveChild(path, branch, index).publicKey,
     addressSecretKey: (path, branch, index) => deriveChild(path, branch, index).privateKey,
     findPrivateKey: (target) =>

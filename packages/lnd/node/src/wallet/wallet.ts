@@ -1,7 +1,7 @@
 import type { Random } from "@leaderlab/clock";
 import { decryptAesGcm, encryptAesGcm, isSameSecret, sha256 } from "#crypto";
 import type { DeriveKey } from "../crypto/derive-key.ts";
-import { type BucketPath, type BucketTx, updateBuckets } from "../db/buckets.ts";
+import { type BucketPath, type BucketTx, updateBuckets, viewBuckets } from "../db/buckets.ts";
 import { DatabaseError, type KeyValueStore } from "../db/key-value-store.ts";
 import { LndError } from "../errors/index.ts";
 
@@ -183,4 +183,13 @@ async function putAddresses(tx: BucketTx, entropy: Buffer, count: number): Promi
   for (const [index, name] of names.entries()) {
     await tx.put(path, name, Buffer.from(JSON.stringify({ index })));
   }
+}
+
+/** btcwallet moves a birthday back by two days, because the times of blocks are not exact. */
+const birthdayMarginSeconds = 48 * 3600;
+
+/** Returns the time from which the wallet scans the chain, in Unix seconds. */
+export async function readWalletBirthday(store: KeyValueStore): Promise<number> {
+  const stored = await viewBuckets(store, (view) => view.get(mainBucket, birthdayName));
+  return Math.max(0, Number(stored?.readBigUInt64BE() ?? 0) - birthdayMarginSeconds);
 }

@@ -181,7 +181,8 @@ class MessageReader {
   #invalidValueError(value: GoJson, field: FieldSchema): ProtoJsonError {
     const kind = field.kind === "enum" ? "enum" : field.type;
     const raw = firstToken(value);
-    return this.#error(value.at, `invalid value for ${kind} field ${jsonName(field.name)}: ${raw}`);
+    const subject = this.#options.omitsFieldInErrors ? "type" : `field ${jsonName(field.name)}`;
+    return this.#error(value.at, `invalid value for ${kind} ${subject}: ${raw}`);
   }
 
   #unexpectedTokenError(value: GoJson): ProtoJsonError {

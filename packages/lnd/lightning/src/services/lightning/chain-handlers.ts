@@ -1,13 +1,19 @@
 import { mapInTurns } from "@leaderlab/clock";
-import { LndError } from "@leaderlab/lnd-node";
+import { hasChange, LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { AddressKind } from "../../chain/address.ts";
 import { describeOutpoint } from "../../chain/channel-point.ts";
-import { addressToScript, describeScript } from "../../chain/script.ts";
+import { describeScript } from "../../chain/script.ts";
 import type { NodeServices } from "../../node/node-services.ts";
+import {
+  type Account,
+  findAccount,
+  findAccounts,
+  importedAccountName,
+} from "../../onchain/accounts.ts";
 import { addressTypes, sumAmounts } from "../../onchain/coins.ts";
 import { describeTransaction } from "../../onchain/describe-transaction.ts";
-import { newestFirst } from "../../onchain/transaction-order.ts";
+import { newestFirst, oldestFirst } from "../../onchain/transaction-order.ts";
 import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 
 /** Maps each requested address type to its kind, and whether to reuse an unused address. */
@@ -27,33 +33,38 @@ export function chainHandlers({ getServices }: HandlerDeps): LightningHandlers {
   return {
     WalletBalance: (request) => describeBalance(getServices(), request),
     async NewAddress({ type, account }) {
-      checkAccount(account);
       const [kind, reuseUnused] = requestedTypes[type];
-      const { addresses, coins, ledger, network } = getServices();
+      const { addresses, coins } = getServices();
+      const owner = findAccount(addresses.accounts, account, kind);
       await coins.refresh();
-      const last = reuseUnused ? await addresses.unused(kind) : undefined;
-      const isUsed = last && ledger?.chain.historyOf(addressToScript(last, network) ?? "").length;
-      const address = last && !isUsed ? last : await addresses.next(kind);
+      const unused = reuseUnused ? await findUnused(getServices(), owner) : undefined;
+      const address = unused ?? (await addresses.next(owner));
       await coins.refresh();
       return { address };
     },
-    async GetTransactions({ start_height, end_height, index_offset, max_transactions, account }) {
-      const { coins, ledger } = getServices();
+    async GetTransactions(request) {
+      const { start_height, end_height, index_offset, max_transactions, account, reverse } =
+        request;
+      const { coins, ledger, release } = getServices();
       if (ledger === undefined) return {};
+      const filter = hasChange(release, "walletTransactions") ? account : "";
       // lnd treats -1 as the mempool, which is above every block, and can page downwards.
       const [from, to] = [start_height, end_height || -1].map((height) =>
         height < 0 ? Number.POSITIVE_INFINITY : height,
       ) as [number, number];
-      const inRange = (await coins.history(account)).filter(
+      const inRange = (await coins.history(filter)).filter(
         ({ height = Number.POSITIVE_INFINITY }) =>
           height >= Math.min(from, to) && height <= Math.max(from, to),
       );
       const mined = inRange.filter(({ height }) => height !== undefined);
-      const all = [...(from > to ? newestFirst(mined) : mined), ...inRange.slice(mined.length)];
+      const unmined = inRange.slice(mined.length);
+      const isMempoolFirst = from > to && hasChange(release, "newWallet");
+      const blocks = from > to ? newestFirst(mined) : mined;
+      const all = isMempoolFirst ? [...unmined, ...blocks] : [...blocks, ...unmined];
       const last = max_transactions === 0 ? undefined : index_offset + max_transactions;
       const page = all.slice(index_offset, last);
       return {
-        transactions: await mapInTurns(newestFirst(page), (tx) =>
+        transactions: await mapInTurns((reverse ? oldestFirst : newestFirst)(page), (tx) =>
           describeTransaction(tx, { ...getServices(), ledger }),
         ),
         first_index: page.length === 0 ? 0 : index_offset,
@@ -68,13 +79,23 @@ export function chainHandlers({ getServices }: HandlerDeps): LightningHandlers {
   };
 }
 
+/** Returns an account's oldest receiving address that has no transaction, if there is one. */
+async function findUnused({ addresses, ledger, release }: NodeServices, owner: Account) {
+  const issued = (await addresses.issued()).filter(
+    ({ account, kind, branch }) =>
+      account.name === owner.name && kind === owner.kind && branch === 0,
+  );
+  const candidates = hasChange(release, "oldestUnusedAddress") ? issued : issued.slice(-1);
+  return candidates.find(({ script }) => !ledger?.chain.historyOf(script).length)?.address;
+}
+
 /** Returns the unleased coins of one account, or of all accounts. */
-async function coinsByAccount({ coins }: NodeServices, name: string) {
+async function coinsByAccount({ addresses, coins }: NodeServices, name: string) {
   const imported = [...coins.imported].flatMap((script) => coins.listByScript(script));
-  const accounts = new Map<string, Readonly<typeof imported>>([
-    ["default", await coins.listAvailable(0)],
-  ]);
-  if (coins.imported.size > 0) accounts.set("imported", imported);
+  const accounts = new Map<string, Readonly<typeof imported>>();
+  for (const account of new Set(addresses.accounts.map((account) => account.name)))
+    accounts.set(account, await coins.listAvailable(0, account));
+  if (coins.imported.size > 0) accounts.set(importedAccountName, imported);
   return new Map([...accounts].filter(([account]) => name === "" || name === account));
 }
 
@@ -83,7 +104,7 @@ async function describeBalance(
   services: NodeServices,
   { account, min_confs }: lnd.WalletBalanceRequest,
 ): Promise<lnd.WalletBalanceResponseInput> {
-  if (account !== "imported") checkAccount(account);
+  if (account !== importedAccountName) findAccounts(services.addresses.accounts, account);
   const { coins } = services;
   const accounts = await coinsByAccount(services, account);
   const all = [...accounts.values()].flat();
@@ -129,11 +150,6 @@ export async function listUnspent(
     outpoint: describeOutpoint(coin),
     confirmations: coin.confirmations,
   }));
-}
-
-/** Throws an `LndError` for an unknown account. */
-export function checkAccount(name: string): void {
-  if (name !== "" && name !== "default") throw new LndError("accountNotFound", name);
 }
 
 /** Throws an `LndError` for an invalid range of confirmations. Mirrors: lnd lnrpc.ParseConfs. */

@@ -1,5 +1,5 @@
 import type { Channel, Transaction } from "@leaderlab/ledger";
-import { LndError, until, wrapError } from "@leaderlab/lnd-node";
+import { hasChange, LndError, until, wrapError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import {
   findChannel,
@@ -14,7 +14,7 @@ import { getChannelPoint } from "../../channels/describe-channel.ts";
 import { closeWhenDrained, negotiateClose } from "../../node/close-when-drained.ts";
 import { type OnChainServices, requireLedger } from "../../node/on-chain.ts";
 import { waitForPeer } from "../../node/wait-for-peer.ts";
-import { oneSatPerVbyte, readFeeRate } from "../../onchain/read-spending.ts";
+import { oneSatPerVbyte, readFeeRate, rejectSatPerByte } from "../../onchain/read-spending.ts";
 import { bothSupport } from "../../opening/channel-type.ts";
 import { isValidUpfrontScript } from "../../opening/upfront-script.ts";
 import { type HandlerDeps, type LightningHandlers, requireStarted } from "../handler-deps.ts";
@@ -24,10 +24,10 @@ export function closingHandlers(deps: HandlerDeps): LightningHandlers {
   return {
     async *CloseChannel(request, call) {
       const { ledger, identity, streams } = requireStarted(deps);
-      const { channel_point, force, no_wait, sat_per_byte, sat_per_vbyte, target_conf } = request;
+      const { channel_point, force, no_wait, sat_per_vbyte, target_conf } = request;
       if (channel_point === null) throw new LndError("noChannelPoint");
-      if (force && [sat_per_byte, sat_per_vbyte, target_conf].some(Number))
-        throw new LndError("forceCloseFee");
+      rejectSatPerByte(request);
+      if (force && [sat_per_vbyte, target_conf].some(Number)) throw new LndError("forceCloseFee");
       const channel = requireChannel(ledger, identity, formatChannelPoint(channel_point));
       const services = requireLedger(deps.getServices(), "CloseChannel");
       if (!force && channel.isActive) await waitForPeer(channel.peerOf(identity), services);
@@ -38,7 +38,7 @@ export function closingHandlers(deps: HandlerDeps): LightningHandlers {
         : cooperativeClose(services, channel, request);
       if (no_wait) yield { close_instant: { num_pending_htlcs } };
       const transaction = await closing;
-      // lnd forgets the request with the connection, so its stream stays open without an update.
+      // An older lnd forgets the request with the connection, so its stream stays open and silent.
       if (transaction === undefined)
         return void (await until(streams.blocks, () => false, call.signal));
       const replaceable = force ? undefined : channel.closing?.replaceable;
@@ -54,7 +54,7 @@ export function closingHandlers(deps: HandlerDeps): LightningHandlers {
           ? ledger?.chain.transaction(transaction.txid)?.height !== undefined
           : channel.status === "closed";
       if (await until(streams.blocks, isDone, call.signal)) {
-        yield { chan_close: describeClose(channel, identity, balances) };
+        yield { chan_close: describeClose(channel, services, balances) };
       }
     },
     AbandonChannel({
@@ -78,7 +78,8 @@ export function closingHandlers(deps: HandlerDeps): LightningHandlers {
   };
 }
 
-function forceClose({ ledger, identity }: OnChainServices, channel: Channel): Transaction {
+function forceClose(services: OnChainServices, channel: Channel): Transaction {
+  const { ledger, identity, release } = services;
   const { closing } = channel;
   const hasForced =
     closing?.isForced && (closing.by === identity || closing.peerView === undefined);
@@ -90,7 +91,8 @@ function forceClose({ ledger, identity }: OnChainServices, channel: Channel): Tr
     satPerVbyte: 1n,
   });
   // The channel stays marked as force closed, although the mempool keeps the earlier transaction.
-  if (closing !== undefined && closing.height === undefined) throw new LndError("insufficientFee");
+  if (closing && closing.height === undefined && !hasChange(release, "contestedForceClose"))
+    throw new LndError("insufficientFee");
   return commitment;
 }
 
@@ -105,7 +107,9 @@ function cooperativeClose(
 ): Transaction | undefined | Promise<Transaction | undefined> {
   const { ledger, identity, network } = services;
   const peer = channel.peerOf(identity);
-  const isReplaceable = bothSupport(ledger, [identity, peer], "rbfClose");
+  const isReplaceable =
+    bothSupport(ledger, [identity, peer], "rbfClose") ||
+    bothSupport(ledger, [identity, peer], "stagingRbfClose");
   const isBump = channel.closing?.replaceable !== undefined;
   if (!services.connections?.has(peer) || (!channel.isActive && !isBump))
     throw new LndError("peerOfflineClose");
@@ -127,6 +131,7 @@ function cooperativeClose(
     satPerKw: rate,
     maxSatPerKw: max,
     isReplaceable,
+    paysByWeight: !hasChange(services.release, "closeFeeRounding"),
     deliverTo: deliveryScript,
   };
   if (htlcs.length === 0) return negotiateClose(channel, order, services);
@@ -139,12 +144,14 @@ function cooperativeClose(
 
 /**
  * Asks for a close to an address that is not segwit. The peer hangs up, and does so again after
- * each reconnect. Rejects once the channel is force closed, or the node stops.
+ * each reconnect. Throws an `LndError`, or before 0.21.5 rejects once the channel is force closed,
+ * or the node stops.
  */
 function stallClose(services: OnChainServices, channel: Channel) {
   services.ledger.stallClose(channel, services.identity);
   const closed = closeWhenDrained(channel, services);
   closed.catch(() => {});
+  if (hasChange(services.release, "abandonedClose")) throw new LndError("peerExiting");
   return closed;
 }
 
@@ -170,12 +177,13 @@ function readDeliveryScript(address: string, network: NetworkParams): string | u
  */
 function describeClose(
   channel: Channel,
-  identity: string,
+  { identity, release }: OnChainServices,
   balances: ReadonlyMap<string, bigint>,
 ): lnd.ChannelCloseUpdateInput {
   const describeOutput = (side: string): lnd.CloseOutputInput | undefined => {
     const script = channel.closing?.deliveryScripts?.get(side);
-    if (script === undefined || channel.closing?.replaceable) return undefined;
+    if (script === undefined) return undefined;
+    if (channel.closing?.replaceable && !hasChange(release, "rbfCloseOutputs")) return undefined;
     return {
       amount_sat: String(balances.get(side)),
       pk_script: Buffer.from(script, "hex"),

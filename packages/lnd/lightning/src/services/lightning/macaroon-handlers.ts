@@ -2,6 +2,7 @@ import {
   allMethodPermissions,
   defaultRootKeyId,
   getRequiredPermissions,
+  hasChange,
   LndError,
   type LndRelease,
   type Permission,
@@ -75,7 +76,8 @@ export function macaroonHandlers({
 }
 
 function checkPermission({ entity, action }: Permission, release: LndRelease): void {
-  if (!entities.includes(entity)) throw new LndError("invalidEntity");
+  const isTooNew = entity === "remotesigner" && !hasChange(release, "remoteSignerEntity");
+  if (!entities.includes(entity) || isTooNew) throw new LndError("invalidEntity");
   if (entity === "uri") {
     if (getRequiredPermissions(action) === undefined || !hasMethod(release, action)) {
       throw new LndError("invalidUri");

@@ -1,5 +1,5 @@
 import type { Channel } from "@leaderlab/ledger";
-import { DebugLevelError, LndError, simulatedSubsystems, versionText } from "@leaderlab/lnd-node";
+import { DebugLevelError, LndError, listSubsystems, versionText } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { listReportedChannels } from "../../node/channel-services.ts";
 import { describeNode } from "../../node/describe-node.ts";
@@ -31,7 +31,7 @@ export function nodeHandlers(deps: HandlerDeps): LightningHandlers {
       return { status: "shutdown initiated, check logs for progress" };
     },
     DebugLevel({ show, level_spec }) {
-      if (show) return { sub_systems: simulatedSubsystems.join(" ") };
+      if (show) return { sub_systems: listSubsystems(deps.release).join(" ") };
       try {
         return { sub_systems: deps.logLevels.set(level_spec) };
       } catch (error) {

@@ -1,12 +1,19 @@
 import { withTimeout } from "@leaderlab/clock";
 import type { Channel, ChannelAcceptance, ChannelProposal, Outpoint } from "@leaderlab/ledger";
-import { channelSizes, LndError, rethrowAs, toChannelLimits, wrapError } from "@leaderlab/lnd-node";
+import {
+  channelSizes,
+  hasChange,
+  LndError,
+  rethrowAs,
+  toChannelLimits,
+  wrapError,
+} from "@leaderlab/lnd-node";
 import type { OnChainServices } from "../../node/on-chain.ts";
 import { waitForPeer, whileConnected } from "../../node/wait-for-peer.ts";
 import { checkSpendable } from "../../onchain/check-spendable.ts";
 import { type CoinSelectionOptions, formatOutpoint } from "../../onchain/coins.ts";
-import { checkFunding, computeMaxFunding } from "../../onchain/plan-funding.ts";
-import { oneSatPerVbyte } from "../../onchain/read-spending.ts";
+import { checkFunding, computeMaxFunding, getSelectionError } from "../../onchain/plan-funding.ts";
+import { floorSatPerKw, oneSatPerVbyte } from "../../onchain/read-spending.ts";
 import { type Agreement, checkPeerOnline, fundChannel } from "../../opening/agreement.ts";
 import { bothSupport, negotiateChannelType } from "../../opening/channel-type.ts";
 import { checkLimits, dustLimit, withOverrides } from "../../opening/limits.ts";
@@ -69,13 +76,16 @@ async function reserveFunding(
     clampCapacity(services, requested, await computeMaxFunding(coins, selection, newChannels));
   const outputs = [ledger.fundingOf(requested.pendingId, capacity, commitment)];
   const params = { ...selection, ...fundingRules, outputs };
-  await checkFunding(coins, params);
+  await checkFunding(services, params);
   const transaction = await coins.build(params, newChannels);
   leaseInputs(services, transaction);
   return { capacity, transaction };
 }
 
-/** Opens several channels with one transaction. If this rejects, no channel is opened. */
+/**
+ * Opens several channels with one transaction. If this rejects, no channel is opened, unless only
+ * the broadcast has failed.
+ */
 export async function openBatch(
   services: OnChainServices,
   requested: readonly ChannelRequest[],
@@ -110,13 +120,14 @@ function fundBatch(
   return coins.withCoinSelectLock(async () => {
     const transaction = await coins
       .build({ ...selection, satPerKw, outputs, isSorted: true }, newChannels)
-      .catch(rethrowAs("psbtWithoutCoins"))
+      .catch(rethrowAs(getSelectionError(services.release)))
       .catch(rethrowAs("batchFunding"));
     for (const { terms } of agreements) checkPeerOnline(ledger, terms);
-    wrapError("batchUnpublished", () => checkSpendable(ledger, transaction));
+    if (!hasChange(services.release, "batchPublishFailure"))
+      wrapError("batchUnpublished", () => checkSpendable(ledger, transaction));
     const channels = agreements.map((item) => fundChannel(services, item, transaction, true));
-    coins.publish(transaction, label);
     leaseInputs(services, transaction);
+    wrapError("batchUnpublished", () => coins.publish(transaction, label));
     return channels;
   });
 }
@@ -130,7 +141,9 @@ async function negotiate(services: OnChainServices, requested: ChannelRequest): 
   const { fundee, pendingId, capacity, pushed, isPrivate, memo, policy, maxDelay } = requested;
   const { needsReserve, ...type } = chooseType(services, requested);
   const { weight, anchor } = ledger.commitmentFormats[type.commitment];
-  const feePerKw = ledger.fees.commitmentSatPerKw(anchor > 0n, channelSettings.maxAnchorFeeRate);
+  const estimate = ledger.fees.commitmentSatPerKw(anchor > 0n, channelSettings.maxAnchorFeeRate);
+  const isRaised = estimate < floorSatPerKw && hasChange(services.release, "commitmentFeeFloor");
+  const feePerKw = isRaised ? floorSatPerKw : estimate;
   const fee = (feePerKw * weight) / 1000n;
   const balance = capacity - pushed - fee - 2n * anchor;
   if (balance <= 2n * dustLimit)
@@ -217,11 +230,11 @@ export function negotiateForPsbt(
 }
 
 function chooseType(
-  { ledger, identity, connections }: OnChainServices,
+  { ledger, identity, connections, release }: OnChainServices,
   { fundee, type: requested, isPrivate }: ChannelRequest,
 ) {
   if (!connections?.has(fundee)) throw new LndError("peerNotOnline", fundee);
-  const type = negotiateChannelType(ledger, [identity, fundee], requested);
+  const type = negotiateChannelType(ledger, [identity, fundee], requested, release);
   if (type.wantsAlias && !isPrivate) throw new LndError("publicAlias");
   return {
     ...type,

@@ -6,7 +6,12 @@ import { describeScript } from "../../chain/script.ts";
 import { toChannelPointMessage } from "../../channels/describe-channel.ts";
 import type { NodeServices } from "../../node/node-services.ts";
 import { type OnChainServices, requireLedger } from "../../node/on-chain.ts";
-import { readCoinSelection, readLabel, readPsbt } from "../../onchain/read-spending.ts";
+import {
+  readCoinSelection,
+  readLabel,
+  readPsbt,
+  rejectSatPerByte,
+} from "../../onchain/read-spending.ts";
 import { setupCallKey } from "../../versions/api-usage.ts";
 import { type HandlerDeps, type LightningHandlers, requireStarted } from "../handler-deps.ts";
 import { negotiateForPsbt, openBatch, openFromWallet } from "./open-channels.ts";
@@ -17,6 +22,7 @@ export function openingHandlers(deps: HandlerDeps): LightningHandlers {
   return {
     async OpenChannelSync(request, call) {
       const services = requireSynced(deps);
+      rejectSatPerByte(request);
       if (request.funding_shim && request.fund_max) throw new LndError("shimAndFundMax");
       const node_pubkey =
         request.node_pubkey.length > 0 ? request.node_pubkey : readHex(request.node_pubkey_string);
@@ -27,6 +33,7 @@ export function openingHandlers(deps: HandlerDeps): LightningHandlers {
     },
     async *OpenChannel(request, call) {
       const services = requireSynced(deps);
+      rejectSatPerByte(request);
       const shim = request.funding_shim?.psbt_shim;
       const channel =
         shim === undefined

@@ -17,7 +17,7 @@ export function paymentHandlers({ getServices }: HandlerDeps): LightningHandlers
       checkDateRange(request);
       const max = Number(request.max_payments) || defaultListLength;
       const [start, end] = [Number(request.creation_date_start), Number(request.creation_date_end)];
-      const { payments, getHopCapacity } = getServices();
+      const { payments, routeViewer } = getServices();
       const { rules } = payments;
       if (!request.reversed) rules.checkOffset(BigInt(request.index_offset));
       const found: PaymentRecord[] = [];
@@ -31,7 +31,7 @@ export function paymentHandlers({ getServices }: HandlerDeps): LightningHandlers
       }
       if (request.reversed) found.reverse();
       const describe = (payment: PaymentRecord) => {
-        const message = describePayment(payment, getHopCapacity);
+        const message = describePayment(payment, routeViewer);
         return request.omit_hops && rules.omitsHops ? withoutHops(message) : message;
       };
       return {

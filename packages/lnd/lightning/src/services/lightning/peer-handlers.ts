@@ -116,6 +116,7 @@ function describePeer(
   const flap = countsFlaps ? flaps.get(identity) : undefined;
   return {
     pub_key: identity,
+    onion_message_stats: {},
     flap_count: flap?.count ?? 0,
     last_flap_ns: String(BigInt(Math.floor(flap?.lastUnixMs ?? 0)) * 1_000_000n),
     address: ledger.nodeOf(identity)?.address ?? "",

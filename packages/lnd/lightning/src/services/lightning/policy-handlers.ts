@@ -16,6 +16,8 @@ import { listOpenChannels } from "./channel-handlers.ts";
 
 const maxTimeLockDelta = 65_535;
 const million = 1_000_000;
+/** Without `partial_update`, a field that is left out becomes 0. */
+const allMarked = { base_fee_msat: true, fee_rate: true, time_lock_delta: true } as const;
 
 /** Returns the handler for UpdateChannelPolicy. */
 export function policyHandlers({ getServices, release }: HandlerDeps): LightningHandlers {
@@ -48,25 +50,38 @@ function readChanges(
   release: LndRelease,
 ): Partial<ChannelPolicy> {
   const { fee_rate, fee_rate_ppm, time_lock_delta: delta, inbound_fee: inbound } = request;
-  const [min, max] = [minCltvDelta(release), maxTimeLockDelta];
+  const marked = request.partial_update ?? allMarked;
+  if (!marked.base_fee_msat && request.base_fee_msat !== "0")
+    throw new LndError("unmarkedPolicyField", "base_fee_msat");
+  if (!marked.fee_rate && (fee_rate !== 0 || fee_rate_ppm !== 0))
+    throw new LndError("unmarkedPolicyField", "fee_rate or fee_rate_ppm");
+  if (!marked.time_lock_delta && delta !== 0)
+    throw new LndError("unmarkedPolicyField", "time_lock_delta");
   if (fee_rate !== 0 && fee_rate_ppm !== 0) throw new LndError("twoFeeRates");
   if (fee_rate !== 0 && fee_rate < 1 / million) {
     // Go writes exponents with two digits.
     throw new LndError("feeRateTooSmall", String(fee_rate).replace(/e-(\d)$/, "e-0$1"));
   }
-  if (delta < min) throw new LndError("timeLockDeltaTooSmall", delta, min);
-  if (delta > max) throw new LndError("timeLockDeltaTooBig", delta, max);
-  if (delta > settings.maxTimeLockDelta && hasChange(release, "maxTimeLockDelta"))
-    throw new LndError("timeLockDeltaOverExpiry", delta, settings.maxTimeLockDelta);
+  if (marked.time_lock_delta) checkTimeLockDelta(delta, settings, release);
   return {
     // The base fee and the fee rate are uint32 in a channel update, so they are truncated.
-    baseFeeMsat: BigInt.asUintN(32, BigInt(request.base_fee_msat)),
-    feeRate: BigInt(fee_rate_ppm || Math.round(fee_rate * million) >>> 0),
-    timeLockDelta: delta,
+    ...(marked.base_fee_msat && { baseFeeMsat: BigInt.asUintN(32, BigInt(request.base_fee_msat)) }),
+    ...(marked.fee_rate && {
+      feeRate: BigInt(fee_rate_ppm || Math.round(fee_rate * million) >>> 0),
+    }),
+    ...(marked.time_lock_delta && { timeLockDelta: delta }),
     ...(request.max_htlc_msat !== "0" && { maxHtlcMsat: BigInt(request.max_htlc_msat) }),
     ...(request.min_htlc_msat_specified && { minHtlcMsat: BigInt(request.min_htlc_msat) }),
     ...(inbound && readInboundFee(inbound, settings)),
   };
+}
+
+function checkTimeLockDelta(delta: number, settings: ChannelSettings, release: LndRelease): void {
+  const [min, max] = [minCltvDelta(release), maxTimeLockDelta];
+  if (delta < min) throw new LndError("timeLockDeltaTooSmall", delta, min);
+  if (delta > max) throw new LndError("timeLockDeltaTooBig", delta, max);
+  if (delta > settings.maxTimeLockDelta && hasChange(release, "maxTimeLockDelta"))
+    throw new LndError("timeLockDeltaOverExpiry", delta, settings.maxTimeLockDelta);
 }
 
 function readInboundFee(

@@ -42,7 +42,8 @@ export async function queryRoutes(
     timePreference: time_pref,
     probability: estimator,
   });
-  return { routes: [describeRoute(route, services.getHopCapacity)], success_prob: probability };
+  const routes = [describeRoute({ ...route, source: from }, services.routeViewer)];
+  return { routes, success_prob: probability };
 }
 
 /** Finds a route, or rejects with an `LndError`. */

@@ -49,7 +49,7 @@ export function readOpenRequest(
   const fundee = parsePublicKey(node_pubkey).toString("hex");
   if (fundee === identity) throw new LndError("channelToSelf");
   const closeScript = readUpfrontAddress(request.close_address, network);
-  const type = readChannelType(request);
+  const type = readChannelType(request, services.release);
   const memoBytes = Buffer.byteLength(memo);
   if (memoBytes > maxMemoBytes)
     throw new LndError("channelMemoTooLong", memo, memoBytes, maxMemoBytes);

@@ -8,6 +8,7 @@ import {
   readLabel,
   readOutputs,
   readScript,
+  rejectSatPerByte,
 } from "../../onchain/read-spending.ts";
 import { buildSendAll } from "../../onchain/send-all.ts";
 import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
@@ -32,6 +33,7 @@ export function sendingHandlers({ getServices }: HandlerDeps): LightningHandlers
       };
     },
     async SendCoins(request) {
+      rejectSatPerByte(request);
       const { coins, network } = getServices();
       const { addr, amount, send_all, label, outpoints } = request;
       const selection = readCoinSelection(request, getServices());
@@ -50,6 +52,7 @@ export function sendingHandlers({ getServices }: HandlerDeps): LightningHandlers
       return { txid };
     },
     async SendMany(request) {
+      rejectSatPerByte(request);
       const { coins, network } = getServices();
       const selection = readCoinSelection(request, getServices());
       const outputs = readOutputs(request.AddrToAmount, network);
