@@ -4,18 +4,22 @@ import {
 } from "../../test/conformance/channel-incidents/recordings.ts";
 import { knownDifferences as differingIncidents } from "../../test/conformance/incidents/known-differences.ts";
 import { readRecordings } from "../../test/conformance/incidents/recordings.ts";
-import { knownDifferences } from "../../test/conformance/stories/known-differences.ts";
-import { readRecording } from "../../test/conformance/stories/recording.ts";
-import { stories } from "../../test/conformance/stories/stories.ts";
+import { listKnownDifferences } from "../../test/conformance/stories/known-differences.ts";
+import {
+  listRecordings,
+  type Recording,
+  readRecording,
+} from "../../test/conformance/stories/recording.ts";
 import { bulletList, table } from "../reference/markdown.ts";
 
-const storyNames = Object.keys(knownDifferences);
-const bitcoindStories = storyNames.filter((name) => stories[name]?.programs === "bitcoind");
-const lndStories = storyNames.filter((name) => !bitcoindStories.includes(name));
+const lndRecordings = listRecordings().filter(({ release }) => release !== undefined);
+const bitcoindRecordings = listRecordings().filter(({ release }) => release === undefined);
 
 /** Renders the reasons why steps of lnd's recorded stories differ. */
 export function renderRecordedDifferences(): string {
-  return bulletList(listDifferences(lndStories).map(({ reason }) => reason));
+  return bulletList([
+    ...new Set(lndRecordings.flatMap(listKnownDifferences).map(({ reason }) => reason)),
+  ]);
 }
 
 /** Renders how far leaderlab agrees with the recordings. The conformance tests check the computed figures. */
@@ -28,8 +32,14 @@ export function renderComparisons(): string {
   const rows = [
     ["incidents on a cluster of lnd", incidents, "not measured"],
     ["outcomes of incidents with a channel, simulated with `--lag`", outcomes, "not measured"],
-    ["responses of lnd", countEqualSteps(lndStories), "90 to 96 %"],
-    ["responses of Bitcoin Knots 29.4", countEqualSteps(bitcoindStories), "65 %"],
+    ...Map.groupBy(lndRecordings.toReversed(), ({ release }) => release)
+      .entries()
+      .map(([release, group]) => [
+        `responses of lnd ${release}`,
+        countEqualSteps(group),
+        "90 to 96 %, on 0.21.2",
+      ]),
+    ["responses of Bitcoin Knots 29.4", countEqualSteps(bitcoindRecordings), "65 %"],
     ["manifests on Kubernetes", "39 of 39", "7 of 10"],
   ];
   return `Our etcd is tested against the real one, and the rest against recordings. We corrected the simulation with those recordings, so the second column overstates how often it agrees.
@@ -40,14 +50,10 @@ ${table(["recorded", "the simulation agrees in", "in a blind test"], rows)}
 The incidents that differ end in a tie or a random exit code. The outcomes that differ follow from "Peers after a failover" and "Split brain" [above](#the-differences-that-matter-most).`;
 }
 
-function listDifferences(names: readonly string[]) {
-  return names.flatMap((name) => knownDifferences[name] ?? []);
-}
-
-function countEqualSteps(names: readonly string[]): string {
+function countEqualSteps(recordings: readonly Recording[]): string {
   return formatShare(
-    names.flatMap((name) => readRecording(name)).length,
-    listDifferences(names).flatMap(({ steps }) => steps).length,
+    recordings.flatMap(readRecording).length,
+    recordings.flatMap(listKnownDifferences).flatMap(({ steps }) => steps).length,
   );
 }
 

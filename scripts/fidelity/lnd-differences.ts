@@ -3,7 +3,7 @@ import { unsimulatedValues } from "../../packages/lnd/node/src/config/unsimulate
 import { codeList } from "../reference/markdown.ts";
 import type { Differences } from "./differences.ts";
 
-/** Where our lnd differs from lnd master of August 2026 (0.21.99-beta). */
+/** Where our lnd differs from the real one. */
 export const lndDifferences: Differences = {
   Peers:
     "There is no peer protocol, so nodes reach only other simulated nodes, and you cannot inject faults between them.",
@@ -55,7 +55,7 @@ export const paymentDifferences: Differences = {
   "Released invoices":
     "The [released stage](reference/payments.md#receive-a-payment) waits for a lookup, whereas on real lnd it takes an exchange of commitments. Only the payee lists the HTLC as pending meanwhile. A cluster in memory skips the stage on a healthy channel.",
   "Repeated forwards":
-    "An interceptor gets [a repeat](reference/payments.md#repeated-forwards) of an HTLC only while the outgoing HTLC is pending. After a force close, it gets pending HTLCs again, which real lnd does only from 0.20.2 and 0.21.1 on.",
+    "On older releases, an interceptor gets [a repeat](reference/payments.md#repeated-forwards) of an HTLC only while the outgoing HTLC is pending. After a force close, it gets pending HTLCs again, which real lnd does only from 0.20.2 and 0.21.1 on.",
   "After a force close":
     "The other side still accepts payments for the channel until the close is final or it disconnects. lnd disconnects a minute after the first unanswered HTLC, and may leave later ones in flight.",
   "Fee exposure":

@@ -20,9 +20,9 @@ export const minorDifferences: Readonly<Record<string, Differences>> = {
     SubscribeTransactions:
       "Whether lnd's event already has the transaction's label is a race. A block reward is always announced twice, first as unconfirmed. lnd with bitcoind does so only sometimes.",
     GetTransactions:
-      "A node's own force close stays listed as unconfirmed. By its source, lnd drops it when it restarts after the confirmation. The transactions of a block are always in the block's order. By its source, lnd can shuffle them if a response has more than 12.",
+      "A node's own force close stays listed as unconfirmed. By its source, lnd drops it when it restarts after the confirmation. The transactions of a block are always in the block's order. By its source, lnd before 0.22 can shuffle them if a response has more than 12.",
     GetNetworkInfo:
-      "Every channel counts. lnd skips some at random, so its counts and sums can be too low.",
+      "Every channel counts. Before 0.22, lnd skips some at random, so its counts and sums can be too low.",
     QueryProbability:
       "With `--direct-payments`, any pair of nodes starts at 0.6. lnd returns 0 for a pair without a channel.",
     VerifyMessageWithAddr:
@@ -43,7 +43,7 @@ export const minorDifferences: Readonly<Record<string, Differences>> = {
     "Health checks":
       "With an interval of 0, the leader check runs continuously. Judging by its source, real lnd would panic.",
     Wallet:
-      "Passwords are hashed at a lower scrypt cost than lnd's. The only account besides the default one is `imported`, for ImportTapscript. Coin leases, labels, imported scripts and changes to the node announcement are kept by the lab, not in the database.",
+      "Passwords are hashed at a lower scrypt cost than lnd's. A wallet has at most 100 named accounts, and ListAccounts omits key families above 255. Named accounts, coin leases, labels, imported scripts and changes to the node announcement are kept by the lab, not in the database.",
     Signer:
       "Schnorr signatures are valid, but not byte for byte lnd's. Without `key_loc`, SignOutputRaw finds only the keys of the wallet's addresses and about the last 250 derived keys. DeriveSharedKey searches 200 keys of a family.",
     Files:

@@ -95,7 +95,7 @@ test("a channel with all coins gets a policy, is abandoned, and is restored from
   assert.match(await alice(`openchannel --fundmax ${key} 50000`), /local amount cannot be set/);
   assert.match(await alice("batchopenchannel [null]"), /expected JSON such as/);
   const { funding_txid } = await alice(
-    `openchannel --fundmax --channel_type=tweakless --connect=127.0.0.1 ${key}`,
+    `openchannel --fundmax --channel_type=anchors --private --connect=127.0.0.1 ${key}`,
   );
   assert.equal((await alice("walletbalance")).total_balance, "0");
   network.mine();

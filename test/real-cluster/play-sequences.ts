@@ -12,7 +12,7 @@ import { defineSequence } from "../conformance/stories/sequences/define-sequence
 import { startSimulatedNetwork } from "../conformance/stories/simulated-network.ts";
 import { programs, readLndVersion } from "./programs.ts";
 import { ResourceStack } from "./resource-stack.ts";
-import { startSequenceNodes } from "./story-nodes.ts";
+import { startRealNetwork } from "./story-nodes.ts";
 import { startStopwatch } from "./wait-for.ts";
 
 function exitWith(message: string): never {
@@ -51,15 +51,12 @@ const interrupted = new Promise<never>((_resolve, reject) => {
 
 async function playOnLnd(story: StoryDefinition): Promise<readonly Step[]> {
   await using resources = new ResourceStack();
-  const play = async () => story.play(await startSequenceNodes(resources, story.flags));
+  const play = async () => story.play(await startRealNetwork(resources, story));
   return await Promise.race([play(), interrupted]);
 }
 
 async function playOnLeaderlab(story: StoryDefinition): Promise<readonly Step[]> {
-  await using network = await startSimulatedNetwork([
-    ...story.flags,
-    `--sim.version=${lndVersion}`,
-  ]);
+  await using network = await startSimulatedNetwork(story, lndVersion);
   return await Promise.race([story.play(network), interrupted]);
 }
 

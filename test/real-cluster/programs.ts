@@ -24,6 +24,9 @@ const read = (program: string, flag = "--version") =>
 
 export const readLndVersion = (program: string) => read(program);
 
+/** Returns the release of the lnd under test, such as `0.22.0`. Throws if lnd cannot be run. */
+export const readRealRelease = () => read(programs.lnd)?.replace(/-.*/, "");
+
 export const walletScript = fileURLToPath(
   new URL("../../examples/develop/wallet.mjs", import.meta.url),
 );

@@ -1,109 +1,126 @@
-import { once } from "node:events";
-import { createServer } from "node:http";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { toScript } from "../../packages/lnd/lightning/src/testing/memory-lab.ts";
-import { connectRealNodes, type RealNode } from "../conformance/stories/real-network.ts";
+import { connect } from "node:tls";
+import { createRpcClient } from "@leaderlab/rpc/client";
+import type { StoryDefinition } from "../conformance/stories/play-story.ts";
 import type { StoryNetwork } from "../conformance/stories/story-network.ts";
 import { type NodeName, nodeNames } from "../conformance/stories/values.ts";
+import { TestProcess } from "../harness/child-process.ts";
 import { freePort } from "../harness/free-port.ts";
-import { miningAddress } from "../harness/real-btcd.ts";
 import { startRealPostgres } from "../harness/real-postgres.ts";
-import { awaitSync, type Chain, startChain } from "./chain.ts";
 import type { Resources } from "./environment.ts";
 import { query } from "./fenced-database.ts";
-import { LndPeer } from "./lnd-peer.ts";
+import { programs } from "./programs.ts";
+import { requestJson } from "./request-json.ts";
+import { startStoryBitcoind, startStoryBtcd } from "./story-chains.ts";
+import { clock, waitFor } from "./wait-for.ts";
 
-const feeSat = 10_000;
-const rewardSat = 50e8;
+/** The addresses of a node, which it keeps across restarts, and the paths of its credentials. */
+export type RealNode = Record<"rest" | "grpc" | "peer" | "cert" | "macaroon", string>;
+
+/** A story's network of real programs. */
+export interface RealNetwork extends StoryNetwork {
+  readonly nodes: Readonly<Record<NodeName, RealNode>>;
+  kill(node: NodeName): Promise<void>;
+}
+
+const commonFlags = [
+  ...["--bitcoin.regtest", "--noseedbackup", "--nobootstrap", "--debuglevel=warn"],
+  // Gossip is neither delayed nor rate limited.
+  ...["--trickledelay=50", "--gossip.sub-batch-delay=5ms"],
+  "--gossip.max-channel-update-burst=1000",
+];
 
 const freeAddress = async () => `127.0.0.1:${await freePort()}`;
 
-/** leaderlab's fee rates, in satoshis per 1,000 vbytes. lnd takes a commitment's from target 3. */
-const feeEstimates = {
-  fee_by_block_target: { 1: 1000, 2: 1000, 3: 2000, 4: 1000, 1008: 1000 },
-  min_relay_feerate: 1000,
-};
-
-/** Serves leaderlab's fee rates, and returns the flag with which lnd uses them. */
-async function serveFeeRates({ defer }: Resources): Promise<string> {
-  const server = createServer((_request, response) => response.end(JSON.stringify(feeEstimates)));
-  const port = await freePort();
-  await once(server.listen(port, "127.0.0.1"), "listening");
-  defer({ [Symbol.asyncDispose]: async () => void server.close() });
-  return `--fee.url=http://127.0.0.1:${port}`;
-}
-
-const sequenceFlags = [
-  // This is lnd's default, which `LndPeer` changes.
-  "--routerrpc.apriori.penaltyhalflife=1h",
-  // Gossip is neither delayed nor rate limited.
-  ...["--gossip.sub-batch-delay=5ms", "--gossip.max-channel-update-burst=1000"],
-];
-
-/** Starts the network of a random sequence: btcd, three nodes, and a server for their fee rates. */
-export async function startSequenceNodes(resources: Resources, flags: readonly string[]) {
-  return startStoryNodes(resources, [...flags, ...sequenceFlags, await serveFeeRates(resources)]);
-}
-
 /**
- * Starts btcd and a story's three nodes. If they use Postgres, each gets a database of its own. A
- * node that the story restarts also gets `restartFlags`.
+ * Starts the programs that a story needs, on loopback. If its nodes use Postgres, each gets a
+ * database of its own. A node that the story restarts also gets `restartFlags`.
  */
-export async function startStoryNodes(
-  { folder, defer }: Resources,
-  flags: readonly string[],
+export async function startRealNetwork(
+  resources: Resources,
+  story: Pick<StoryDefinition, "flags" | "programs">,
   restartFlags: readonly string[] = [],
-): Promise<StoryNetwork> {
-  const chain = defer(await startChain(folder));
-  const usesPostgres = flags.includes("--db.backend=postgres");
+): Promise<RealNetwork> {
+  const { folder, defer } = resources;
+  const { lndFlags, ...chain } = await (story.programs ? startStoryBitcoind : startStoryBtcd)(
+    resources,
+  );
+  const usesPostgres = story.flags.includes("--db.backend=postgres");
   const dsn = usesPostgres ? defer(await startRealPostgres(folder)).dsn : undefined;
-  const processes = {} as Record<NodeName, LndPeer>;
   const nodes = {} as Record<NodeName, RealNode>;
-  for (const name of nodeNames) {
-    if (dsn) await query(dsn, `CREATE DATABASE ${name}`);
-    // These are further listeners, which keep their ports across restarts.
-    const [rest, grpc, peer] = [await freeAddress(), await freeAddress(), await freeAddress()];
-    const lnd = await LndPeer.start(join(folder, name), [
-      ...[...chain.lndFlags, ...flags, `--alias=${name}`, "--trickledelay=50", "--debuglevel=warn"],
-      ...[`--restlisten=${rest}`, `--rpclisten=${grpc}`, `--listen=${peer}`],
-      `--externalip=${peer}`,
-      ...(dsn ? [`--db.postgres.dsn=${dsn.replace("/postgres?", `/${name}?`)}`] : []),
-    ]);
-    processes[name] = defer(lnd);
-    await awaitSync(chain, lnd);
-    const macaroon = join(folder, name, "admin.macaroon");
-    nodes[name] = { rest, grpc, peer, cert: join(lnd.lndDir, "tls.cert"), macaroon };
+  const processes = {} as Record<NodeName, TestProcess>;
+  const launch = async (name: NodeName, flags: readonly string[] = []) => {
+    const { rest, grpc, peer } = nodes[name];
+    processes[name] = defer(
+      new TestProcess([
+        ...([programs.lnd, `--lnddir=${join(folder, name)}`, `--alias=${name}`] as const),
+        ...[`--restlisten=${rest}`, `--rpclisten=${grpc}`],
+        ...[`--listen=${peer}`, `--externalip=${peer}`],
+        ...[...commonFlags, ...lndFlags, ...story.flags, ...flags],
+        ...(dsn ? [`--db.postgres.dsn=${dsn.replace("/postgres?", `/${name}?`)}`] : []),
+      ]),
+    );
+    await waitUntilActive(nodes[name], processes[name]);
+  };
+  if (story.programs !== "bitcoind") {
+    // lnd does not start on a chain that has only the genesis block.
+    await chain.mine(1);
+    for (const name of nodeNames) {
+      if (dsn) await query(dsn, `CREATE DATABASE ${name}`);
+      nodes[name] = await planNode(join(folder, name));
+    }
+    await Promise.all(nodeNames.map((name) => launch(name)));
   }
-  let rewardHeight = 0;
   return {
-    ...connectRealNodes(nodes),
+    ...chain,
+    ...connectToNodes(nodes),
+    nodes,
     closedAddress: await freeAddress(),
-    mine: (blocks) => chain.call("generate", blocks),
-    fund: (address, satoshis) => payFromReward(chain, ++rewardHeight, address, satoshis),
-    stop: (name) => processes[name].kill("SIGTERM"),
-    async start(name) {
-      await processes[name].launch(restartFlags);
-      await processes[name].awaitActive();
-    },
+    stop: async (name) => void (await processes[name].kill("SIGTERM")),
+    kill: async (name) => void (await processes[name].kill("SIGKILL")),
+    start: (name) => launch(name, restartFlags),
+    wait: (ms) => clock.sleep(ms),
+    [Symbol.asyncDispose]: async () => {},
   };
 }
 
-/**
- * Pays an address from the reward of the block at `height`, mines a block, and returns the txid. It
- * writes the transaction itself, because btcd's createrawtransaction refuses native segwit addresses.
- */
-async function payFromReward(chain: Chain, height: number, address: string, satoshis: number) {
-  const { tx } = await chain.call("getblock", await chain.call("getblockhash", height));
-  const encodeOutput = (to: string, amount: number) => {
-    const [value, script] = [Buffer.alloc(8), Buffer.from(toScript(to), "hex")];
-    value.writeBigUInt64LE(BigInt(amount));
-    return Buffer.concat([value, Buffer.of(script.length), script]).toString("hex");
+async function planNode(lndDir: string): Promise<RealNode> {
+  const [rest, grpc, peer] = [await freeAddress(), await freeAddress(), await freeAddress()];
+  const macaroon = join(lndDir, "data/chain/bitcoin/regtest/admin.macaroon");
+  return { rest, grpc, peer, cert: join(lndDir, "tls.cert"), macaroon };
+}
+
+async function waitUntilActive({ rest, macaroon }: RealNode, lnd: TestProcess): Promise<void> {
+  const port = Number(rest.split(":")[1]);
+  await waitFor("lnd", async () => {
+    if (lnd.hasEnded) throw new Error(`lnd exited:\n${lnd.output}`);
+    const reply = await requestJson(port, "/v1/state", { headers: {}, timeoutMs: 5000 });
+    return reply?.state === "SERVER_ACTIVE" && existsSync(macaroon);
+  });
+}
+
+function connectToNodes(
+  nodes: Record<NodeName, RealNode>,
+): Pick<StoryNetwork, "connect" | "grpc" | "macaroon" | "peerAddress"> {
+  const readCert = (node: NodeName) => readFileSync(nodes[node].cert);
+  const macaroon = (node: NodeName) => readFileSync(nodes[node].macaroon, "hex");
+  return {
+    connect(node) {
+      const { hostname, port } = new URL(`https://${nodes[node].rest}`);
+      return connect({ host: hostname, port: Number(port), ca: readCert(node) });
+    },
+    async *grpc(node, method, request) {
+      const client = createRpcClient(nodes[node].grpc, { ca: readCert(node) });
+      const settings = { metadata: { macaroon: macaroon(node) } };
+      try {
+        if (method.kind === "unary") yield await client.unary(method as never, request, settings);
+        else yield* client.serverStream(method as never, request, settings);
+      } finally {
+        client.close();
+      }
+    },
+    macaroon,
+    peerAddress: (node) => nodes[node].peer,
   };
-  // The input's script is a push of OP_TRUE.
-  const input = `${Buffer.from(tx[0], "hex").reverse().toString("hex")}00000000020151ffffffff`;
-  const change = encodeOutput(miningAddress, rewardSat - satoshis - feeSat);
-  const outputs = encodeOutput(address, satoshis) + change;
-  const txid = await chain.call("sendrawtransaction", `0100000001${input}02${outputs}00000000`);
-  await chain.call("generate", 1);
-  return String(txid);
 }

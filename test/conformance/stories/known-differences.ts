@@ -1,12 +1,26 @@
+import type { Recording } from "./recording.ts";
+
 /** Steps that differ from their recording for one reason. */
 export interface KnownDifference {
   readonly reason: string;
+  /** The release in whose recording they differ. Default: every one. */
+  readonly release?: string;
   readonly steps: readonly string[];
 }
 
+const skippedChannels = {
+  reason: "`GetNetworkInfo` counts every channel. Before 0.22, lnd skips some of them at random.",
+  release: "0.21.8",
+};
+
+const lateDustFailure = {
+  reason:
+    "A payment that succeeded has no `failure_reason`. In lnd it keeps one if a part that was lost as dust failed first.",
+  steps: ["dust_lost/payer"],
+};
+
 /** The steps of each story that differ from the real network. minor-differences.md lists them. */
-export const knownDifferences: Readonly<Record<string, readonly KnownDifference[]>> = {
-  main: [],
+const knownDifferences: Readonly<Record<string, readonly KnownDifference[]>> = {
   network: [
     {
       reason: "Announcements are not signed, so an edge has no `auth_proof`.",
@@ -15,17 +29,26 @@ export const knownDifferences: Readonly<Record<string, readonly KnownDifference[
     {
       reason:
         "A peer always redials a node whose address was announced to it. In lnd that depends on races, and real runs differed from each other.",
-      steps: ["offline/peers after the restart", "restarts/the peer reconnects"],
+      steps: ["offline/peers after the restart"],
+    },
+    {
+      reason: "A peer redials at once. Real lnd had not yet done so in one of the recordings.",
+      release: "0.21.8",
+      steps: ["restarts/the peer reconnects"],
     },
   ],
-  payments: [],
   apps: [
     {
       reason:
         "The fee estimate is the same for every confirmation target. In the recording, it was 2 sat/vbyte for a target of three blocks.",
       steps: ["deposits/quote"],
     },
+    { ...skippedChannels, steps: ["operating/network"] },
   ],
+  main: [{ ...skippedChannels, steps: ["graph/network info"] }],
+  payments: [{ ...skippedChannels, steps: ["setup/network info"] }],
+  "invoice-states": [lateDustFailure],
+  "pending-settle": [lateDustFailure],
   "channel-types": [
     {
       reason:
@@ -34,15 +57,20 @@ export const knownDifferences: Readonly<Record<string, readonly KnownDifference[
     },
     {
       reason:
-        "A replaced sweep leaves the wallet at once. lnd counts it in the unconfirmed balance until its replacement confirms.",
+        "The unconfirmed balance has only a sweep's latest version. Until that confirms, lnd 0.21 counts every version, and 0.22 none.",
       steps: ["bumping/again: balance", "bumping/too little: balance"],
     },
   ],
   lifecycle: [
     {
       reason:
-        "A node that was offline during a force close sweeps at the usual rate. In the recording it paid a little more.",
-      steps: ["offline_close/wallet of the peer"],
+        "An anchor is not swept once its commitment has confirmed. lnd 0.22 swept one in both recordings, and gained 147 sat.",
+      release: "0.22.0",
+      steps: [
+        "both_directions/end: closed at bob",
+        "both_directions/end: wallet of bob",
+        "recovery/wallet",
+      ],
     },
     {
       reason:
@@ -50,12 +78,6 @@ export const knownDifferences: Readonly<Record<string, readonly KnownDifference[
       steps: ["recovery/peer", "recovery/restore"],
     },
   ],
-  "force-closes": [],
-  "stuck-payments": [],
-  "bug-reports": [],
-  "repeated-forwards": [],
-  "key-value": [],
-  "native-sql": [],
   "bitcoind-rpc": [
     {
       reason:
@@ -128,14 +150,12 @@ export const knownDifferences: Readonly<Record<string, readonly KnownDifference[
   "regtest-wallet": [
     {
       reason:
-        "The sender of a deposit cannot replace it. lnd counts both versions in its unconfirmed balance until one confirms.",
+        "The sender of a deposit cannot replace it. Until one version confirms, lnd 0.21 counts both in its unconfirmed balance, and 0.22 neither.",
       steps: ["replaced_deposit/replaced: balance"],
     },
   ],
-  "regtest-closes": [],
-  "keysend-hold": [],
-  apriori: [],
-  bimodal: [],
-  "sequence-findings": [],
-  "sequence-sample": [],
 };
+
+export function listKnownDifferences({ story, release }: Recording): readonly KnownDifference[] {
+  return (knownDifferences[story] ?? []).filter((known) => (known.release ?? release) === release);
+}

@@ -12,8 +12,9 @@ const opaqueKeys = words(`raw_tx_hex tx_hex raw_tx raw_final_tx funded_psbt sign
 /** Lists that lnd returns in no defined order. */
 const unorderedKeys = words(`channels peers nodes edges utxos channel_fees pairs output_details
   dest_addresses previous_outpoints chan_points chan_backups locked_utxos pending_open_channels
+  pending_force_closing_channels waiting_close_channels
   pending_htlcs route_hints resolutions pending_sweeps failed_updates root_key_ids htlcs
-  transaction_ids`);
+  transaction_ids accounts alias_maps`);
 /** Lists are sorted by these fields first, so that a difference elsewhere does not move an item. */
 const identityPaths = words(`channel_point channel.channel_point chan_point pub_key node_from
   node_to resolution_type hash_lock outpoint.txid_str amount_sat amount amt_msat
@@ -67,6 +68,8 @@ export function createMask(names: ReadonlyMap<string, string>) {
       return `<time, ${String(value).length} digits, ${typeof value === "string" ? "str" : "int"}>`;
     }
     if (typeof value !== "string") return value;
+    if (key === "master_key_fingerprint" && value !== "")
+      return `<base64 ${Buffer.byteLength(value, "base64")}>`;
     return opaqueKeys.has(key) && value.length > 40 ? "<bytes>" : maskText(value);
   };
   return (value: unknown, ignored: readonly string[] = []) => normalize(mask(value, ignored, ""));

@@ -5,9 +5,7 @@ import type { StoryNetwork } from "./story-network.ts";
 export interface StoryDefinition {
   /** The lnd flags of every node. */
   readonly flags: readonly string[];
-  /** The lnd that it was recorded on, if the default one would answer differently. */
-  readonly lndVersion?: string | undefined;
-  /** Whether it needs bitcoind, and whether it needs the nodes too. Default: only the nodes. */
+  /** Whether it needs bitcoind, and whether it needs the nodes too. Default: btcd and the nodes. */
   readonly programs?: "bitcoind" | "bitcoind and lnd";
   /** Plays the story and resolves with its masked steps. */
   play(network: StoryNetwork): Promise<readonly Step[]>;
@@ -16,7 +14,6 @@ export interface StoryDefinition {
 /** Defines a story. Its chapters run in order, and pass values on through one `Shared` object. */
 export function defineStory<Shared>(definition: {
   readonly flags: readonly string[];
-  readonly lndVersion?: string;
   readonly programs?: "bitcoind and lnd";
   /** The block height at which the first chapter begins. Default: 200. */
   readonly startHeight?: number;
@@ -24,7 +21,6 @@ export function defineStory<Shared>(definition: {
 }): StoryDefinition {
   return {
     flags: definition.flags,
-    lndVersion: definition.lndVersion,
     ...(definition.programs && { programs: definition.programs }),
     async play(network) {
       const story = new Story(network);

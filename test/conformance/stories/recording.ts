@@ -1,4 +1,6 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
 import type { StepRequest } from "./exchange.ts";
 import { isObject, normalize } from "./mask.ts";
 
@@ -16,16 +18,36 @@ export interface Step {
   readonly ended?: boolean;
 }
 
-const recordingUrl = (story: string) =>
-  new URL(`../../data/lnd-stories/${story}.jsonl`, import.meta.url);
+/** A story as the real programs played it. */
+export interface Recording {
+  readonly story: string;
+  /** The release of lnd, such as `0.22.0`. Undefined for a story that calls only bitcoind. */
+  readonly release: string | undefined;
+}
 
-export function readRecording(story: string): readonly Step[] {
-  const lines = readFileSync(recordingUrl(story), "utf8").trim().split("\n");
+const root = fileURLToPath(new URL("../../data/lnd-stories", import.meta.url));
+
+const toPath = ({ story, release = "bitcoind" }: Recording) =>
+  join(root, release, `${story}.jsonl`);
+
+/** Lists the recordings in test/data/lnd-stories, which has a folder for each release. */
+export function listRecordings(): readonly Recording[] {
+  return globSync("*/*.jsonl", { cwd: root })
+    .sort()
+    .map((path) => ({
+      story: basename(path, ".jsonl"),
+      release: dirname(path) === "bitcoind" ? undefined : dirname(path),
+    }));
+}
+
+export function readRecording(recording: Recording): readonly Step[] {
+  const lines = readFileSync(toPath(recording), "utf8").trim().split("\n");
   return lines.map((line) => JSON.parse(line) as Step);
 }
 
-export function writeRecording(story: string, steps: readonly Step[]): void {
-  writeFileSync(recordingUrl(story), steps.map((step) => `${JSON.stringify(step)}\n`).join(""));
+export function writeRecording(recording: Recording, steps: readonly Step[]): void {
+  mkdirSync(dirname(toPath(recording)), { recursive: true });
+  writeFileSync(toPath(recording), steps.map((step) => `${JSON.stringify(step)}\n`).join(""));
 }
 
 /** Returns the differences of each recorded step that has any, by ID. Requests are not compared. */

@@ -17,9 +17,6 @@ import { type NodeName, nodeNames } from "./values.ts";
 /** A request and its response need fewer event loop turns than this over an in-memory socket. */
 const turnsPerWait = 6;
 
-/** The `min_relay_feerate` of the recordings' fee URL, in sat/kw. */
-const feeServiceRelayRate = 250n;
-
 const loopbackPeer = { remoteAddress: "127.0.0.1", remotePort: 50_000 };
 
 /**
@@ -27,15 +24,15 @@ const loopbackPeer = { remoteAddress: "127.0.0.1", remotePort: 50_000 };
  * chain and fees are those of a network with btcd, unless `programs` asks for bitcoind.
  */
 export async function startSimulatedNetwork(
-  flags: readonly string[],
-  { programs, lndVersion }: Pick<StoryDefinition, "programs" | "lndVersion"> = {},
+  { flags, programs }: Pick<StoryDefinition, "flags" | "programs">,
+  release: string | undefined,
 ): Promise<StoryNetwork> {
   const lab = await createChainLab(programs && 0);
   const { clock, ledger } = lab;
   const bitcoind = programs && (await startSimulatedBitcoind(ledger));
   if (programs) ledger.fees.setRate(25);
-  else ledger.fees.relaySatPerKw = feeServiceRelayRate;
   const lightning = { ...lab.lightning, directPayments: false };
+  lightning.collections.start(clock);
   const listeners = {} as Record<NodeName, HttpListener>;
   const nodes = {} as Record<NodeName, MemoryNode>;
   const peerAddress = (name: NodeName) => `127.0.0.1:${9735 + nodeNames.indexOf(name)}`;
@@ -45,7 +42,7 @@ export async function startSimulatedNetwork(
       `--alias=${name}`,
       `--listen=${address}`,
       `--externalip=${address}`,
-      ...(lndVersion ? [`--sim.version=${lndVersion}`] : []),
+      ...(release ? [`--sim.version=${release}`] : []),
       ...flags,
     ]);
     const options = { clock, corsOrigins: [], wsPingIntervalMs: 0, wsPongWaitMs: 0, log: () => {} };

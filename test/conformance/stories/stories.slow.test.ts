@@ -1,16 +1,22 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { knownDifferences } from "./known-differences.ts";
-import { compareSteps, readRecording } from "./recording.ts";
-import { startSimulatedNetwork } from "./simulated-network.ts";
+import { listKnownDifferences } from "./known-differences.ts";
+import { compareSteps, listRecordings, readRecording } from "./recording.ts";
+import { replay } from "./replay.ts";
 import { stories } from "./stories.ts";
 
-for (const [name, story] of Object.entries(stories)) {
-  test(`the ${name} story matches the real programs, except for the known differences`, async () => {
-    await using network = await startSimulatedNetwork(story.flags, story);
-    const [recorded, played] = [readRecording(name), await story.play(network)];
+const recordings = listRecordings();
+
+test("every story has a recording", () => {
+  assert.deepEqual(new Set(recordings.map(({ story }) => story)), new Set(Object.keys(stories)));
+});
+
+for (const recording of recordings) {
+  const { story, release = "bitcoind" } = recording;
+  test(`the ${story} story matches ${release}, except for the known differences`, async () => {
+    const [recorded, played] = [readRecording(recording), await replay(recording)];
     const differing = compareSteps(recorded, played);
-    const known = (knownDifferences[name] ?? []).flatMap(({ steps }) => steps);
+    const known = listKnownDifferences(recording).flatMap(({ steps }) => steps);
     assert.deepEqual(
       played.map(({ id }) => id),
       recorded.map(({ id }) => id),

@@ -6,11 +6,13 @@ import { lifecycleStory } from "./chain/lifecycle.ts";
 import { repeatedForwardsStory } from "./chain/repeated-forwards.ts";
 import { stuckPaymentsStory } from "./chain/stuck-payments.ts";
 import { flagStories } from "./flags/index.ts";
+import { invoiceStories } from "./invoice-states/index.ts";
 import { mainStory } from "./main/index.ts";
 import { networkStory } from "./network/index.ts";
 import { paymentsStory } from "./payments/index.ts";
 import type { StoryDefinition } from "./play-story.ts";
 import { regtestStories } from "./regtest/index.ts";
+import { releaseChangesStory, walletErrorsStory } from "./release-changes/index.ts";
 import { sequenceStories } from "./sequences/index.ts";
 import { storeStories } from "./stores/index.ts";
 
@@ -26,6 +28,9 @@ export const stories: Readonly<Record<string, StoryDefinition>> = {
   "stuck-payments": stuckPaymentsStory,
   "bug-reports": bugReportsStory,
   "repeated-forwards": repeatedForwardsStory,
+  "release-changes": releaseChangesStory,
+  "wallet-errors": walletErrorsStory,
+  ...invoiceStories,
   ...storeStories,
   ...regtestStories,
   ...flagStories,

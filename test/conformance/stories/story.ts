@@ -103,12 +103,20 @@ export class Story extends Recorder {
   async fund(node: NodeName, satoshis: number, type = "WITNESS_PUBKEY_HASH"): Promise<string> {
     const address = text(await this.ask(node, "GET", `/v1/newaddress?type=${type}`), "address");
     this.nameText(`address:fund-${this.height}`, address);
+    return this.payAddress(address, satoshis);
+  }
+
+  /** Like `fund`, for an address that the story has chosen. */
+  async payAddress(address: string, satoshis: number): Promise<string> {
     const txid = this.name(`tx:fund-${this.height}`, await this.network.fund(address, satoshis));
     await this.#untilSynced(1);
     return txid;
   }
 
-  /** Waits until only `held` HTLCs are pending, counted at both ends of each channel. */
+  /**
+   * Waits until only `held` HTLCs are pending, counted at both ends of each channel, and the
+   * invoices of the others are final.
+   */
   async settleHtlcs(held = 0): Promise<void> {
     await this.poll(async () => {
       const replies = await Promise.all(
@@ -117,7 +125,16 @@ export class Story extends Recorder {
       const channels = replies.flatMap((reply) => list(reply, "channels"));
       return channels.flatMap((channel) => list(channel, "pending_htlcs")).length === held;
     }, 15);
+    await this.untilCollected();
     await this.pause(0.3);
+  }
+
+  /** Waits until no invoice is between the release of its preimage and its final state. */
+  async untilCollected(): Promise<void> {
+    const isCollected = (reply: unknown) =>
+      !list(reply, "invoices").some((invoice) => at(invoice, "preimage_released"));
+    for (const node of this.#running)
+      await this.until(node, "/v1/invoices?pending_only=true&reversed=true", isCollected, 2);
   }
 
   /** Adds an invoice, as a step if it has a title. */

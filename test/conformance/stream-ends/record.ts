@@ -1,17 +1,21 @@
 // Records how real lnd ends its streams. See test/data/README.md.
 import { readFileSync, writeFileSync } from "node:fs";
-import { connectRealNetwork } from "../stories/real-network.ts";
-import { endStreams, openChannel, type Recording, recordingUrl } from "./end-streams.ts";
+import { ResourceStack } from "../../real-cluster/resource-stack.ts";
+import { startRealNetwork } from "../../real-cluster/story-nodes.ts";
+import type { NodeName } from "../stories/values.ts";
+import { endStreams, nodeFlags, openChannel, type Recording, recordingUrl } from "./end-streams.ts";
 import { transports } from "./open-stream.ts";
 
 const rounds = 5;
-const [path = ""] = process.argv.slice(2);
-const network = connectRealNetwork(path);
-const [node, peer] = (["alice", "bob"] as const).map((name) => {
-  const { grpc, rest, cert } = JSON.parse(readFileSync(path, "utf8")).nodes[name];
+await using resources = new ResourceStack();
+const network = await startRealNetwork(resources, { flags: nodeFlags });
+// Block rewards, which fund the nodes, mature after 100 blocks.
+await network.mine(200);
+const describe = (name: NodeName) => {
+  const { grpc, rest, cert } = network.nodes[name];
   return { grpc, rest, cert: readFileSync(cert), macaroon: network.macaroon(name) };
-});
-if (node === undefined || peer === undefined) throw new Error("The network needs alice and bob.");
+};
+const [node, peer] = [describe("alice"), describe("bob")];
 const waits = { pause: () => network.wait(100), untilOpen: () => network.wait(1000) };
 const nodes = { ...network, ...waits, node, peer, peerAddress: network.peerAddress("bob") };
 

@@ -1,11 +1,11 @@
 import { chmodSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { StoryDefinition } from "../../conformance/stories/play-story.ts";
-import { type Step, writeRecording } from "../../conformance/stories/recording.ts";
+import type { Step } from "../../conformance/stories/recording.ts";
 import { migrationStory, storeStories } from "../../conformance/stories/stores/index.ts";
 import type { Resources } from "../environment.ts";
 import { readWalletVersions } from "../programs.ts";
-import { startStoryNodes } from "../story-nodes.ts";
+import { startRealNetwork } from "../story-nodes.ts";
 
 /** Returns what each shop has missed in each incident of the chapter about catching up. */
 function listCatchUps(steps: readonly Step[]) {
@@ -14,8 +14,8 @@ function listCatchUps(steps: readonly Step[]) {
 }
 
 /**
- * Records the stories of both stores again, and plays the rule for catching up through a migration
- * to native SQL, without the guide's repair of the indexes. Each has a network of its own.
+ * Plays the rule for catching up on both stores, and through a migration to native SQL, without the
+ * guide's repair of the indexes. Each has a network of its own.
  */
 export function playStores({ folder, defer }: Resources) {
   const { lnd, postgres } = readWalletVersions();
@@ -23,8 +23,7 @@ export function playStores({ folder, defer }: Resources) {
   const play = async (name: string, story: StoryDefinition, restartFlags: string[] = []) => {
     const resources = { folder: join(folder, name), defer };
     mkdirSync(resources.folder);
-    const steps = await story.play(await startStoryNodes(resources, story.flags, restartFlags));
-    if (name in storeStories) writeRecording(name, steps);
+    const steps = await story.play(await startRealNetwork(resources, story, restartFlags));
     const seen = { story: name, steps: steps.length, ...listCatchUps(steps) };
     return { programs: { lnd, postgres }, seen };
   };

@@ -97,7 +97,7 @@ export async function withdrawals(s: Story): Promise<void> {
     sat_per_vbyte: 12,
     label: "withdrawal 1",
   });
-  await send("with the next coin", { addr: foreignAddress, amount: 50_000, sat_per_byte: 7 });
+  await send("with the next coin", { addr: foreignAddress, amount: 50_000, sat_per_vbyte: 7 });
   await send("from unconfirmed change", {
     addr: foreignAddress.toUpperCase(),
     amount: 60_000,

@@ -13,7 +13,6 @@ import { onChain } from "./wallet.ts";
  */
 export const bugReportsStory = defineStory<Shared>({
   flags: ["--accept-keysend", "--accept-amp"],
-  lndVersion: "0.21.8",
   chapters: {
     network,
     invoices,

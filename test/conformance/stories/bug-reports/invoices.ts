@@ -52,10 +52,8 @@ export async function invoices(s: Story, v: Shared): Promise<void> {
 }
 
 async function encoding(s: Story): Promise<void> {
-  const lines = await s.invoice("lines", carol, {
-    value: 7,
-    memo: 'line one\nline "two" <b>&\t☕',
-  });
+  const lines = await s.invoice("lines", carol, { value: 7, memo: 'line "two" <b>&\\☕' });
+  await s.post("memo with a newline", carol, "/v1/invoices", { value: 7, memo: "one\ntwo\t" });
   await s.get("decode a memo with markup", alice, `/v1/payreq/${lines.request}`, {
     only: ["description", "num_msat"],
   });

@@ -111,7 +111,7 @@ async function coinControl(s: Story): Promise<void> {
   await send(s, "to an own address", carol, {
     addr: await newAddress(s, "own", carol, 1),
     amount: "70000",
-    sat_per_byte: "3",
+    sat_per_vbyte: "3",
     outpoints: [large],
   });
   await s.mine();

@@ -20,7 +20,10 @@ export async function connect(s: Story, from: NodeName, to: NodeName): Promise<v
   await s.pause(1);
 }
 
-/** Opens and confirms a channel of 500,000 satoshis, of which 100,000 are pushed. */
+/**
+ * Opens and confirms a channel of 500,000 satoshis, of which 100,000 are pushed. If the release
+ * refuses the commitment type, the channel gets the default one.
+ */
 export async function open(
   s: Story,
   name: string,
@@ -35,7 +38,12 @@ export async function open(
     sat_per_vbyte: 2,
     ...fields,
   };
-  const channel = s.point(name, await s.post(`open ${name}`, from, "/v1/channels", order));
+  let reply = await s.post(`open ${name}`, from, "/v1/channels", order);
+  if (at(reply, "code") && "commitment_type" in order) {
+    const { commitment_type: _refused, ...rest } = order;
+    reply = await s.post(`open ${name} with the default type`, from, "/v1/channels", rest);
+  }
+  const channel = s.point(name, reply);
   await s.mine(1);
   await s.untilActive(channel, [from, to]);
   await s.untilKnown(channel, [from, to]);

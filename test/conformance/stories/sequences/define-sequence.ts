@@ -137,6 +137,5 @@ export function defineSequence(seed: number, actionCount = 120): StoryDefinition
     q.beginAction("end");
     for (const node of nodeNames) await streams.unsubscribe(q, node);
   };
-  // btcd 0.25 activates segwit only at height 432.
-  return defineStory({ flags: chooseFlags(seed), startHeight: 450, chapters: { play } });
+  return defineStory({ flags: chooseFlags(seed), chapters: { play } });
 }

@@ -221,7 +221,6 @@ async function closeToLegacyAddress(s: Story, v: Line): Promise<void> {
 
 export const findingsStory = defineStory<Line>({
   flags: ["--max-cltv-expiry=300", "--protocol.option-scid-alias"],
-  startHeight: 450,
   chapters: {
     network: openLine,
     last_reason: lastReason,

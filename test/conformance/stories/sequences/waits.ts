@@ -39,6 +39,7 @@ export async function untilQuiet(q: Sequence): Promise<void> {
   };
   q.hasMovedFunds = true;
   await q.story.poll(isQuiet, 6);
+  await q.story.untilCollected();
 }
 
 /** Waits until the nodes agree on both policies of each channel that they know. */

@@ -5,7 +5,8 @@ import { list } from "../values.ts";
 
 /** Returns how many payments a shop has missed in each incident on real lnd. */
 function countMissed(story: string, shop: string): readonly number[] {
-  const steps = readRecording(story).filter(({ id }) => id.startsWith("catching_up/"));
+  const recording = readRecording({ story, release: "0.22.0" });
+  const steps = recording.filter(({ id }) => id.startsWith("catching_up/"));
   return steps.map(({ reply }) => list(reply, `missed.${shop}`).length);
 }
 

@@ -17,9 +17,6 @@ const flags = [
   ...["--db.backend=postgres", "--db.postgres.dsn=postgres://127.0.0.1/lnd"],
 ];
 
-/** btcd 0.25 activates segwit only at height 432. */
-const startHeight = 450;
-
 const chapters = {
   no_invoices: unknownInvoice,
   no_payments: unknownPayment,
@@ -40,10 +37,9 @@ const chapters = {
 
 /** The same calls on both of lnd's stores for invoices and payments. */
 export const storeStories = {
-  "key-value": defineStory<Shared>({ flags, startHeight, chapters }),
+  "key-value": defineStory<Shared>({ flags, chapters }),
   "native-sql": defineStory<Shared>({
     flags: [...flags, "--db.use-native-sql"],
-    startHeight,
     chapters,
   }),
 };
@@ -51,6 +47,5 @@ export const storeStories = {
 /** Needs a real network that restarts alice with native SQL, because ours keeps every index. */
 export const migrationStory = defineStory<Shared>({
   flags,
-  startHeight,
   chapters: { network: openChannels, catching_up: (s, v) => catchingUp(s, v, true) },
 });
