@@ -3,7 +3,7 @@ export const plantedBugs = {
   "no-resubscribe": ["deposits", "kill unpaid", /Subscribe again/],
   "resubscribe-on-error-only": ["deposits", "stop unpaid", /Subscribe again/],
   "no-catch-up": ["deposits", "kill lost:SubscribeInvoices:SETTLED#2", /look up every invoice/],
-  "settle-index-only": ["deposits", "kill unpaid", /Look up your open/],
+  "settle-index-only": ["deposits", "kill unpaid", /look up every invoice/],
   "credit-twice": ["deposits", "kill unpaid#2", null],
   "refund-on-broken-call": ["withdrawal", "stop in-flight", /TrackPaymentV2/],
   "pending-forever": ["withdrawal", "kill before:SendPaymentV2", /NOT_FOUND/],
