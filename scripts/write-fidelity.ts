@@ -6,8 +6,9 @@
  */
 
 import { writeFileSync } from "node:fs";
-import { lndCosts, recommendedReleases } from "@leaderlab/lnd-timing";
+import { lndCosts } from "@leaderlab/lnd-timing";
 import { flagTable } from "../packages/etcd/server/src/command/config/flag-table.ts";
+import { latestRelease } from "../packages/lnd/node/src/config/lnd-release.ts";
 import { renderComparisons, renderRecordedDifferences } from "./fidelity/comparisons.ts";
 import { renderDifferences, renderRankedDifferences } from "./fidelity/differences.ts";
 import { electionDifferences, etcdDifferences } from "./fidelity/etcd-differences.ts";
@@ -44,7 +45,7 @@ async function renderFidelity(): Promise<string> {
 
 ${generatedBy("write-fidelity.ts")}
 
-leaderlab imitates etcd 3.6.16, lnd ${recommendedReleases.lnd} (you can choose [another version](#lnd-versions)) and Bitcoin Core 30. Our lnd only models the Lightning protocol and the chain: **test against a real lnd before you move real funds.**
+leaderlab imitates etcd 3.6.16, lnd ${latestRelease.version} (you can choose [another version](#lnd-versions)) and Bitcoin Core 30. Our lnd only models the Lightning protocol and the chain: **test against a real lnd before you move real funds.**
 
 This page lists what is refused, and the known differences that can change a test's outcome. There will be others. In the repository, \`${minorPage}\` has the minor ones, such as framing, wording and exact fees.
 

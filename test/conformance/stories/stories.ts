@@ -9,6 +9,7 @@ import { flagStories } from "./flags/index.ts";
 import { invoiceStories } from "./invoice-states/index.ts";
 import { mainStory } from "./main/index.ts";
 import { networkStory } from "./network/index.ts";
+import { offersStory } from "./offers/index.ts";
 import { paymentsStory } from "./payments/index.ts";
 import type { StoryDefinition } from "./play-story.ts";
 import { regtestStories } from "./regtest/index.ts";
@@ -30,6 +31,7 @@ export const stories: Readonly<Record<string, StoryDefinition>> = {
   "repeated-forwards": repeatedForwardsStory,
   "release-changes": releaseChangesStory,
   "wallet-errors": walletErrorsStory,
+  offers: offersStory,
   ...invoiceStories,
   ...storeStories,
   ...regtestStories,

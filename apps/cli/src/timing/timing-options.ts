@@ -2,7 +2,6 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import type { ConfiguredNode } from "@leaderlab/check-core/read-configured-nodes";
-import { goReadError } from "@leaderlab/golang";
 import {
   leaderSettingFlags,
   readConfSettings,
@@ -36,7 +35,7 @@ import {
   type ValueParser,
 } from "../command-line/flag.ts";
 import { checkOutput } from "../files/check-output.ts";
-import { readTextFile } from "../files/read-file.ts";
+import { confAdvice, readConf } from "./read-conf.ts";
 import { etcdLatencyFlag, saveWorstFlag } from "./search-flags.ts";
 import type { TimedNode } from "./timed-node.ts";
 
@@ -60,8 +59,6 @@ export interface TimingOptions {
 const defaultSeeds = 5;
 const maxSeeds = 100_000;
 const maxCount = 999_999;
-/** The size limit for an lnd.conf. For comparison, lnd's sample configuration is 80 KiB. */
-const maxConfBytes = 1024 * 1024;
 
 /** Converts a TTL to the bare seconds that lnd's own parser reads later. */
 const readTtl: ValueParser<string> = (text, name) =>
@@ -374,15 +371,6 @@ function leaderSettings(path: string | undefined, values: Values) {
   }
 }
 
-function readConf(path: string): string {
-  try {
-    return readTextFile(path, maxConfBytes);
-  } catch (error) {
-    if (error instanceof InputError) throw error;
-    throw new InputError(`${goReadError(path, error)}; ${confAdvice}`);
-  }
-}
-
 /**
  * Validates a value but keeps it as text, because lnd's own parser reads it later along with the
  * file.
@@ -397,5 +385,3 @@ function validateOnly(check: ValueParser<unknown>): ValueParser<string> {
 function toDurationFlag(ms: number): string {
   return `${ms / 1000}s`;
 }
-
-const confAdvice = "pass an lnd.conf or a manifest, or the settings as flags, such as --ttl 30s";

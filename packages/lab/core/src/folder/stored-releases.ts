@@ -1,5 +1,16 @@
 import { lndReleases, parseLndRelease } from "@leaderlab/lnd-node/release";
-import type { LabManifest, NodeSettings } from "./lab-manifest.ts";
+
+interface NodeSettings {
+  readonly version?: string;
+  readonly flags?: readonly string[];
+}
+
+/** The parts of a lab's manifest that name a release. */
+interface Settings {
+  readonly defaultVersion?: string;
+  readonly flags: Readonly<Record<string, readonly string[]>>;
+  readonly nodeSettings?: readonly NodeSettings[];
+}
 
 /** What leaderlab 1.0.0 ran if a lab named no version. */
 const firstDefault = "0.21.8";
@@ -16,7 +27,7 @@ const firstMeanings: Readonly<Record<string, string>> = {
 const masterFlag = /^((?:--)?(?:remotesigner|watchonlynode)\.)experimental/;
 
 /** Gives a lab from leaderlab 1.0.0 or earlier the releases that it ran. */
-export function migrateReleases(manifest: LabManifest): LabManifest {
+export function migrateReleases<T extends Settings>(manifest: T): T {
   if (manifest.defaultVersion !== undefined) return manifest;
   const renamed = mapLndFlags(manifest, (flag) => flag.replace(masterFlag, "$1"));
   return mapVersions({ ...renamed, defaultVersion: firstDefault }, (text) => {
@@ -28,30 +39,30 @@ export function migrateReleases(manifest: LabManifest): LabManifest {
 }
 
 /** Replaces each minor version with the patch that it means today, so that the lab keeps that. */
-export function pinReleases(manifest: LabManifest): LabManifest {
+export function pinReleases<T extends Settings>(manifest: T): T {
   return mapVersions(manifest, (text) => parseLndRelease(text)?.version ?? text);
 }
 
-function mapVersions(manifest: LabManifest, map: (version: string) => string): LabManifest {
+function mapVersions<T extends Settings>(manifest: T, map: (version: string) => string): T {
   const mapped = mapLndFlags(manifest, (flag) => flag.replace(/(?<=^(?:--)?sim\.version=).+/, map));
   return mapSetting(mapped, "lnd-version", map, (node) =>
     node.version ? { ...node, version: map(node.version) } : node,
   );
 }
 
-function mapLndFlags(manifest: LabManifest, map: (flag: string) => string): LabManifest {
+function mapLndFlags<T extends Settings>(manifest: T, map: (flag: string) => string): T {
   return mapSetting(manifest, "lnd-flag", map, (node) =>
     node.flags ? { ...node, flags: node.flags.map(map) } : node,
   );
 }
 
 /** Changes a setting of the lab, and its counterpart in the settings of single nodes. */
-function mapSetting(
-  manifest: LabManifest,
+function mapSetting<T extends Settings>(
+  manifest: T,
   name: string,
   map: (value: string) => string,
   mapNode: (node: NodeSettings) => NodeSettings,
-): LabManifest {
+): T {
   const { flags, nodeSettings } = manifest;
   const values = flags[name];
   return {

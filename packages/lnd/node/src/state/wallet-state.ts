@@ -1,6 +1,6 @@
 import { type LndState, lndStates, stateTable } from "@leaderlab/lnd-timing";
 import type * as lnd from "@leaderlab/proto/lnd";
-import type { LndRelease } from "../config/lnd-release.ts";
+import type { LndRelease } from "@leaderlab/proto/lnd-history";
 import { LndError } from "../errors/index.ts";
 import { hasChange } from "../versions/version-changes.ts";
 

@@ -10,7 +10,13 @@ import { checkAmount, explainInvoice, outboundMsat } from "./explain-failure.ts"
 import { planKeysend } from "./keysend.ts";
 import { type CounterpartyNode, type NodeDirectory, pollIntervalMs } from "./node-directory.ts";
 import { planOfferPayment, requireEnabled } from "./pay-offer.ts";
-import { findInvoice, type ParsedInvoice, parseInvoice, toIncomingKey } from "./read-invoice.ts";
+import {
+  type FoundInvoice,
+  findInvoice,
+  type ParsedInvoice,
+  parseInvoice,
+  toIncomingKey,
+} from "./read-invoice.ts";
 import { findStuckPayments } from "./release-payment.ts";
 import { payeeStopped, type Settlement, sendPayment } from "./send-payment.ts";
 
@@ -40,18 +46,7 @@ export async function pay(
   if (failure !== undefined) throw failure;
   const amountMsat = checkAmount(invoice, offeredMsat);
   const { payee, decoded } = invoice;
-  if (named !== undefined && named.name === payee?.name) {
-    const message = `${named.name} ${keysend || offer ? "is the payee" : "created this invoice"}; choose another node to pay it`;
-    throw new CounterpartyError("invalid", message);
-  }
-  // The payer is looked up again, because another node of a cluster may lead by now.
-  const payer = named
-    ? directory.node("from", named.name)
-    : await choosePayer(invoice, amountMsat, directory, signal);
-  if (offer && payer?.isPeer === false) {
-    const message = `${payer.name} cannot pay an offer, because real lnd cannot; let a peer pay it`;
-    throw new CounterpartyError("invalid", message);
-  }
+  const payer = await findPayer(named?.name, invoice, amountMsat, directory, signal);
   payer?.requireBackend?.();
   const { collections } = directory.deps.lightning;
   const key = toIncomingKey(invoice);
@@ -89,6 +84,28 @@ export async function pay(
     from: payer?.name ?? null,
     to: payee?.name ?? null,
   };
+}
+
+/** Returns the node that pays. Throws a `CounterpartyError` if the one that was named cannot. */
+async function findPayer(
+  name: string | undefined,
+  invoice: FoundInvoice,
+  amountMsat: bigint,
+  directory: NodeDirectory,
+  signal: AbortSignal,
+): Promise<CounterpartyNode | undefined> {
+  if (name !== undefined && name === invoice.payee?.name) {
+    const message = `${name} ${invoice.request === "" ? "is the payee" : "created this invoice"}; choose another node to pay it`;
+    throw new CounterpartyError("invalid", message);
+  }
+  // The payer is looked up again, because another node of a cluster may lead by now.
+  const payer =
+    name === undefined
+      ? await choosePayer(invoice, amountMsat, directory, signal)
+      : directory.node("from", name);
+  if (invoice.offer === undefined || payer?.isPeer !== false) return payer;
+  const message = `${payer.name} cannot pay an offer, because real lnd cannot; let a peer pay it`;
+  throw new CounterpartyError("invalid", message);
 }
 
 async function waitUntilReady(
