@@ -36,14 +36,20 @@ func (s *shop) reconcile(lab *LightningLab) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for hash := range s.unpaid {
-		if invoice := lab.REST("/v1/invoice/"+hash, nil); invoice["state"] == "SETTLED" {
-			paidMsat, err := strconv.ParseInt(invoice["amt_paid_msat"].(string), 10, 64)
-			if err != nil {
-				return err
-			}
-			s.revenueMsat += paidMsat
-			delete(s.unpaid, hash)
+		invoice := lab.REST("/v1/invoice/"+hash, nil)
+		if invoice["state"] != "SETTLED" && invoice["state"] != "CANCELED" {
+			continue
 		}
+		for _, item := range invoice["htlcs"].([]any) {
+			if htlc := item.(map[string]any); htlc["state"] == "SETTLED" {
+				paidMsat, err := strconv.ParseInt(htlc["amt_msat"].(string), 10, 64)
+				if err != nil {
+					return err
+				}
+				s.revenueMsat += paidMsat
+			}
+		}
+		delete(s.unpaid, hash)
 	}
 	return nil
 }

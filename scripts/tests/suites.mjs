@@ -282,6 +282,7 @@ function listClusterSoakArea() {
 function listClusterQuietArea() {
   const watchdogMembers = named("test/interop", "watchdog-members");
   return withDefaultEnv({ ...thorough, ...tools36 }, [
+    suite("", named("test/interop", "watchdog")),
     // Our files deploy this etcdctl, whichever etcd the user has.
     suite("etcd 3.6, etcdctl 3.7", named("test/interop", "watchdog"), {
       ...on36,

@@ -29,7 +29,10 @@ class Shop:
     def reconcile(self):
         for payment_hash, paid_msat in list(self.paid_msat.items()):
             if paid_msat == 0:
-                self.paid_msat[payment_hash] = int(self.lab.rest(f"/v1/invoice/{payment_hash}")["amt_paid_msat"])
+                invoice = self.lab.rest(f"/v1/invoice/{payment_hash}")
+                if invoice["state"] in ("SETTLED", "CANCELED"):
+                    collected = [htlc for htlc in invoice["htlcs"] if htlc["state"] == "SETTLED"]
+                    self.paid_msat[payment_hash] = sum(int(htlc["amt_msat"]) for htlc in collected)
 
     def revenue_msat(self):
         self.reconcile()

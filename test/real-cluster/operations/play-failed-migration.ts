@@ -44,7 +44,7 @@ async function prepareMigration(environment: Environment, host: Host) {
 export async function readRefusal(host: RealLnd, reason: RegExp): Promise<string> {
   const process = await host.launch();
   await process.ended;
-  assert.doesNotMatch(process.output, /Opened wallet/);
+  assert.doesNotMatch(process.output, /LightningWallet opened/);
   return reason.exec(process.output)?.[0] ?? assert.fail(process.output);
 }
 
@@ -88,7 +88,7 @@ export async function playFailedMigration(
   await runBlock(readBlock("operations", "pg_restore"), shell);
   for (const host of [first, second]) await host.start();
   await first.awaitActive();
-  assert.match(first.process.output, /Opened wallet/);
+  assert.match(first.process.output, /LightningWallet opened/);
   seen["after the restore"] = await describePayments(first, hash);
   await cluster.payBothWays();
   assert.equal(await cluster.restartAll(), second);

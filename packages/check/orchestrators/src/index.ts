@@ -10,6 +10,8 @@ export {
 export { type SupervisorResult, simulateSupervisor } from "./services/simulate-supervisor.ts";
 export {
   type ExitReason,
+  restartsAfterExit,
+  restartsAfterExit,
   SupervisedNode,
   type SupervisorPlan,
 } from "./services/supervised-node.ts";

@@ -1,4 +1,4 @@
-import type { SupervisorPlan } from "@leaderlab/check-orchestrators";
+import { restartsAfterExit, type SupervisorPlan } from "@leaderlab/check-orchestrators";
 import { simulateSupervisor } from "../common/cached-simulations.ts";
 
 /**
@@ -12,6 +12,8 @@ const versionFlag = "--sim.version=";
 /** Simulates an etcd outage under a supervisor. */
 export async function findAbandonment(plan: SupervisorPlan): Promise<Abandonment> {
   const { lndFlags = [] } = plan;
+  // A deposed leader exits with 1 instead if its database refuses it first.
+  if (!restartsAfterExit(plan, 1)) return "yes";
   if ((await simulateSupervisor(plan)).abandonedNodes > 0) return "yes";
   const restartsEveryExit = plan.restart === "always" && !plan.exitCodes?.notRestarted.length;
   if (restartsEveryExit || lndFlags.some((flag) => flag.startsWith(versionFlag))) return "no";

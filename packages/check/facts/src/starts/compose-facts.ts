@@ -56,13 +56,14 @@ export function listHealthDependents(
 }
 
 async function findUnrestartedNode(services: readonly ComposeService[]) {
+  const affected = [];
   for (const service of services.filter(({ election }) => election === "yes")) {
     const { lndFlags, restart } = service;
     const plan = { ...dockerPlan, lndFlags, restart: toSystemdRestart(restart) };
     const abandonment = await findAbandonment(plan);
-    if (abandonment !== "no") return { ...service, abandonment };
+    if (abandonment !== "no") affected.push({ ...service, abandonment });
   }
-  return undefined;
+  return affected.find(({ abandonment }) => abandonment === "yes") ?? affected[0];
 }
 
 /** Docker has no startup timeout, and restarts a container almost immediately. */

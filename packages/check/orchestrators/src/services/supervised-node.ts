@@ -86,13 +86,12 @@ export class SupervisedNode {
   }
 
   onExit(code: number): void {
-    const { clean = [], restarted = [], notRestarted = [] } = this.#plan.exitCodes ?? {};
-    const reason = this.#exitReason ?? (code === 0 || clean.includes(code) ? "clean" : "exit code");
     this.#cancelTimers();
-    const isOwnExit = this.#exitReason === undefined;
     const isRestarted =
-      (isOwnExit && restarted.includes(code)) || restartsOn[this.#plan.restart]?.includes(reason);
-    if (isRestarted && !(isOwnExit && notRestarted.includes(code))) {
+      this.#exitReason === undefined
+        ? restartsAfterExit(this.#plan, code)
+        : restartsOn[this.#plan.restart]?.includes(this.#exitReason);
+    if (isRestarted) {
       this.#schedule(this.#plan.restartDelayMs, () => this.start());
     } else this.isAbandoned = true;
   }
@@ -118,4 +117,12 @@ export class SupervisedNode {
     for (const timer of this.#timers) timer.cancel();
     this.#timers = [];
   }
+}
+
+/** Returns whether a supervisor starts a node again that has exited by itself. */
+export function restartsAfterExit({ restart, exitCodes }: SupervisorPlan, code: number): boolean {
+  const { clean = [], restarted = [], notRestarted = [] } = exitCodes ?? {};
+  if (notRestarted.includes(code)) return false;
+  const reason = code === 0 || clean.includes(code) ? "clean" : "exit code";
+  return restarted.includes(code) || restartsOn[restart]?.includes(reason) === true;
 }

@@ -3,6 +3,7 @@ import {
   type LndRelease,
   latestRelease,
   parseLndRelease,
+  replaceMaster,
 } from "@leaderlab/lnd-node/release";
 import { predictionFlags } from "@leaderlab/lnd-timing";
 import { formatLndVersion, type Scenario } from "./scenario.ts";
@@ -25,7 +26,7 @@ export function scenarioFlags(scenario: Scenario, node: string): readonly string
     ...(version === undefined ? [] : [versionFlag + formatLndVersion(version)]),
     ...(lnd["*"] ?? []),
     ...(lnd[node] ?? []),
-  ].map((flag) => flag.replace(/(?<=^--sim\.version=).+/, formatLndVersion));
+  ].map(replaceMaster);
   if (!hasChange(findRelease(flags), "leaderCheck")) return flags;
   const healthCheckFlags = Object.entries(healthCheck).map(
     ([field, value]) => `--healthcheck.leader.${field}=${value}`,

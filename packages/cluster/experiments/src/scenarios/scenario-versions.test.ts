@@ -19,7 +19,7 @@ test("a scenario chooses a version for all nodes or for each, quoted or not", ()
     "--healthcheck.leader.attempts=2",
     "--sim.version=0.22.0",
   ]);
-  assert.throws(() => read("lndVersion: 0.16"), /a.yaml:6:13: lndVersion: takes 0.17 to/);
+  assert.throws(() => read("lndVersion: 0.16"), /a.yaml:6:13: lndVersion: takes a release from 0.17.0 to/);
 });
 
 test("a scenario without a version has lnd's real startup time", () => {
@@ -95,4 +95,14 @@ test("a run is inconclusive if something is not simulated, and the scenario does
 test("a broken expectation fails a run, even if something is not simulated", async () => {
   const { verdict } = await runRollback({ state: { "lnd-2": "down" } });
   assert.equal(verdict, "fail");
+});
+
+test("a scenario that 1.0.0 ran on master runs on 0.22.0, with that release's flags", () => {
+  const stored = read(
+    'lndVersion: "0.21.99"\nlnd: { "*": [--remotesigner.experimentalrequesttimeout=5s] }',
+  );
+  assert.deepEqual(scenarioFlags(stored, "lnd-1").slice(-2), [
+    "--sim.version=0.22.0",
+    "--remotesigner.requesttimeout=5s",
+  ]);
 });

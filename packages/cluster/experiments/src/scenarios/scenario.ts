@@ -7,7 +7,12 @@ import {
 import { windowNames } from "@leaderlab/cluster-core/state";
 import { durationRangeSchema, periodSchema, spanSchema } from "@leaderlab/cluster-core/time";
 import { type FaultSpec, faultSchema } from "@leaderlab/cluster-faults";
-import { latestRelease, parseLndRelease, versionChoices } from "@leaderlab/lnd-node/release";
+import {
+  latestRelease,
+  parseLndRelease,
+  replaceMaster,
+  versionChoices,
+} from "@leaderlab/lnd-node/release";
 import * as z from "zod";
 
 const node = z.string().min(1).describe("a node's name: lnd-1, lnd-2 …");
@@ -114,13 +119,12 @@ export const expectationSchema = z.union([
 
 /**
  * Restores a version that YAML read as a number: an unquoted 0.20 is 0.2. Files from leaderlab 1.0.0
- * can name `master`, whose next release was 0.22.0.
+ * can name `master`.
  */
 export function formatLndVersion(version: string | number): string {
-  if (version === "master") return "0.22.0";
   return typeof version === "number" && version === Number(version.toFixed(2))
     ? version.toFixed(2)
-    : String(version);
+    : replaceMaster(String(version));
 }
 
 const lndVersion = z.union([z.string(), z.number()]);

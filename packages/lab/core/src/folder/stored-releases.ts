@@ -1,4 +1,4 @@
-import { lndReleases, parseLndRelease } from "@leaderlab/lnd-node/release";
+import { lndReleases, parseLndRelease, replaceMaster } from "@leaderlab/lnd-node/release";
 
 interface NodeSettings {
   readonly version?: string;
@@ -15,23 +15,18 @@ interface Settings {
 /** What leaderlab 1.0.0 ran if a lab named no version. */
 const firstDefault = "0.21.8";
 
-/** What leaderlab 1.0.0 ran for these versions, which now mean another release or none. */
+/** What leaderlab 1.0.0 ran for these versions, which now mean another release. */
 const firstMeanings: Readonly<Record<string, string>> = {
   "0.20": "0.20.1",
   "0.21": "0.21.0",
-  "0.21.99": "0.22.0",
-  master: "0.22.0",
 };
-
-/** Matches the start of a flag that only `master` had. 0.22.0 has it without "experimental". */
-const masterFlag = /^((?:--)?(?:remotesigner|watchonlynode)\.)experimental/;
 
 /** Gives a lab from leaderlab 1.0.0 or earlier the releases that it ran. */
 export function migrateReleases<T extends Settings>(manifest: T): T {
   if (manifest.defaultVersion !== undefined) return manifest;
-  const renamed = mapLndFlags(manifest, (flag) => flag.replace(masterFlag, "$1"));
+  const renamed = mapLndFlags(manifest, replaceMaster);
   return mapVersions({ ...renamed, defaultVersion: firstDefault }, (text) => {
-    const version = text.replace(/^v|-beta$/g, "");
+    const version = replaceMaster(text).replace(/^v|-beta$/g, "");
     // Any patch number was accepted, and one beyond the last behaved like the last.
     const series = lndReleases.findLast(({ minor }) => version.startsWith(`0.${minor}.`));
     return firstMeanings[version] ?? (parseLndRelease(version) ?? series)?.version ?? text;

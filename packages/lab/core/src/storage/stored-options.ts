@@ -82,7 +82,7 @@ export function mergeStoredOptions(
     ...(requested.proxy !== undefined && { proxy: true }),
   };
   const flags = mergeInheritedFlags(current, stored?.flags ?? {});
-  // `leaderlab upgrade` sets the variable, to run a lab on other releases without changing it.
+  // `leaderlab upgrade` sets the variable, to run a lab on other releases. The lab's default stays.
   const variable = process.env[versionVariable];
   const defaultVersion =
     stored?.defaultVersion ?? (parseLndRelease(variable ?? "") ?? latestRelease).version;

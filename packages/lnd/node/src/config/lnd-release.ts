@@ -32,3 +32,13 @@ export function getRelease(version: string): LndRelease {
   if (release === undefined) throw new RangeError(`lnd has no release ${version}`);
   return release;
 }
+
+/**
+ * Rewrites a version or a flag that leaderlab 1.0.0 stored for lnd's `master`, whose next release
+ * was 0.22.0. Returns any other text unchanged.
+ */
+export function replaceMaster(text: string): string {
+  return text
+    .replace(/(?<=^|^(?:--)?sim\.version=)(?:master|v?0\.21\.99(?:-beta)?)$/, "0.22.0")
+    .replace(/(?<=^(?:--)?(?:remotesigner|watchonlynode)\.)experimental/, "");
+}
