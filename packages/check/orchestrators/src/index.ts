@@ -11,7 +11,6 @@ export { type SupervisorResult, simulateSupervisor } from "./services/simulate-s
 export {
   type ExitReason,
   restartsAfterExit,
-  restartsAfterExit,
   SupervisedNode,
   type SupervisorPlan,
 } from "./services/supervised-node.ts";
