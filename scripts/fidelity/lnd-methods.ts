@@ -25,8 +25,6 @@ ${listFormat.format(inactive.map(shortService))} fail as they do in lnd when the
 These methods fail with UNIMPLEMENTED, or 501 over REST: ${codeList(refused)}.
 
 A served method can still refuse a rare combination of fields. A node without a chain also refuses calls that need one. Both errors end in "is not simulated".
-WalletKit.SubmitPackage,
-WalletKit.XCreateAccount and the lease fields of 0.21's patch releases are unknown in every version.
 
 A request that sets one of these fields fails with UNIMPLEMENTED:
 

@@ -28,15 +28,14 @@ import { ReleasedHtlcs } from "./network/released-htlcs.ts";
 import { type BuildRouteRequest, buildRoute } from "./routes/build-route.ts";
 import { type FoundRoute, findRoute, type RouteOrder } from "./routes/find-route.ts";
 import { type RecordChange, type SavedRecord, StateRecords } from "./state/state-records.ts";
-import { TrackedMap, valueTable } from "./state/state-table.ts";
+import { TrackedMap } from "./state/state-table.ts";
 
 const blockSeconds = 600;
 const noScripts: ReadonlySet<string> = new Set();
 
 /**
- * A lab's chain and Lightning network: blocks, coins, peers, channels and payments. It is
- * synchronous, does no I/O, and only changes when a node or a user calls it. Simulated nodes read
- * it to serve their RPCs.
+ * A lab's chain and Lightning network, which simulated nodes read to serve their RPCs. It is
+ * synchronous, does no I/O, and only changes when a node or a user calls it.
  */
 export class Ledger extends LedgerFunctions {
   readonly chain: Chain;
@@ -49,12 +48,12 @@ export class Ledger extends LedgerFunctions {
   readonly leases: Leases;
   readonly sweeper: Sweeper;
   readonly fees = new FeeEstimator();
+  readonly accounts: NamedAccounts = new NamedAccounts();
   readonly #unixNow: () => number;
   readonly #faucet: Faucet;
   readonly #openings: Openings;
   readonly #closings: Closings;
   readonly #processes: Processes;
-  readonly accounts: NamedAccounts = new NamedAccounts();
   readonly #nodes = new Map<string, LedgerNode>();
   readonly #channels = new ChannelIndex();
   readonly #watched = new TrackedMap<Set<string>>();
@@ -130,10 +129,7 @@ export class Ledger extends LedgerFunctions {
       ...this.#channels.stateTables(),
       ...this.payments.stateTables(),
       keptPayments: this.released.kept,
-      feeRate: valueTable(
-        () => this.fees.rate,
-        (rate) => this.fees.setRate(rate),
-      ),
+      ...this.fees.stateTables(),
       nodes: nodeTable(this.#nodes),
       ...this.sweeper.stateTables(),
       ...this.accounts.stateTables(),

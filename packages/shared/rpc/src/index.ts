@@ -36,6 +36,7 @@ export {
   startPortMux,
 } from "./port-mux.ts";
 export { type Awaitable, after } from "./routing/after.ts";
+export type { ApiView } from "./routing/api-view.ts";
 export { answerEach } from "./routing/conversation.ts";
 export {
   type Bidi,

@@ -1,3 +1,4 @@
+import { type StateTables, valueTable } from "../state/state-table.ts";
 import { LedgerError } from "./ledger-error.ts";
 
 /** The minimum relay fee rate, in sat/kw. Mirrors: lnd chainfee.FeePerKwFloor. */
@@ -38,6 +39,16 @@ export class FeeEstimator {
       throw new LedgerError("feeRate", satPerVbyte, maxSatPerVbyte);
     }
     this.#rate = satPerVbyte;
+  }
+
+  /** Returns the state to save. */
+  stateTables(): StateTables {
+    return {
+      feeRate: valueTable(
+        () => this.#rate,
+        (rate) => this.setRate(rate),
+      ),
+    };
   }
 
   /**

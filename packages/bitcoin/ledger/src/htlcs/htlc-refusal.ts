@@ -34,7 +34,8 @@ export type InvoiceRefusal =
   | "HTLC_INVOICE_TYPE_MISMATCH"
   | "AMP_ERROR"
   | "AMP_RECONSTRUCTION"
-  | "EXTERNAL_VALIDATION_FAILED";
+  | "EXTERNAL_VALIDATION_FAILED"
+  | "INVOICE_INTERCEPTOR_ERROR";
 
 /** The reason that a node rejects an HTLC. Only the code reaches the payer. */
 export interface HtlcRefusal {

@@ -48,6 +48,7 @@ const refusalTexts: Readonly<Record<InvoiceRefusal, string>> = {
   AMP_ERROR: "invalid amp parameters",
   AMP_RECONSTRUCTION: "amp reconstruction failed",
   EXTERNAL_VALIDATION_FAILED: "external validation failed",
+  INVOICE_INTERCEPTOR_ERROR: "invoice interceptor failed",
 };
 
 /**

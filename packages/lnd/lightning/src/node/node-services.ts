@@ -103,7 +103,8 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   const keys = createNodeKeys(deps.entropy, config.coinType);
   const network = networkParams(config.network);
   const identity = keys.identity.toString("hex");
-  if (config.payments.invoiceGc?.runsOnStartup) await collectInvoices(deps);
+  const { invoiceGc, routing } = config.payments;
+  if (invoiceGc?.runsOnStartup) await collectInvoices(deps);
   const streams = createNodeStreams();
   const activity = openActivity(lightning, identity);
   const paymentServices: PaymentServices = createPaymentServices({
@@ -117,16 +118,13 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     drawTransitMs: (hopCount) => channels.lag?.drawTransitMs(hopCount),
     onHtlc: (htlc) => streams.htlcs.publish(htlc),
   });
-  const { release } = config;
-  const addresses = createAddressBook(store, keys, network, {
-    isSettingUp: deps.isSettingUp,
-    listNamedAccounts: () => ledger?.accounts.of(identity) ?? [],
-  });
-  const wallet = { addresses, keys, network, identity, release };
-  const channels = createChannelServices({ ...deps, ...wallet, ledger });
+  const { release, peerPorts } = config;
+  const listNamedAccounts = () => ledger?.accounts.of(identity) ?? [];
+  const addresses = createAddressBook(store, keys, network, { ...deps, listNamedAccounts });
+  const wallet = { addresses, keys, network, identity, release, ledger };
+  const channels = createChannelServices({ ...deps, ...wallet });
   if (activity) trackWallet(channels.coins, ledger, activity);
   const defaultCltvDelta = config.channelSettings.policy.timeLockDelta;
-  const { routing } = config.payments;
   const invoiceDeps = { keys, network, clock, random, ledger, release, defaultCltvDelta, routing };
   let accepting: Promise<void> | undefined;
   const onConnected = (connected: AbortSignal) => {
@@ -141,38 +139,21 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     ...peerDeps,
     release,
     isSettingUp: deps.isSettingUp?.() === true,
-    peerPorts: config.peerPorts,
+    peerPorts,
     // A shared database gets every write at once, because its traffic is part of what is simulated.
     batchClock: config.db.backend === "bolt" ? clock : undefined,
-    onBlock: paymentServices.expireHtlcs,
-    onHtlc(htlc: HtlcNotice) {
-      paymentServices.finalHtlcs?.record(htlc);
-      paymentServices.collector.onHtlc(htlc);
-    },
-    // lnd rejects an HTLC three blocks before it would have to go on chain for it.
-    incomingBroadcastDelta: finalCltvRejectDelta(release) - 3,
-    forwarder: paymentServices.htlcInterceptor,
+    ...createHtlcHooks(paymentServices, release),
   };
   if (ledger && connections) {
     await joinLedger({ ...ledgerDeps, ledger, connections, network, streams });
   } else onConnected(signal);
   await accepting;
   return {
-    keys,
-    identity,
-    network,
-    addresses,
+    ...wallet,
     connections,
     reads: createChannelReads(store, config.db, deps.isSettingUp),
-    ledger,
-    release,
     readBirthday: () => readWalletBirthday(store),
-    routeViewer: {
-      identity,
-      getCapacity: hasChange(release, "hopCapacity")
-        ? () => undefined
-        : (id) => ledger?.gossip.viewOf(identity).channelOf(id)?.terms.capacity,
-    },
+    routeViewer: createRouteViewer(ledger, identity, release),
     streams,
     ...paymentServices,
     invoiceDeps: { ...invoiceDeps, connections },
@@ -201,4 +182,31 @@ async function acceptPayments(
 function collectInvoices({ store, config, clock }: NodeServicesDeps): Promise<void> {
   const invoices = createInvoiceStore(selectPaymentsStore(store, config.db));
   return deleteCanceledInvoices(invoices, clock.unixNow());
+}
+
+/** Returns how the ledger tells a node's payment services of HTLCs and blocks. */
+function createHtlcHooks(services: PaymentServices, release: LndRelease) {
+  return {
+    onBlock: services.expireHtlcs,
+    onHtlc(htlc: HtlcNotice) {
+      services.finalHtlcs?.record(htlc);
+      services.collector.onHtlc(htlc);
+    },
+    // lnd rejects an HTLC three blocks before it would have to go on chain for it.
+    incomingBroadcastDelta: finalCltvRejectDelta(release) - 3,
+    forwarder: services.htlcInterceptor,
+  };
+}
+
+function createRouteViewer(
+  ledger: Ledger | undefined,
+  identity: string,
+  release: LndRelease,
+): RouteViewer {
+  return {
+    identity,
+    getCapacity: hasChange(release, "hopCapacity")
+      ? () => undefined
+      : (id) => ledger?.gossip.viewOf(identity).channelOf(id)?.terms.capacity,
+  };
 }

@@ -195,6 +195,7 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
         invoices,
         offers: offers && { store: offers, network: config.network, finalCltvDelta },
         ledger,
+        release: config.release,
         modifier: htlcModifier,
         rejectDelta,
         acceptsKeysend: config.acceptsKeysend,

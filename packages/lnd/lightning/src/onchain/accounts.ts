@@ -51,3 +51,10 @@ export function findAccount(
   if (found.kind === kind) return found;
   throw new LndError("accountInOtherScope", name, purposes[found.kind], purposes[kind]);
 }
+
+/** lnd's names for the types of addresses. */
+export const addressTypes = {
+  witness: "WITNESS_PUBKEY_HASH",
+  nested: "NESTED_PUBKEY_HASH",
+  taproot: "TAPROOT_PUBKEY",
+} as const satisfies { readonly [K in AddressKind]: string };

@@ -13,11 +13,9 @@ import type {
 } from "@leaderlab/ledger";
 import { hasChange, LndError, type LndRelease, type NodeKeys } from "@leaderlab/lnd-node";
 import pLimit from "p-limit";
-import type { AddressKind } from "../chain/address.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { addressToScript } from "../chain/script.ts";
 import {
-  type Account,
   defaultAccountName,
   defaultAccounts,
   importedAccountName,
@@ -28,6 +26,14 @@ import { checkOutput } from "./check-output.ts";
 import { checkSpendable, isLedgerError } from "./check-spendable.ts";
 import { PublishedTransactions } from "./published-transactions.ts";
 import { maxSatPerKw, oneSatPerVbyte } from "./read-spending.ts";
+import {
+  type CoinSelectionOptions,
+  getChangeAccount,
+  getChangeKind,
+  InsufficientFundsError,
+  placeholderScripts,
+  type SpendParams,
+} from "./spend-params.ts";
 import { inWalletOrder } from "./transaction-order.ts";
 import { WalletScripts } from "./wallet-scripts.ts";
 
@@ -50,45 +56,6 @@ export interface WalletCoin extends Coin {
   readonly confirmations: number;
 }
 
-/** Coin selection options: which coins a transaction may spend, and at what fee rate. */
-export interface CoinSelectionOptions {
-  /** The fee rate in satoshis per 1,000 weight units. */
-  readonly satPerKw: bigint;
-  readonly minConfirmations: number;
-  /** Whether to pick coins at random instead of largest first. */
-  readonly isRandom: boolean;
-  /** The only coins that may be spent. Empty allows any. */
-  readonly from?: readonly Outpoint[];
-  /** The account that pays, and that gets the change. Default: the default accounts. */
-  readonly account?: Account | undefined;
-}
-
-/** Describes a transaction to build from the wallet's coins. */
-export interface SpendParams
-  extends CoinSelectionOptions,
-    Pick<SpendOrder, "outputs" | "isAll" | "given" | "changeIndex" | "estimator" | "isSorted"> {
-  /** The script that receives the remainder. Default: a new change address. */
-  readonly remainderScript?: string;
-  /** The type of the change address. Default: taproot. */
-  readonly changeKind?: "taproot" | "witness";
-}
-
-/** The coins cannot pay for a transaction. */
-export class InsufficientFundsError extends LndError<"insufficientFunds"> {
-  /** The satoshis that the outputs and the fee need, if every eligible coin is spent. */
-  readonly needed: bigint;
-
-  constructor(needed: bigint) {
-    super("insufficientFunds");
-    this.needed = needed;
-  }
-}
-
-/** Scripts of the right size, for estimating fees without using up an address. */
-export const placeholderScripts = {
-  taproot: `5120${"00".repeat(32)}`,
-  witness: `0014${"00".repeat(20)}`,
-} as const;
 /** The offset of hardened indexes in a BIP 32 path. */
 export const hardened = 2 ** 31;
 
@@ -414,14 +381,6 @@ export class Coins {
   }
 }
 
-function getChangeAccount({ account, changeKind = "taproot" }: SpendParams): Account {
-  return account ?? defaultAccounts[changeKind];
-}
-
-function getChangeKind(params: SpendParams): keyof typeof placeholderScripts {
-  return getChangeAccount(params).kind === "taproot" ? "taproot" : "witness";
-}
-
 /** Returns the total amount of coins or outputs, in satoshis. */
 export function sumAmounts(coins: readonly { readonly amount: bigint }[]): bigint {
   return coins.reduce((total, { amount }) => total + amount, 0n);
@@ -435,10 +394,3 @@ export function formatOutpoint({ txid, index }: Outpoint): string {
 function capReserve(amount: bigint): bigint {
   return amount > maxReserve ? maxReserve : amount;
 }
-
-/** lnd's names for the types of addresses. */
-export const addressTypes = {
-  witness: "WITNESS_PUBKEY_HASH",
-  nested: "NESTED_PUBKEY_HASH",
-  taproot: "TAPROOT_PUBKEY",
-} as const satisfies { readonly [K in AddressKind]: string };

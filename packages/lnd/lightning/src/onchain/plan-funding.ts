@@ -1,12 +1,11 @@
 import { bitcoins, hasChange, LndError, type LndRelease } from "@leaderlab/lnd-node";
+import { type Coins, sumAmounts } from "./coins.ts";
 import {
   type CoinSelectionOptions,
-  type Coins,
   InsufficientFundsError,
   placeholderScripts,
   type SpendParams,
-  sumAmounts,
-} from "./coins.ts";
+} from "./spend-params.ts";
 
 /**
  * Checks that the wallet can fund a transaction. Rejects with an `LndError` if the coins are
@@ -41,9 +40,10 @@ export async function checkFunding(
   if (fee > max) throw new LndError("feeOverRatio", fee, max, total, maxFeeRatio.toFixed(2));
 }
 
-/** Returns the error that wraps a failure to select coins for a PSBT without inputs. */
-export function getSelectionError(release: LndRelease) {
-  return hasChange(release, "newWallet") ? "psbtFunds" : "psbtWithoutCoins";
+/** Returns the error that wraps a failure to select coins for a PSBT. */
+export function getSelectionError(release: LndRelease, hasInputs = false) {
+  if (hasChange(release, "newWallet")) return "psbtFunds";
+  return hasInputs ? "psbtInputsTooSmall" : "psbtWithoutCoins";
 }
 
 /**

@@ -4,7 +4,7 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import { formatTxid, parseTxid } from "../chain/channel-point.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { addressToScript } from "../chain/script.ts";
-import type { CoinSelectionOptions } from "./coins.ts";
+import type { CoinSelectionOptions } from "./spend-params.ts";
 
 /** A fee rate of 1 sat/vbyte, in satoshis per 1,000 weight units. */
 export const oneSatPerVbyte = 250n;

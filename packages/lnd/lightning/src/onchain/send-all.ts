@@ -1,14 +1,12 @@
 import type { Transaction, TxOutput } from "@leaderlab/ledger";
 import { bitcoins, LndError } from "@leaderlab/lnd-node";
+import { type Coins, formatOutpoint, sumAmounts } from "./coins.ts";
+import { maxSatPerKw } from "./read-spending.ts";
 import {
   type CoinSelectionOptions,
-  type Coins,
-  formatOutpoint,
   InsufficientFundsError,
   type SpendParams,
-  sumAmounts,
-} from "./coins.ts";
-import { maxSatPerKw } from "./read-spending.ts";
+} from "./spend-params.ts";
 
 /** The weight of a transaction without inputs and outputs, and of an output without its script. */
 const weights = { base: 40, output: 36 } as const;

@@ -30,6 +30,8 @@ import { encodePaymentRequest } from "./encode-payment-request.ts";
 const [mainnet, regtest] = [networkParams("mainnet"), networkParams("regtest")];
 const bytes = (length: number, value = 1) => Buffer.alloc(length, value);
 const hex = (text: string) => Buffer.from(text, "hex");
+const { encodeResponse, decodeResponse } = lnd.lightning.methods.DecodePayReq;
+const describe = (text: string) => describePaymentRequest(text, mainnet, latestRelease);
 
 function keyPair(secret: Buffer) {
   const curve = createECDH("secp256k1");
@@ -58,9 +60,7 @@ function encode(prefix: string, fields: (readonly number[])[]): string {
 
 /** Encodes a payment request with these fields, and returns it decoded. */
 function decode(...fields: (readonly number[])[]) {
-  const text = encode("lnbc", fields);
-  const { encodeResponse, decodeResponse } = lnd.lightning.methods.DecodePayReq;
-  return decodeResponse(encodeResponse(describePaymentRequest(text, mainnet, latestRelease)));
+  return decodeResponse(encodeResponse(describe(encode("lnbc", fields))));
 }
 
 const decodeWith = (...fields: (readonly number[])[]) =>
@@ -71,7 +71,7 @@ test("BOLT 11's example of a cup of coffee is decoded, also in upper case", () =
     "lnbc2500u1pvjluezsp5zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zygspp5qqqsyqcyq5rqwzqfqqqsyqcyq5rqwzqf" +
     "qqqsyqcyq5rqwzqfqypqdq5xysxxatsyp3k7enxv4jsxqzpu9qrsgquk0rl77nj30yxdy8j9vdx85fkpmdla2087ne0xh8nhedh8w27kyke0" +
     "lp53ut353s06fv3qfegext0eh0ymjpf39tuven09sam30g4vgpfna3rh";
-  assertHas(describePaymentRequest(coffee.toUpperCase(), mainnet, latestRelease), {
+  assertHas(describe(coffee.toUpperCase()), {
     destination: "03e7156ae33b0a208d0744199163177e909e80176e55d97a2f221ede0f934dd9ad",
     num_satoshis: "250000",
     timestamp: 1_496_314_658,
@@ -96,7 +96,6 @@ test("0.21.2 takes the first of two fields, and skips unknown ones and hashes of
     field(1, toWords(bytes(32, 2))),
   ];
   const text = encode("lnbc", [hashField, descriptionField, ...skipped]);
-  const { encodeResponse, decodeResponse } = lnd.lightning.methods.DecodePayReq;
   const described = describePaymentRequest(text, mainnet, getRelease("0.21.2"));
   assertHas(decodeResponse(encodeResponse(described)), {
     payment_hash: "01".repeat(32),
@@ -151,35 +150,23 @@ test("a request with a broken field is refused", () => {
     ["lnbc", 7089 - 11, /broken|signature/],
     ["lnbc", 7089 - 10, /invoice is too large/],
   ] as const) {
-    assert.throws(
-      () =>
-        describePaymentRequest(
-          encodeBech32({ prefix, words: Array(length).fill(0) }),
-          mainnet,
-          latestRelease,
-        ),
-      text,
-    );
+    assert.throws(() => describe(encodeBech32({ prefix, words: Array(length).fill(0) })), text);
   }
 });
 
 // The expected values are those of real lnd 0.21.2.
 test("an amount, expiry or CLTV delta that overflows wraps around, as in lnd", () => {
   const required = [hashField, descriptionField];
-  const describe = (amount: string, ...fields: (readonly number[])[]) =>
-    describePaymentRequest(
-      encode(`lnbc${amount}`, [...required, ...fields]),
-      mainnet,
-      latestRelease,
-    );
+  const parse = (amount: string, ...fields: (readonly number[])[]) =>
+    describe(encode(`lnbc${amount}`, [...required, ...fields]));
   const wrapped = { num_msat: "-2000000016", num_satoshis: "18446744071709551" };
-  assertHas(describe("184467440717095516n"), wrapped);
-  assertHas(describe("92233721"), { num_msat: "-9223371973709551616" });
-  assertHas(describe("92233720"), { num_msat: "9223372000000000000" });
+  assertHas(parse("184467440717095516n"), wrapped);
+  assertHas(parse("92233721"), { num_msat: "-9223371973709551616" });
+  assertHas(parse("92233720"), { num_msat: "9223372000000000000" });
   const largest = Array(13).fill(31);
-  assertHas(describe("", field(6, largest), field(24, largest)), { expiry: -1, cltv_expiry: -1 });
-  assertHas(describe("", field(6, numberToWords(10_000_000_000))), { expiry: -8_446_744_073 });
-  assertHas(describe("", field(6, numberToWords(9_000_000_000))), { expiry: 9_000_000_000 });
+  assertHas(parse("", field(6, largest), field(24, largest)), { expiry: -1, cltv_expiry: -1 });
+  assertHas(parse("", field(6, numberToWords(10_000_000_000))), { expiry: -8_446_744_073 });
+  assertHas(parse("", field(6, numberToWords(9_000_000_000))), { expiry: 9_000_000_000 });
 });
 
 test("the largest numbers that a request can hold are decoded without a fault", () => {
@@ -255,7 +242,7 @@ test("a blinded path, a description of 639 bytes and a small time survive encodi
     description,
   };
   const text = encodePaymentRequest(request, (digest) => signDigest(secret, digest));
-  assertHas(describePaymentRequest(text, mainnet, latestRelease), {
+  assertHas(describe(text), {
     description,
     timestamp: 1,
     features: describeFeatures([0]),

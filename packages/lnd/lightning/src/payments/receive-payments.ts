@@ -1,6 +1,6 @@
 import { abortable, type Clock, LinkedAbortController, untilResumed } from "@leaderlab/clock";
 import type { HtlcKey, HtlcNotice, Ledger } from "@leaderlab/ledger";
-import type { Log } from "@leaderlab/lnd-node";
+import { hasChange, type LndRelease, type Log } from "@leaderlab/lnd-node";
 import { keysendType } from "../htlc/custom-records.ts";
 import {
   type IncomingPayment,
@@ -22,6 +22,7 @@ export const keysendOffText = "Refused a keysend payment, because --accept-keyse
 /** The dependencies for receiving payments. */
 export interface ReceiveDeps extends SpontaneousSettings {
   readonly identity: string;
+  readonly release: LndRelease;
   readonly invoices: InvoiceRegistry;
   /** Undefined if the node has no offers. */
   readonly offers?: OfferDeps | undefined;
@@ -135,6 +136,8 @@ async function processHtlc(
   const invoice = existing ?? (await invoices.findFor(payment));
   if (invoice === undefined) return { outcome: "refused", detail: "UNKNOWN_INVOICE" };
   const decision = await modifier.intercept(invoice, payment);
+  if (decision === "refuse" && hasChange(deps.release, "modifierErrorDetail"))
+    return { outcome: "refused", detail: "INVOICE_INTERCEPTOR_ERROR" };
   if (decision === "refuse" || signal.aborted || wasRemoved()) {
     return { outcome: "refused", detail: "EXTERNAL_VALIDATION_FAILED" };
   }

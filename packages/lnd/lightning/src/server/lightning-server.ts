@@ -5,6 +5,7 @@ import {
   hasChange,
   type KeyValueStore,
   LndError,
+  type LndRelease,
   type Log,
   labClientKey,
   type NodeContext,
@@ -13,7 +14,7 @@ import {
   startupTexts,
   type UnlockedWallet,
 } from "@leaderlab/lnd-node";
-import type { CreateInterceptor } from "@leaderlab/rpc";
+import type { ApiView, CreateInterceptor } from "@leaderlab/rpc";
 import {
   backUpChannelsAtStop,
   keepBackupFileUpdated,
@@ -104,13 +105,7 @@ export function createLightningServer(
         ...counters.map((counter) => counter.interceptor),
         ...saveBeforeReplies(lightning),
       ],
-      view: {
-        schema: VersionSchema.of(release),
-        omitsFieldInErrors: !hasChange(release, "jsonErrorField"),
-        onUnknown(kind, name) {
-          for (const counter of counters) counter.onUnknown(kind, name, release);
-        },
-      },
+      view: createApiView(release, counters),
     }),
     async open(wallet) {
       store = wallet.store;
@@ -217,5 +212,19 @@ function collectNodeInfo(
     tip: blockHeight === null ? tip : { ...tip, height: blockHeight },
     isSyncedToChain: chain === undefined ? syncedToChain : isSynced,
     isServing: hub.state === "SERVER_ACTIVE",
+  };
+}
+
+/** Restricts the API to that of a release, and tells the counters what a client misses in it. */
+function createApiView(
+  release: LndRelease,
+  counters: LightningServerOptions["counters"] = [],
+): ApiView {
+  return {
+    schema: VersionSchema.of(release),
+    omitsFieldInErrors: !hasChange(release, "jsonErrorField"),
+    onUnknown(kind, name) {
+      for (const counter of counters) counter.onUnknown(kind, name, release);
+    },
   };
 }

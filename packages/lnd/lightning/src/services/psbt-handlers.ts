@@ -11,12 +11,7 @@ import {
   importedAccountName,
 } from "../onchain/accounts.ts";
 import { checkOutput } from "../onchain/check-output.ts";
-import {
-  type CoinSelectionOptions,
-  formatOutpoint,
-  hardened,
-  type SpendParams,
-} from "../onchain/coins.ts";
+import { formatOutpoint, hardened } from "../onchain/coins.ts";
 import { checkFunding, getSelectionError } from "../onchain/plan-funding.ts";
 import {
   readCoinSelection,
@@ -25,6 +20,7 @@ import {
   readOutputs,
   readPsbt,
 } from "../onchain/read-spending.ts";
+import type { CoinSelectionOptions, SpendParams } from "../onchain/spend-params.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 import {
   describeLease,
@@ -180,7 +176,7 @@ async function fundFromWallet(
   for (const output of outputs) wrapError("psbtFunds", () => checkOutput(output, services.ledger));
   const params = { ...selection, outputs, from: inputs, isAll: inputs.length > 0 };
   return fund(services, params, { psbt, isSorted: true }).catch(
-    rethrowAs(params.isAll ? "psbtFunds" : getSelectionError(services.release)),
+    rethrowAs(getSelectionError(services.release, params.isAll)),
   );
 }
 

@@ -1,6 +1,6 @@
 import { mapInTurns } from "@leaderlab/clock";
 import type { Ledger, PendingSweep, SweepParams } from "@leaderlab/ledger";
-import { LndError } from "@leaderlab/lnd-node";
+import { hasChange, LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
 import { describeOutpoint, formatChannelPoint, requireChannel } from "../chain/channel-point.ts";
@@ -66,7 +66,7 @@ function describeSweep(sweep: PendingSweep, ledger: Ledger): lnd.walletrpc.Pendi
 }
 
 async function bumpFee(
-  { coins, ledger, identity }: NodeServices,
+  { coins, ledger, identity, release }: NodeServices,
   request: lnd.walletrpc.BumpFeeRequest,
 ): Promise<lnd.walletrpc.BumpFeeResponseInput> {
   rejectSatPerByte(request);
@@ -81,7 +81,9 @@ async function bumpFee(
   const output = ledger?.chain.outputOf(outpoint);
   const address = output && coins.findAddress(output.script);
   if (!ledger || !output || !address) throw new LndError("notWalletOutput");
-  if (ledger.chain.transaction(outpoint.txid)?.height !== undefined)
+  const height = ledger.chain.transaction(outpoint.txid)?.height;
+  // The older wallet does not count a transaction's own block as a confirmation.
+  if (height !== undefined && (height < ledger.chain.tip.height || hasChange(release, "newWallet")))
     throw new LndError("bumpConfirmed");
   ledger.sweeper.offer(identity, {
     ...outpoint,

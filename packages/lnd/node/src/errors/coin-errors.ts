@@ -117,6 +117,9 @@ export const coinErrors = {
   psbtFormat: goError("Invalid PSBT serialization format"),
   psbtFunds: wrappingError("wallet couldn't fund PSBT"),
   psbtWithoutCoins: wrappingError("wallet couldn't fund PSBT: error creating funding TX"),
+  psbtInputsTooSmall: wrappingError(
+    "wallet couldn't fund PSBT: could not add change address to database: fee estimation not successful",
+  ),
   psbtEmpty: goError("psbt packet has no outputs"),
   psbtInputTwice: goError(
     (first: number, second: number, point: string) =>

@@ -17,6 +17,7 @@ const olderTexts: { readonly [N in LndErrorName]?: (...args: LndErrorArgs<N>) =>
   unlockNotAllowed: () => "output unlock not alowed",
   noFeeRate: () => "insufficient fee",
   psbtEmpty: () => "PSBT packet must contain at least one input or output",
+  // Deviates: the older wallet funds such a PSBT, which can never be published.
   psbtInputTwice: () => "selected outpoints contain duplicate values",
   psbtInputUnsigned: () => "error finalizing PSBT: PSBT is not finalizable",
   addressNotInWallet: (address) =>

@@ -114,6 +114,14 @@ export const refusalChanges = {
     ["0.20.8", "0.21.7"],
     "A force close of a channel that was restored from a backup is refused.",
   ),
+  zeroCsvDelay: notSimulated(
+    ["0.20.8", "0.21.8"],
+    "A new channel with a CSV delay of 0 is refused.",
+  ),
+  featureDependencies: notSimulated(
+    "0.22",
+    "lnd does not start with `protocol.no-any-segwit` and either `protocol.simple-taproot-chans` or `protocol.rbf-coop-close`.",
+  ),
   satPerByte: simulated("0.22", "fails; use sat_per_vbyte", {
     methods: [
       ...lightning("SendCoins", "SendMany", "OpenChannel", "OpenChannelSync", "CloseChannel"),

@@ -221,6 +221,11 @@ export const responseChanges = {
     "A forward that was resumed is no longer offered again when its incoming peer reconnects.",
     { methods: router("HtlcInterceptor") },
   ),
+  modifierErrorDetail: simulated(
+    ["0.20.5", "0.21.4"],
+    "An HTLC that the modifier leaves unanswered fails with the detail `INVOICE_INTERCEPTOR_ERROR`.",
+    { methods: invoices("HtlcModifier") },
+  ),
   brokenAmpSet: notSimulated(
     ["0.20.5", "0.21.4"],
     "An AMP payment whose shares are wrong fails alone, instead of canceling its invoice.",
@@ -308,6 +313,10 @@ export const responseChanges = {
   stagingRbfCloseBit: simulated(
     "0.22",
     "rbf-coop-close is announced only as feature bit 61, and no longer as 161 too.",
+  ),
+  offlineUptime: notSimulated(
+    "0.22",
+    "A channel whose peer has been offline since the start no longer has an `uptime` of 100 %.",
   ),
   networkTotals: notSimulated(
     "0.22",

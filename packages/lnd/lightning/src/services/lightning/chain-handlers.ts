@@ -7,11 +7,12 @@ import { describeScript } from "../../chain/script.ts";
 import type { NodeServices } from "../../node/node-services.ts";
 import {
   type Account,
+  addressTypes,
   findAccount,
   findAccounts,
   importedAccountName,
 } from "../../onchain/accounts.ts";
-import { addressTypes, sumAmounts } from "../../onchain/coins.ts";
+import { sumAmounts } from "../../onchain/coins.ts";
 import { describeTransaction } from "../../onchain/describe-transaction.ts";
 import { newestFirst, oldestFirst } from "../../onchain/transaction-order.ts";
 import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";

@@ -11,9 +11,10 @@ import {
 import type { OnChainServices } from "../../node/on-chain.ts";
 import { waitForPeer, whileConnected } from "../../node/wait-for-peer.ts";
 import { checkSpendable } from "../../onchain/check-spendable.ts";
-import { type CoinSelectionOptions, formatOutpoint } from "../../onchain/coins.ts";
+import { formatOutpoint } from "../../onchain/coins.ts";
 import { checkFunding, computeMaxFunding, getSelectionError } from "../../onchain/plan-funding.ts";
 import { floorSatPerKw, oneSatPerVbyte } from "../../onchain/read-spending.ts";
+import type { CoinSelectionOptions } from "../../onchain/spend-params.ts";
 import { type Agreement, checkPeerOnline, fundChannel } from "../../opening/agreement.ts";
 import { bothSupport, negotiateChannelType } from "../../opening/channel-type.ts";
 import { checkLimits, dustLimit, withOverrides } from "../../opening/limits.ts";

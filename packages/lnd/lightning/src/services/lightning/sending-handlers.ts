@@ -1,7 +1,7 @@
 import { LndError, wrapError } from "@leaderlab/lnd-node";
 import type { NodeServices } from "../../node/node-services.ts";
 import { requireLedger } from "../../node/on-chain.ts";
-import { type CoinSelectionOptions, formatOutpoint } from "../../onchain/coins.ts";
+import { formatOutpoint } from "../../onchain/coins.ts";
 import {
   oneSatPerVbyte,
   readCoinSelection,
@@ -11,6 +11,7 @@ import {
   rejectSatPerByte,
 } from "../../onchain/read-spending.ts";
 import { buildSendAll } from "../../onchain/send-all.ts";
+import type { CoinSelectionOptions } from "../../onchain/spend-params.ts";
 import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 import { leaseInputs } from "../lease-handlers.ts";
 
