@@ -35,7 +35,7 @@ export const minorDifferences: Readonly<Record<string, Differences>> = {
     Postgres:
       "Transactions have fewer statements than lnd's, so a restart of Postgres under traffic shuts a node down with a different probability. With `--db.use-native-sql`, invoices and payments are in one key-value table, `nativesql_kv`, instead of lnd's relational tables, and the graph stays in `channeldb_kv`. The Postgres of a lab without a folder (PGlite) runs one transaction at a time. In a stored lab, each node's writing transactions take turns, so they never conflict.",
     "Native SQL's invoices and payments":
-      "Every simulated release has [the behaviour of 0.21.2](reference/simulated-lnd.md#native-sql) for whatever data it keeps in native SQL. AMP payments are replayed in the order of their settlement, where lnd's query defines no order. lnd also sends new AMP payments to a stream whose `settle_index` is too high, which a simulated node does not.",
+      "Releases before 0.21 have [the behaviour of 0.21](reference/simulated-lnd.md#native-sql) for whatever data it keeps in native SQL. AMP payments are replayed in the order of their settlement, where lnd's query defines no order. lnd also sends new AMP payments to a stream whose `settle_index` is too high, which a simulated node does not.",
     "Postgres DSNs":
       "`channel_binding=require` acts like `prefer`, and `sslsni` and the protocol versions have no effect. A URL may list several IPv6 addresses, which lnd 0.21 refuses.",
     "etcd lost during a start":
@@ -59,7 +59,7 @@ export const minorDifferences: Readonly<Record<string, Differences>> = {
     lncli:
       "The help and the PSBT prompts are our own. The spacing of its JSON does not follow the version. Against a simulated node, the real lncli 0.18 reports every refused call as `Wallet is encrypted`.",
     Versions:
-      "`lncli` and the database's format are those of the newest release in every version. A REST route that a version lacks fails with 404, or 501 if the path exists with another verb. An unknown request field is ignored, except in a JSON body (400). Changes to the sweeper and to gossip are not simulated.",
+      "`lncli` and the database's format are those of the newest release in every version. A REST route that a version lacks fails with 404, or 501 if the path exists with another verb. An unknown request field is ignored, except in a JSON body (400). Most changes to the sweeper and to gossip are not simulated.",
     "Startup costs":
       'A takeover writes, so it fails under NOSPACE. A node that starts quickly skips most of a takeover\'s reads if its database answers within 5 ms. Version 2 scenarios make every call. `sim`, `check`, `timing` and "Your cluster" replace most reads with a delay, which leaves out the time that etcd needs to reach a quorum. `rpcError` and `rpcDelay` can miss those reads, and in `sim` and `check` a starting node notices a fault only after the delay.',
   },

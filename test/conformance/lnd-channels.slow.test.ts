@@ -233,6 +233,7 @@ for (const run of [1, 2] as const) {
     await using network = await startNetwork({
       nodes: names,
       lndFlags: [
+        "--sim.version=0.21.8",
         "--accept-keysend",
         "--bitcoin.defaultchanconfs=1",
         "--protocol.option-scid-alias",

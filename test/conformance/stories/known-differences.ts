@@ -15,7 +15,7 @@ const skippedChannels = {
 
 const lateDustFailure = {
   reason:
-    "A payment that succeeded has no `failure_reason`. In lnd it keeps one if a part that was lost as dust failed first.",
+    "A payment that succeeded has no `failure_reason`. In lnd it keeps one if a part that was lost as dust failed first, and that loss can make the next payment find no route.",
   steps: ["dust_lost/payer"],
 };
 
@@ -31,11 +31,6 @@ const knownDifferences: Readonly<Record<string, readonly KnownDifference[]>> = {
         "A peer always redials a node whose address was announced to it. In lnd that depends on races, and real runs differed from each other.",
       steps: ["offline/peers after the restart"],
     },
-    {
-      reason: "A peer redials at once. Real lnd had not yet done so in one of the recordings.",
-      release: "0.21.8",
-      steps: ["restarts/the peer reconnects"],
-    },
   ],
   apps: [
     {
@@ -47,6 +42,20 @@ const knownDifferences: Readonly<Record<string, readonly KnownDifference[]>> = {
   ],
   main: [{ ...skippedChannels, steps: ["graph/network info"] }],
   payments: [{ ...skippedChannels, steps: ["setup/network info"] }],
+  "release-changes": [
+    {
+      reason: "An account's addresses are listed by path. lnd 0.21 lists them by their hashes.",
+      release: "0.21.8",
+      steps: ["accounts/spent: addresses"],
+    },
+  ],
+  "wallet-errors": [
+    {
+      reason: "A PSBT that spends a coin twice is refused on every release. lnd 0.21 funds it.",
+      release: "0.21.8",
+      steps: ["wallet/FundPsbt: a coin twice"],
+    },
+  ],
   "invoice-states": [lateDustFailure],
   "pending-settle": [lateDustFailure],
   "channel-types": [

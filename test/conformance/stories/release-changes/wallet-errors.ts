@@ -16,6 +16,7 @@ import {
 const unknown = { txid_str: unknownHash, output_index: 0 };
 const raw = { outputs: { [foreignAddress]: 10_000 } };
 const pk_script = b64(`0020${unknownHash}`);
+const lndLockId = "ede19a92ed321a4705f8a1cccc1d4f6182545d4bb4fae08bd5937831b7e38f98";
 
 /** Requests that the on-chain wallet refuses. lnd 0.22 has a new wallet, with other words for many. */
 export async function walletErrors(s: Story): Promise<void> {
@@ -65,6 +66,8 @@ export async function walletErrors(s: Story): Promise<void> {
   await fund("nothing", { raw: {} });
   await fund("unknown coin", { raw: { ...raw, inputs: [unknown] } });
   await fund("a coin twice", { raw: { ...raw, inputs: [coin, coin] } });
+  // lnd 0.21 accepts that, and leases the coin.
+  await s.ask(alice, "POST", "/v2/wallet/utxos/release", { id: b64(lndLockId), outpoint: coin });
   const send = { addr: foreignAddress, amount: 10_000 };
   await post("SendCoins: unknown coin", "/v1/transactions", { ...send, outpoints: [unknown] });
   await post("SendCoins: too few confirmations", "/v1/transactions", {
