@@ -10,7 +10,7 @@ const requiredBits = [0, 5, 7, 8, 12, 14, 17, 31, 35, 44];
  */
 export function announcedFeatures(values: FlagValues): readonly number[] {
   const hasAnchors =
-    !values.get("protocol.no-anchors") || hasChange(values.release, "anchorsRequired");
+    !values.get("protocol.no-anchors") || hasChange(values.release, "noAnchorsIgnored");
   const isAccountabilityOff =
     values.get("protocol.no-experimental-accountability") ||
     values.get("protocol.no-experimental-endorsement");

@@ -140,7 +140,11 @@ test("protocol flags add and remove the feature bits of BOLT 9", () => {
     ["--protocol.wumbo-channels --accept-keysend", [19, 55], []],
     ["--protocol.option-scid-alias --protocol.zero-conf", [47, 51], []],
     ["--protocol.simple-taproot-chans", [61, 81, 181], []],
-    ["--sim.version=0.21 --protocol.simple-taproot-chans --protocol.no-anchors", [61], [23, 2023]],
+    [
+      "--sim.version=0.21 --protocol.simple-taproot-chans --protocol.no-anchors",
+      [61, 161],
+      [23, 2023],
+    ],
     ["--protocol.no-anchors", [], []],
   ] as const) {
     const { features } = parseConfig(line);

@@ -55,5 +55,5 @@ export const operationChanges = {
     "0.22",
     "lnd no longer logs `Opened wallet`. It still logs `LightningWallet opened`.",
   ),
-  anchorsRequired: simulated("0.22", "`protocol.no-anchors` is deprecated, and has no effect."),
+  noAnchorsIgnored: simulated("0.22", "`protocol.no-anchors` is deprecated, and has no effect."),
 } as const;
