@@ -63,5 +63,5 @@ test("upgrade accepts an lnd flag that the lab sets itself, and says that it ign
     clock: createRealClock(),
   });
   assert.match(stderr, /ignoring --noseedbackup.*ignoring --db\.backend,/s);
-  assert.match(stdout, /lnd 0\.21: passed/);
+  assert.match(stdout, /lnd 0\.21\.8: passed/);
 });

@@ -9,6 +9,11 @@ import { RestartableLab } from "../testing/restartable-lab.ts";
 const size = 3;
 const seeds = getSeeds(2);
 
+/** A resumed payment searches no route, so it fails with NO_ROUTE even if a balance is too low. */
+function toReason({ failure_reason }: { readonly failure_reason: string }): string {
+  return failure_reason.replace("INSUFFICIENT_BALANCE", "NO_ROUTE");
+}
+
 /** Reads what an app sees of a node, without txids and channel IDs, which are random. */
 async function observe(node: MemoryNode) {
   const sorted = (rows: readonly (readonly unknown[])[]) => rows.map((row) => row.join(" ")).sort();
@@ -28,7 +33,7 @@ async function observe(node: MemoryNode) {
       (await node.call(ln.ClosedChannels)).channels.map((c) => [c.capacity, c.close_type]),
     ),
     wallet: (await node.call(ln.WalletBalance)).total_balance,
-    payments: sorted(payments.map((p) => [p.value_sat, p.status, p.failure_reason, p.fee_msat])),
+    payments: sorted(payments.map((p) => [p.value_sat, p.status, toReason(p), p.fee_msat])),
     invoices: sorted(invoices.map((i) => [i.value, i.state, i.amt_paid_sat])),
     graph: sorted(edges.map(({ capacity }) => [capacity])),
     forwards: (await node.call(ln.ForwardingHistory, { end_time: 2 ** 32 })).last_offset_index,

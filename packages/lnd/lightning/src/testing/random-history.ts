@@ -52,7 +52,14 @@ async function pay({ from, to, id }: Context, isHeld: boolean): Promise<void> {
   const { payment_request } = isHeld
     ? await to.call(invoices.AddHoldInvoice, { ...terms, hash: sha256(toPreimage(id)) })
     : await to.call(ln.AddInvoice, { ...terms, r_preimage: toPreimage(id) });
-  send(from, { payment_request, max_parts: 1 });
+  // A payment is not retried after a restart, so it gets no other first hop to retry on.
+  const outgoing_chan_ids = await from
+    .call(ln.QueryRoutes, { pub_key: to.key, amt: terms.value })
+    .then(
+      ({ routes }) => routes.flatMap(({ hops }) => hops[0]?.chan_id ?? []),
+      () => [],
+    );
+  send(from, { payment_request, max_parts: 1, outgoing_chan_ids });
 }
 
 const getStuck = ({ lab }: Context) => lab.lightning.failures.stuck;
