@@ -96,6 +96,8 @@ export function failSetup(error: unknown): never {
   // A TypeError already names the option or the function that is wrong.
   const prefix = error instanceof TypeError && !error.cause ? "" : "The app could not be set up: ";
   const isLate = error instanceof ProblemError && error.problem.code === "NOT_CREDITED";
-  const advice = isLate ? ". If your app is just slow, raise settings.sweep.patience." : "";
+  const advice = isLate
+    ? ". If your app is just slow, raise settings.sweep.patience. Otherwise, check that it follows an invoice until it is SETTLED or CANCELED: since lnd 0.22, every paid invoice is ACCEPTED first."
+    : "";
   throw new SetupFailure(`${prefix}${readMessage(error)}${advice}`);
 }

@@ -104,6 +104,15 @@ test("the stage waits for the next poll of an app that polls", async () => {
   assert.equal(await lab.describe(), "SETTLED SETTLED true 50000 1");
 });
 
+test("the stage waits for an app's first lookup, even if the payment is quicker", async () => {
+  const lab = await startPair();
+  await lab.payInvoice();
+  const finishing = lab.lightning.collections.finish(lab.key);
+  await lab.appClock.advance(100);
+  assert.equal((await lab.lookUp()).state, "ACCEPTED");
+  assert.equal(await finishing, true);
+});
+
 test("lnd 0.21 settles an invoice as it releases the preimage", async () => {
   const lab = await startPair("--sim.version=0.21");
   await lab.payInvoice();

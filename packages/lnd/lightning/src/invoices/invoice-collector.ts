@@ -92,6 +92,11 @@ export class InvoiceCollector implements Collector {
     this.#track(invoice);
   }
 
+  /** Called with each call that creates an ordinary invoice. */
+  onCreate(call: Call): void {
+    if (isAppCall(call)) this.#windows.noteCreated();
+  }
+
   /** Takes over an invoice that another process may have released. */
   adopt(invoice: InvoiceRecord): void {
     if (!this.#released.has(invoice.hash)) this.#track(invoice);

@@ -8,6 +8,8 @@ const maxIntervalMs = 2000;
 const slackMs = 200;
 /** How many invoices are remembered. The oldest are dropped, which only delays the forecast. */
 const maxInvoices = 1000;
+/** How many payments in a row an app that has polled before may ignore, for example while it is down. */
+const maxMisses = 3;
 
 /** Learns how often an app polls its open invoices, so that a released one can wait for the next poll. */
 export class PollForecast {
@@ -15,10 +17,23 @@ export class PollForecast {
   readonly #invoices = new Map<string, { lookupMs: number; endMs?: number }>();
   #intervalMs: number | undefined;
   #hasGuessed = false;
+  #hasCreated = false;
+  #missesLeft = 1;
 
   /** How long it may take until the app looks up an invoice. It is 0 if the app does not poll. */
   get waitMs(): number {
     return this.#intervalMs === undefined ? 0 : 1.25 * this.#intervalMs + slackMs;
+  }
+
+  /** Records that the app has created an invoice. Its first lookup may come after a quick payment. */
+  noteCreated(): void {
+    if (!this.#hasCreated) this.#intervalMs ??= 0;
+    this.#hasCreated = true;
+  }
+
+  /** Records that the app has looked at a released invoice while the lab was waiting for that. */
+  noteHit(): void {
+    this.#missesLeft = maxMisses;
   }
 
   noteLookup(hash: string, isOpen: boolean, nowMs: number): void {
@@ -33,13 +48,13 @@ export class PollForecast {
     this.#invoices.set(hash, { lookupMs: nowMs });
     if (this.#invoices.size > maxInvoices)
       this.#invoices.delete(this.#invoices.keys().next().value as string);
-    if (!this.#hasGuessed) this.#intervalMs ??= guessedIntervalMs;
+    if (!this.#hasGuessed) this.#intervalMs ||= guessedIntervalMs;
     this.#hasGuessed = true;
   }
 
-  /** Records that an invoice's released stage has ended without a lookup. If one was due, the app no longer polls. */
+  /** Records that an invoice's released stage has ended without a lookup. If one was due, the app may not poll. */
   noteMiss(hash: string, wasDue: boolean, nowMs: number): void {
-    if (wasDue) this.#intervalMs = undefined;
+    if (wasDue && --this.#missesLeft <= 0) this.#intervalMs = undefined;
     const last = this.#invoices.get(hash);
     if (last) last.endMs = nowMs;
   }

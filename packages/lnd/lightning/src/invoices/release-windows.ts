@@ -79,12 +79,18 @@ export class ReleaseWindows {
     ];
   }
 
+  /** Records that the app has created an invoice, which it may be about to poll. */
+  noteCreated(): void {
+    if (!this.#deps.hasSubscribers()) this.#polls.noteCreated();
+  }
+
   /** Records that a client has read an invoice. Only the app's own lookups count as polls. */
   noteLookup({ hash, state }: InvoiceRecord, isPoll: boolean): void {
     const nowMs = this.#deps.collections.clock?.now();
     if (isPoll && nowMs !== undefined) this.#polls.noteLookup(hash, state === "OPEN", nowMs);
     const window = this.#windows.get(hash);
     if (window === undefined || window.wasSeen || state !== "PENDING_SETTLE") return;
+    if (isPoll && window.isAwaited) this.#polls.noteHit();
     Object.assign(window, {
       wasSeen: true,
       pollMs: 0,

@@ -15,8 +15,9 @@ export const defaultListLength = 100;
 /** Returns the invoice handlers. */
 export function invoiceHandlers({ getServices, release }: HandlerDeps): LightningHandlers {
   return {
-    async AddInvoice(request) {
-      const { invoices, invoiceDeps } = getServices();
+    async AddInvoice(request, call) {
+      const { invoices, invoiceDeps, collector } = getServices();
+      collector.onCreate(call);
       const { r_preimage, is_blinded, blinded_path_config } = request;
       if (blinded_path_config !== null && !is_blinded) throw new LndError("blindedConfigUnset");
       const readSecret = () =>
