@@ -61,7 +61,7 @@ ${renderDifferences(lndDifferences)}
 
 ### Startup costs
 
-Nodes in labs and tests start much faster than lnd. To slow one to lnd's speed, give it the flag \`--sim.kdf-time=2.4s\`. Nodes are already that slow in \`timing\`, \`check\`, \`sim\`, version 2 scenarios, and \`leaderlab lnd\` with leader election.
+Nodes in labs and tests start much faster than lnd. To slow one to lnd's speed, give it the flag \`--sim.kdf-time=2.4s\`. Nodes are already that slow in \`timing\`, \`check\`, \`sim\`, scenarios from version 2 on, and \`leaderlab lnd\` with leader election.
 
 Such a node calls its database as often as lnd does, one call after the other. We counted those calls with a proxy between etcd and lnd without channels, and left out background calls:
 

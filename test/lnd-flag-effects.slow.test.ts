@@ -193,7 +193,6 @@ const effects: readonly (readonly [
     /^OK$/,
     open({ commitment_type: "ANCHORS", scid_alias: true, private: true }),
   ],
-  ["--protocol.no-anchors", /not supported/, open({ commitment_type: "ANCHORS" })],
   ["--protocol.no-route-blinding", /false/, hasFeature(25)],
   ["--protocol.no-onion-messages", /false/, hasFeature(39)],
   ["--invoices.holdexpirydelta=20", /^20$/, measureHoldExpiry],

@@ -61,7 +61,7 @@ export const minorDifferences: Readonly<Record<string, Differences>> = {
     Versions:
       "`lncli` and the database's format are those of the newest release in every version. A REST route that a version lacks fails with 404, or 501 if the path exists with another verb. An unknown request field is ignored, except in a JSON body (400). Most changes to the sweeper and to gossip are not simulated.",
     "Startup costs":
-      'A takeover writes, so it fails under NOSPACE. A node that starts quickly skips most of a takeover\'s reads if its database answers within 5 ms. Version 2 scenarios make every call. `sim`, `check`, `timing` and "Your cluster" replace most reads with a delay, which leaves out the time that etcd needs to reach a quorum. `rpcError` and `rpcDelay` can miss those reads, and in `sim` and `check` a starting node notices a fault only after the delay.',
+      'A takeover writes, so it fails under NOSPACE. A node that starts quickly skips most of a takeover\'s reads if its database answers within 5 ms. Scenarios from version 2 on make every call. `sim`, `check`, `timing` and "Your cluster" replace most reads with a delay, which leaves out the time that etcd needs to reach a quorum. `rpcError` and `rpcDelay` can miss those reads, and in `sim` and `check` a starting node notices a fault only after the delay.',
   },
   Payments: {
     "Channel updates": "Their signatures are zeros.",

@@ -27,7 +27,7 @@ test("partitions at random moments, which the search did not choose, stay within
     const random = createSeededRandom(seed);
     const wait = () => `${Math.round(random.nextFloat() * 10_000)}ms`;
     const scenario = scenarioSchema.parse({
-      version: 2,
+      version: 3,
       scenario: "random",
       title: "A successor is partitioned",
       ttl: "15s",

@@ -46,7 +46,7 @@ test("invalid parts of a link are reported, and the rest applies", () => {
 
 test("an empty link is three nodes behind a proxy, with probes, invoices and no supervisor", () => {
   const scenario = {
-    version: 2,
+    version: 3,
     nodes: 3,
     ttl: "60s",
     startsNodes: true,

@@ -37,7 +37,7 @@ export function playgroundScenario(
 ): LessonScenario {
   const channels = defaultChannels.slice(0, peers);
   return {
-    version: 2,
+    version: 3,
     nodes,
     ttl,
     ...(etcdMembers > 1 && { etcdMembers }),

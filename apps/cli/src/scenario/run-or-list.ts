@@ -18,7 +18,7 @@ const socketsSlackMs = 5000;
 
 const versionNote =
   "Note: in this file's format, version 1, nodes start quickly, so each takeover is about " +
-  '2.7 s shorter than on real lnd. Change it to "version: 2" to include that time.\n';
+  '2.7 s shorter than on real lnd. Change it to "version: 3" to include that time.\n';
 
 /** Runs a scenario, lists the built-in ones, or prints the JSON schema of scenario files. */
 export async function runOrList(options: ScenarioOptions, terminal: Terminal): Promise<ExitStatus> {

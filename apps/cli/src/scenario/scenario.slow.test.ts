@@ -54,7 +54,7 @@ async function tellStory(scenario: string): Promise<string[]> {
 const withSteps = (settings: string, ...steps: string[]) =>
   file(`scenario: mine
 title: Mine
-version: 2
+version: 3
 ${settings}
 expect: [{ event: { kind: elected } }]
 steps:

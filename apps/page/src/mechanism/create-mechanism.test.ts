@@ -7,7 +7,7 @@ import { createMechanism } from "./create-mechanism.ts";
 import type { Mechanism, ParticipantView } from "./mechanism-view.ts";
 
 async function play(settings: Partial<Scenario>) {
-  const scenario = { scenario: "s", title: "t", version: 2, expect: [], ...settings } as Scenario;
+  const scenario = { scenario: "s", title: "t", version: 3, expect: [], ...settings } as Scenario;
   const run = await ScenarioRun.start({ scenario, seed: 1, traces: true, isDryRun: true });
   await run.runToEnd(600_000);
   assert.deepEqual(run.problems, []);

@@ -1,4 +1,5 @@
 import { timelineEventLine, timelineHeaderLine } from "@leaderlab/cluster-core/state";
+import { latestRelease } from "@leaderlab/lnd-node/release";
 import { type Lesson, readLesson } from "../lessons/lesson.ts";
 import { buildTimeline, type Script } from "./timelines.ts";
 
@@ -10,6 +11,7 @@ export const lessonHeader = {
   idea: "I",
   scenario: {
     version: 1,
+    lndVersion: latestRelease.version,
     nodes: 2,
     steps: [{ after: "2s", kill: "lnd-1" }, { await: { kind: "elected", node: "lnd-2" } }],
     expect: [],

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: cut-off-leader-pays
 title: A partitioned leader that pays before it learns of its successor loses the channel
 about: >

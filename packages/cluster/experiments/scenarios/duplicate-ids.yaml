@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: duplicate-ids
 title: Two nodes with the same --cluster.id both keep leading indefinitely
 about: >

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: etcd-frozen-leader
 title: A frozen etcd leader blocks a lease renewal for 7 s, which outlasts a 5 s lease
 about: >

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: etcd-lock-of-the-dead
 title: A dead client's 6 s lock is held for 12 s, because etcd's leader changed after 4 s
 about: >

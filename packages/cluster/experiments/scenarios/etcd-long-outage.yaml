@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: etcd-long-outage
 title: After an etcd outage longer than the TTL, a standby whose lease has expired becomes leader, and then both nodes exit
 about: >

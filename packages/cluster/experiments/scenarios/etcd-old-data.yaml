@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: etcd-old-data
 title: A partitioned member serves stale serializable reads for as long as the partition lasts
 nodes: 1

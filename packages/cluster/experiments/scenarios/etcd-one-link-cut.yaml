@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: etcd-one-link-cut
 title: A follower that is partitioned only from the leader has no leader until the partition heals
 about: >

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: etcd-planned-handover
 title: A write sent during an etcd leadership transfer is rejected or hangs for 7 s
 about: >

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: etcd-quorum-lost
 title: A write without a quorum times out after 7 s, but is applied once the quorum returns
 about: >

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: etcd-restart-alone
 title: A member that restarts without a quorum accepts connections but serves nothing until a second member is up
 nodes: 1

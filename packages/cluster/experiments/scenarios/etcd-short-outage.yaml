@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: etcd-short-outage
 title: A short etcd outage is harmless if nodes reconnect within two thirds of the TTL and no health check runs
 about: >

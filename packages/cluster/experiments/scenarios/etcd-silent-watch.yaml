@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: etcd-silent-watch
 title: A watch on a partitioned member goes silent without an error, unless it requires a leader
 about: >

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: etcd-slow-stop
 title: A graceful etcd restart takes 7 s longer than expected, which outlasts a short lease
 about: >

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: etcd-two-leaders
 title: A partitioned etcd leader claims leadership for another 1 to 2 s, possibly alongside the new one
 about: >

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: etcd-write-lost-in-election
 title: A write forwarded to a leader that died hangs for 7 s, although a new leader is elected in 1 to 2 s
 about: >

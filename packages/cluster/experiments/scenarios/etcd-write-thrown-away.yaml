@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: etcd-write-thrown-away
 title: A write on a partitioned leader times out after 7 s, and is discarded when the partition heals
 about: >

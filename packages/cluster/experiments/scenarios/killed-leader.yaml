@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: killed-leader
 title: A killed leader (kill -9) blocks the election until its lease expires
 about: >

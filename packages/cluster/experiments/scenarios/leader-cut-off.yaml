@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: leader-cut-off
 title: A leader that is partitioned from etcd keeps serving until its health check, and then hangs in its shutdown
 about: >

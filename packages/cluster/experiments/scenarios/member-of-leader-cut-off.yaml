@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: member-of-leader-cut-off
 title: The lnd leader's etcd member is partitioned from the others, causing 40 s of split brain
 about: >

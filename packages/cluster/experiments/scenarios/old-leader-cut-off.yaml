@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: old-leader-cut-off
 title: Before lnd 0.18.3, a leader that has lost its lease never steps down
 about: >

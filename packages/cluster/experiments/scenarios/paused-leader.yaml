@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: paused-leader
 title: A leader that is paused longer than its TTL (SIGSTOP, SIGCONT) still serves next to the new one
 about: >

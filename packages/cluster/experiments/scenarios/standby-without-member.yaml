@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: standby-without-member
 title: A standby's etcd member dies unnoticed, so no node takes over when the leader dies
 about: >

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: stopped-follower
 title: A stopped follower leaves its key, which blocks the nodes behind it until its lease expires
 nodes: 3

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: stopped-leader
 title: A stopped leader (SIGTERM) resigns, and the next node is elected at once and serves within seconds
 nodes: 2

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: three-leaders
 title: A 45-second etcd outage, timed just before a keep-alive, leaves three nodes active on one wallet
 about: >

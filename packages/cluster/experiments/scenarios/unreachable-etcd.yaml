@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: unreachable-etcd
 title: A node that cannot reach etcd at startup waits indefinitely, without an error
 nodes: 1

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: woken-leader-pays
 title: A leader that was paused on a quiet channel reconnects, and can pay beside its successor
 about: >

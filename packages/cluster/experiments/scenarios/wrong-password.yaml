@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-version: 2
+version: 3
 scenario: wrong-password
 title: With a wrong unlock password, supervised followers crash-loop through the leadership and none serves
 nodes: 3

@@ -15,7 +15,7 @@ export async function estimateDurationMs(scenario: Scenario): Promise<number> {
   // The simulation may reject a flag that the real lnd has. The waits are then all that is known.
   const waitsMs = steps.reduce((sum, { after = "0s" }) => sum + (parseDuration(after) ?? 0), 0);
   // From format version 2 on, key derivation takes its real time.
-  const simulatedMs = await simulate({ ...scenario, version: 2 }).catch(() => 0);
+  const simulatedMs = await simulate({ ...scenario, version: 3 }).catch(() => 0);
   return setupMs[database] + Math.max(waitsMs, simulatedMs);
 }
 

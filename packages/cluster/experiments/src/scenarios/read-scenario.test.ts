@@ -43,7 +43,7 @@ test("a text that takes more than a scenario has is refused with its position", 
     [`${head}steps:\n${"  - stop: lnd-1\n".repeat(20_000)}`, /more than 50000 keys and values/],
     [`${head}steps:\n${"  - stop: lnd-1\n".repeat(1_000_000)}`, /^x\.yaml:1:1: .* limit of 1 MiB/],
     [`${head}steps:\n${"  - 1\n".repeat(900)}`, /^x\.yaml:4:5: steps\.0: /],
-    [`version: 3\n${head}`, /^x\.yaml:1:\d+: version: must be 1 or 2; upgrade leaderlab/],
+    [`version: 4\n${head}`, /^x\.yaml:1:\d+: version: must be 1, 2 or 3; upgrade leaderlab/],
   ];
   for (const [text, message] of wrong) {
     assert.throws(

@@ -2,7 +2,7 @@ import { readDocument } from "@leaderlab/cluster-core/formats";
 import { findMistakes } from "./find-mistakes.ts";
 import { type ParsedScenario, scenarioSchema } from "./scenario.ts";
 
-const exampleScenario = `version: 2
+const exampleScenario = `version: 3
 scenario: my-failover
 title: A standby takes over from a killed leader
 steps:

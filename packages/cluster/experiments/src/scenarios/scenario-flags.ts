@@ -16,11 +16,16 @@ export function findRelease(flags: readonly string[]): LndRelease {
   return parseLndRelease(flag?.slice(versionFlag.length) ?? "") ?? latestRelease;
 }
 
+/** Returns the lnd version that a file of an older format was written for, and so still runs. */
+export function getImpliedVersion({ version = 3 }: Scenario): string | undefined {
+  return version < 3 ? "0.21.8" : undefined;
+}
+
 /** Returns the lnd flags that a scenario sets for one of its nodes. */
 export function scenarioFlags(scenario: Scenario, node: string): readonly string[] {
   const { healthCheck = {}, lnd = {}, lndVersion } = scenario;
-  const version =
-    typeof lndVersion === "object" ? (lndVersion[node] ?? lndVersion["*"]) : lndVersion;
+  const named = typeof lndVersion === "object" ? (lndVersion[node] ?? lndVersion["*"]) : lndVersion;
+  const version = named ?? getImpliedVersion(scenario);
   const flags = [
     ...(scenario.version === 1 ? [] : predictionFlags),
     ...(version === undefined ? [] : [versionFlag + formatLndVersion(version)]),

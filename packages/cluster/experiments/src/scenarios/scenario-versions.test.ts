@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startMemoryCluster } from "@leaderlab/cluster-core/memory";
+import { latestRelease } from "@leaderlab/lnd-node/release";
 import { readScenario } from "./read-scenario.ts";
 import { runScenario, scenarioCluster } from "./run-scenario.ts";
-import { scenarioFlags } from "./scenario-flags.ts";
+import { findRelease, scenarioFlags } from "./scenario-flags.ts";
 import { buildScenario, filterEvents, runUntil } from "./testing/run-until.ts";
 
 const read = (line: string) =>
@@ -19,14 +20,26 @@ test("a scenario chooses a version for all nodes or for each, quoted or not", ()
     "--healthcheck.leader.attempts=2",
     "--sim.version=0.22.0",
   ]);
-  assert.throws(() => read("lndVersion: 0.16"), /a.yaml:6:13: lndVersion: takes a release from 0.17.0 to/);
+  assert.throws(
+    () => read("lndVersion: 0.16"),
+    /a.yaml:6:13: lndVersion: takes a release from 0.17.0 to/,
+  );
 });
 
 test("a scenario without a version has lnd's real startup time", () => {
   const { version: _, ...scenario } = read("");
   const flags = scenarioFlags(scenario, "lnd-1");
   assert.notDeepEqual(flags, []);
-  assert.deepEqual(flags, scenarioFlags({ ...scenario, version: 2 }, "lnd-1"));
+  assert.deepEqual(flags, scenarioFlags({ ...scenario, version: 3 }, "lnd-1"));
+});
+
+test("a file of an older format keeps lnd 0.21.8, for which its expectations were written", () => {
+  const findVersion = (version: 1 | 2 | 3) =>
+    findRelease(scenarioFlags({ ...read(""), version }, "lnd-1")).version;
+  assert.deepEqual(
+    [findVersion(1), findVersion(2), findVersion(3)],
+    ["0.21.8", "0.21.8", latestRelease.version],
+  );
 });
 
 test("a deposed leader steps down only since 0.18.3", async () => {

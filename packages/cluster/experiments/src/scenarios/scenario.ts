@@ -141,10 +141,10 @@ const lndVersions = z
 /** The schema of a scenario file. */
 export const scenarioSchema = z.strictObject({
   version: z
-    .literal([1, 2], { error: "must be 1 or 2; upgrade leaderlab to read a later version" })
+    .literal([1, 2, 3], { error: "must be 1, 2 or 3; upgrade leaderlab to read a later version" })
     .exactOptional()
     .describe(
-      "2, the default, simulates lnd's real startup time. With 1, takeovers are about 2.7 s too fast",
+      "3, the default. With 1 or 2, lndVersion defaults to 0.21.8. With 1, takeovers are also about 2.7 s too fast",
     ),
   scenario: z
     .string()

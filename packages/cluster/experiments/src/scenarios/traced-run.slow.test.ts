@@ -45,7 +45,7 @@ const incidents = {
 } satisfies Record<string, Partial<Scenario>>;
 
 async function play(settings: Partial<Scenario>, options: Partial<ScenarioRunOptions>) {
-  const scenario = { scenario: "s", title: "t", version: 2, expect: [], ...settings } as Scenario;
+  const scenario = { scenario: "s", title: "t", version: 3, expect: [], ...settings } as Scenario;
   const run = await ScenarioRun.start({ scenario, seed: 1, ...options });
   await run.runToEnd(600_000);
   assert.deepEqual(run.problems, []);

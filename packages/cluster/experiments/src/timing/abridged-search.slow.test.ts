@@ -99,7 +99,7 @@ test("an abridged startup makes a tenth of the reads, unless its link loses pack
       { start: "lnd-1" },
       { await: { kind: "state", state: "SERVER_ACTIVE" } },
     ];
-    const fields = { version: 2, scenario: "a", title: "a", nodes: 1, startsNodes: false, steps };
+    const fields = { version: 3, scenario: "a", title: "a", nodes: 1, startsNodes: false, steps };
     const scenario = scenarioSchema.parse({ ...fields, expect: [] });
     mock.resetCalls();
     await (await ScenarioRun.start({ scenario, seed: 1, abridgesStartup })).runToEnd(stepsLimitMs);

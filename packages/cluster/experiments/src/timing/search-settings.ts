@@ -1,3 +1,4 @@
+import { latestRelease } from "@leaderlab/lnd-node/release";
 import {
   assumesFence,
   electionOptions,
@@ -43,7 +44,7 @@ export function searchSettings(
     // The flags and `takeover` set the startup time here.
     version: 1,
     ...incident,
-    ...(lndVersion !== undefined && { lndVersion }),
+    lndVersion: lndVersion ?? latestRelease.version,
     ttl: toSpan(grantedTtlMs(settings)),
     ...(settings.database === "postgres" && { database: "postgres" }),
     ...(assumesFence(settings) && { fence: true }),

@@ -294,7 +294,8 @@ export class WorstCaseSearch {
     const within = toSpan(awaitMs + 3 * extraMs);
     return {
       ...scenario,
-      version: 2,
+      // Version 2 has the real startup time, and the same default release as version 1.
+      version: scenario.version === 1 ? 2 : (scenario.version ?? 3),
       startsNodes: leader === "first" && scenario.startsNodes,
       steps: steps.map((step) =>
         extraMs > 0 && step.await !== undefined ? { ...step, within: step.within ?? within } : step,

@@ -3,6 +3,7 @@ import type { Network } from "@leaderlab/lnd-node";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import { ByteReader } from "../encoding/byte-reader.ts";
 import { parsePublicKey } from "../encoding/parse-public-key.ts";
+import { currencyCodes } from "./currency-codes.ts";
 import { decodeMessagePaths } from "./message-path.ts";
 import { chainHashes, type EncodedOffer, type Offer, offerTypes } from "./offer.ts";
 import { readOfferText } from "./read-offer-text.ts";
@@ -138,6 +139,6 @@ function findInvalidText({ currency }: Offer, records: Records): string | undefi
   if (currency === undefined) return undefined;
   const invalid = "invalid offer_currency: currency: tag is not";
   if (!/^[a-z]{3}$/i.test(currency)) return `${invalid} well-formed`;
-  const isKnown = Intl.supportedValuesOf("currency").includes(currency.toUpperCase());
+  const isKnown = currencyCodes.includes(currency.toUpperCase());
   return isKnown ? undefined : `${invalid} a recognized currency`;
 }

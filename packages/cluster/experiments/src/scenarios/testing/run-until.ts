@@ -1,4 +1,5 @@
 import type { TimelineEvent } from "@leaderlab/cluster-core/state";
+import { latestRelease } from "@leaderlab/lnd-node/release";
 import { scenarioSchema } from "../scenario.ts";
 import { ScenarioRun, type ScenarioRunOptions } from "../scenario-run.ts";
 
@@ -6,6 +7,7 @@ import { ScenarioRun, type ScenarioRunOptions } from "../scenario-run.ts";
 export const buildScenario = (fields: object) =>
   scenarioSchema.parse({
     version: 1,
+    lndVersion: latestRelease.version,
     scenario: "a",
     title: "a",
     nodes: 2,
