@@ -51,6 +51,12 @@ const samples: Readonly<Record<string, readonly [value: string, ...otherFlags: s
   "routing.blinding.min-num-real-hops": ["2"],
   "routing.blinding.policy-decrease-multiplier": ["0.5"],
   "db.use-native-sql": ["", "--db.backend=postgres", "--db.postgres.dsn=postgres://db"],
+  "protocol.bolt12-offers": [
+    "",
+    "--db.use-native-sql",
+    "--db.backend=postgres",
+    "--db.postgres.dsn=postgres://db",
+  ],
 };
 
 function sampleArguments({ name, type, default: text }: FlagRow): readonly [string, ...string[]] {
