@@ -17,7 +17,7 @@ export function findRelease(flags: readonly string[]): LndRelease {
 }
 
 /** Returns the lnd version that a file of an older format was written for, and so still runs. */
-export function getImpliedVersion({ version = 3 }: Scenario): string | undefined {
+function getImpliedVersion({ version = 3 }: Scenario): string | undefined {
   return version < 3 ? "0.21.8" : undefined;
 }
 

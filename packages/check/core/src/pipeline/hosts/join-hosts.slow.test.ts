@@ -68,10 +68,7 @@ test("other environments and a signer are not compared with a cluster", async ()
 
 test("a unit and an lnd.conf in different folders complete each other", async () => {
   await assertRows(listMistakes, [
-    [
-      { ...hosts(), "u/lnd.service": unit.replace("always", "no") },
-      "error START005 u/lnd.service",
-    ],
+    [{ ...hosts(), "u/lnd.service": unit.replace("always", "no") }, "error START005 u/lnd.service"],
     [
       {
         ...hosts(["cluster.id=c", ""]),
