@@ -134,7 +134,8 @@ test("no file contains leftover markers, local paths or registry URLs", () => {
     [
       "TO" + "DO",
       "FIX" + "ME",
-      "X" + "XX\\b",
+      // It is also a currency code.
+      "X" + "XX\\b(?! [A-Z]{3} )",
       "@ts-ig" + "nore",
       "\\.on" + "ly\\(",
       "\\bon" + "ly: true",

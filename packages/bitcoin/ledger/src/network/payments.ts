@@ -3,7 +3,6 @@ import { chooseChannel } from "../htlcs/choose-channel.ts";
 import type {
   AttemptChange,
   ForwardChanges,
-  Forwarder,
   HeldForward,
   HtlcKey,
   HtlcProgress,
@@ -12,7 +11,6 @@ import type {
 } from "../htlcs/htlc-progress.ts";
 import { type HtlcRefusal, refusalFromCode, type WireFailure } from "../htlcs/htlc-refusal.ts";
 import type { CustomRecords, RouteHop } from "../routes/route.ts";
-import type { ChannelLookup } from "../routes/route-graph.ts";
 import { listTable, type StateTables, TrackedMap } from "../state/state-table.ts";
 import { type Attempt, attemptTable, evictOldest, type Leg } from "./attempt-table.ts";
 import {
@@ -30,8 +28,9 @@ import {
   toHtlcEvent,
   zeroAmount,
 } from "./circuit.ts";
-import type { HtlcNotice, LedgerEvent } from "./events.ts";
+import type { HtlcNotice } from "./events.ts";
 import { describeForwarding, type Forwarding } from "./forwardings.ts";
+import type { PaymentsDeps } from "./payments-deps.ts";
 import { Splits } from "./splits.ts";
 
 type Outcome = Exclude<HtlcProgress, HtlcKey>;
@@ -39,21 +38,6 @@ type Change = HtlcNotice["change"];
 
 /** How many forwards and attempt results to keep. The oldest are evicted first. */
 const maxHistory = 100_000;
-
-/** The ledger state and functions that `Payments` needs. */
-export interface PaymentsDeps {
-  readonly channels: ChannelLookup;
-  readonly getForwarder: (identity: string) => Forwarder | undefined;
-  /** @internal */
-  readonly isFrozen?: (identity: string) => boolean;
-  /** Whether the last HTLC of a payment stays in its channel after its payee has settled it. */
-  readonly isKept?: (payee: string, hash: string) => boolean;
-  readonly height: () => number;
-  readonly emit: (to: string, event: LedgerEvent) => void;
-  readonly unixNow: () => number;
-  /** Called when the receiver of an HTLC in a force-closed channel has settled or failed it. */
-  readonly onDecided?: (channel: Channel) => void;
-}
 
 /**
  * Moves payments over channels, hop by hop. A result travels back to the payer at once, but stops

@@ -286,7 +286,7 @@ test("a peer has the cluster's version, and serves while the cluster's etcd is d
   const alice = await cluster.finish(cluster.peers.start("alice"));
   await cluster.process("etcd").kill();
   const { payee } = await cluster.counterparty.createInvoice({ satoshis: 5 });
-  assert.deepEqual([payee, alice.version], ["alice", "0.19"]);
+  assert.deepEqual([payee, alice.version], ["alice", "0.19.3"]);
 });
 
 test("a snapshot lists the links of the cluster, and each of them accepts a fault", async () => {

@@ -23,6 +23,7 @@ test("a scenario's settings become the cluster's options, with a node's own flag
       ttl: "20m",
       etcdMembers: 3,
       proxy: true,
+      lndVersion: "0.20.1",
       healthCheck: { attempts: 2 },
       lnd: { "lnd-2": ["--own"], "*": ["--all"] },
       wrongPassword: ["lnd-2"],
@@ -37,7 +38,7 @@ test("a scenario's settings become the cluster's options, with a node's own flag
     directPayments: true,
     proxy: { timings: { checkIntervalMs: 2000 } },
   });
-  const shared = ["--healthcheck.leader.attempts=2", "--all"];
+  const shared = ["--healthcheck.leader.attempts=2", "--sim.version=0.20.1", "--all"];
   assert.deepEqual([lndFlags?.(0), lndFlags?.(1)], [shared, [...shared, "--own"]]);
   assert.deepEqual([hosts?.(0), hosts?.(1)], [{}, { unlockPassword: "mistyped" }]);
 });

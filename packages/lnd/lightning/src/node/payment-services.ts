@@ -114,17 +114,15 @@ function addingInTurn(invoices: InvoiceStore): InvoiceStore {
   return { ...invoices, add: (invoice) => queue.run("", () => invoices.add(invoice)) };
 }
 
-/** Creates the payment services, which run until the signal aborts. */
-export function createPaymentServices(deps: PaymentServicesDeps): PaymentServices {
-  const { identity, config, store, clock, signal, log, activity } = deps;
-  const deliveries = deps.network.deliveries?.open(identity);
-  const { ledger } = deps.network;
-  const holdCutoff = () => deps.blockHeight() + config.holdExpiryDelta;
+/** Creates the invoice registry and its collector, which follows every update of an invoice. */
+function createInvoiceServices(deps: PaymentServicesDeps, deliveries: DeliveryLog | undefined) {
+  const { config, clock } = deps;
+  const { ledger, collections } = deps.network;
   const invoiceStore = openInvoiceStore(deps);
   const invoiceFormat = selectInvoiceFormat(config);
   const { newStates } = invoiceFormat;
   const invoices = new InvoiceRegistry(invoiceStore, clock, deps.serverStarted, {
-    holdCutoff,
+    holdCutoff: () => deps.blockHeight() + config.holdExpiryDelta,
     newStates,
     onUpdate(invoice, isNewState) {
       deliveries?.noteInvoice(invoice, config.cluster.id);
@@ -132,7 +130,6 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
     },
   });
   const finalizes = newStates !== "unknown";
-  const { collections } = deps.network;
   const collector: InvoiceCollector = new InvoiceCollector({
     ...deps,
     invoices,
@@ -140,12 +137,45 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
     collections,
     finalizes,
   });
+  const adoptReleased = async () => {
+    if (!finalizes) return;
+    for (const invoice of await invoiceStore.listReleased()) collector.adopt(invoice);
+  };
+  return { invoiceStore, invoiceFormat, invoices, collector, adoptReleased };
+}
+
+/** Creates the payment registry, with the path finder and mission control that it routes by. */
+function createSendingServices(deps: PaymentServicesDeps, deliveries: DeliveryLog | undefined) {
+  const { identity, config, clock, log } = deps;
+  const paths = new Pathfinder(deps, config.payments.routing);
+  const missionControl = new MissionControl(identity, clock, config.payments.routing?.estimator);
+  const payments = new PaymentRegistry({
+    ...deps,
+    store: openPaymentStore(deps),
+    paths,
+    missionControl,
+    keepsFailedAttempts: config.payments.keepsFailedAttempts,
+    sender: new HtlcSender(deps),
+    onUpdate: (payment) => deliveries?.notePayment(payment, config.cluster.id),
+    onFault: (error) => log("ERR", "CRTR", `Payment failed: ${error}`),
+  });
+  return { paths, missionControl, payments };
+}
+
+/** Creates the payment services, which run until the signal aborts. */
+export function createPaymentServices(deps: PaymentServicesDeps): PaymentServices {
+  const { identity, config, store, clock, signal, log, activity } = deps;
+  const deliveries = deps.network.deliveries?.open(identity);
+  const { ledger } = deps.network;
+  const { invoiceStore, invoiceFormat, invoices, collector, adoptReleased } = createInvoiceServices(
+    deps,
+    deliveries,
+  );
+  const sending = createSendingServices(deps, deliveries);
   const offers = config.payments.acceptsOffers
     ? new OfferStore(selectPaymentsStore(store, config.db))
     : undefined;
   const finalCltvDelta = config.channelSettings.policy.timeLockDelta;
-  const paths = new Pathfinder(deps, config.payments.routing);
-  const missionControl = new MissionControl(identity, clock, config.payments.routing?.estimator);
   const rejectDelta = finalCltvRejectDelta(config.release);
   const htlcInterceptor = new HtlcInterceptor({
     rejectDelta,
@@ -158,35 +188,24 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
   const htlcModifier = new HtlcModifier(invoiceFormat);
   const onFault = (error: unknown) => log("ERR", "INVC", String(error));
   const keysendTimers = new KeysendTimers({ invoices, clock, signal, onFault });
-  const payments = new PaymentRegistry({
-    ...deps,
-    store: openPaymentStore(deps),
-    paths,
-    missionControl,
-    keepsFailedAttempts: config.payments.keepsFailedAttempts,
-    sender: new HtlcSender(deps),
-    onUpdate: (payment) => deliveries?.notePayment(payment, config.cluster.id),
-    onFault: (error) => log("ERR", "CRTR", `Payment failed: ${error}`),
-  });
   return {
+    ...sending,
     invoices,
     offers,
-    paths,
-    missionControl,
     htlcInterceptor,
     htlcModifier,
     finalHtlcs: config.payments.storesFinalHtlcs ? new FinalHtlcs(store, log) : undefined,
     usesInitiatedStatus: config.payments.usesInitiatedStatus ?? false,
-    payments,
     deliveries,
     invoiceFormat,
     collector,
     async resumePayments() {
-      const adopt = async () => {
-        for (const invoice of await invoiceStore.listReleased()) collector.adopt(invoice);
-      };
-      const resuming = resumeAndLoad(payments, invoiceStore, { activity, ledger, identity });
-      await Promise.all([resuming, finalizes && adopt()]);
+      const resuming = resumeAndLoad(sending.payments, invoiceStore, {
+        activity,
+        ledger,
+        identity,
+      });
+      await Promise.all([resuming, adoptReleased()]);
     },
     createReceiver(connected) {
       collector.onConnected(connected);

@@ -1,4 +1,4 @@
-import type { LndRelease } from "../config/lnd-release.ts";
+import type { LndRelease } from "@leaderlab/proto/lnd-history";
 import {
   type DebugLevel,
   type DebugLevels,
