@@ -113,6 +113,47 @@ test("a keysend can be kept released, but not collected in part", options, async
   );
 });
 
+test("concurrent calls leave a kept payment to the first of them", options, async (t) => {
+  await using lab = await startLab({ clock: "virtual", web: false });
+  const { counterparty } = lab;
+  for (const collect of [false, true]) {
+    await t.test(`a second pay with collect: ${collect}`, async () => {
+      const invoice = await addInvoice(lab);
+      const results = await Promise.allSettled([
+        counterparty.pay(invoice, { collect: false }),
+        counterparty.pay(invoice, { collect }),
+      ]);
+      const statuses = results.map((each) => ("value" in each ? each.value.status : "refused"));
+      assert.deepEqual(statuses.sort(), ["refused", "released"]);
+      assert.equal((await counterparty.collectPayment(invoice, "none")).state, "canceled");
+    });
+  }
+  await t.test("a second collectPayment with another outcome", async () => {
+    const invoice = await addInvoice(lab);
+    await counterparty.pay(invoice, { collect: false });
+    const [first] = await Promise.all([
+      counterparty.collectPayment(invoice, "none"),
+      assert.rejects(counterparty.collectPayment(invoice, "all"), { kind: "conflict" }),
+    ]);
+    assert.equal(first.state, "canceled");
+  });
+});
+
+test("a payment is refused at once if kept payments fill the channel", options, async () => {
+  const lndFlags = ["--default-remote-max-htlcs=5"];
+  await using lab = await startLab({ clock: "virtual", web: false, lndFlags });
+  const keep = (invoice: string) => lab.counterparty.pay(invoice, { collect: false });
+  const [first, second, third] = [
+    await addInvoice(lab),
+    await addInvoice(lab),
+    await addInvoice(lab),
+  ];
+  await Promise.all([keep(first), keep(second), assert.rejects(keep(third), /collect some first/)]);
+  await assert.rejects(keep(third), /collect some first/);
+  await lab.counterparty.collectPayment(first);
+  assert.equal((await keep(third)).status, "released");
+});
+
 test("a lab on lnd 0.21 refuses to keep a payment released", options, async () => {
   await using lab = await startLab({ lndVersion: "0.21", web: false });
   const invoice = await addInvoice(lab);

@@ -20,12 +20,20 @@ export interface Collector {
   finish(hash: string): Promise<boolean>;
 }
 
+/** The stage in which a reply has shown an invoice to the app. */
+export type SeenStage = "released" | "final";
+
 /** Decides when the nodes of a network collect the payments whose preimage they have released. */
 export class Collections {
   /** Decides whether a payment is kept for a while, as its payee releases the preimage. */
   shouldKeep: ((payment: IncomingKey) => boolean) | undefined;
   readonly #kept: Map<string, KeptPayment>;
   readonly #collectors = new Map<Collector, string>();
+  /** The invoices that have uncollected HTLCs. This outlives the payee's process. */
+  readonly #released = new Set<string>();
+  /** The calls that have asked to keep each payment. A signal aborts when its call has ended. */
+  readonly #claims = new Map<string, Set<AbortSignal>>();
+  readonly #watchers = new Map<(stage: SeenStage) => void, string>();
   #clock: Clock | undefined;
   #lncliMs = Number.NEGATIVE_INFINITY;
 
@@ -81,6 +89,47 @@ export class Collections {
     this.#kept.set(formatKey(payment), payment);
   }
 
+  /** Keeps a payment on behalf of the call that `signal` belongs to. Several calls may race for it. */
+  claim(key: IncomingKey, signal: AbortSignal): void {
+    if (!this.getKept(key)) this.keep(key);
+    const claims = this.#claims.get(formatKey(key)) ?? new Set();
+    this.#claims.set(formatKey(key), claims.add(signal));
+  }
+
+  /** Called when a call's payment has failed. Forgets the payment unless another call has a claim. */
+  withdraw(key: IncomingKey, signal: AbortSignal): void {
+    const claims = this.#claims.get(formatKey(key));
+    if (claims?.delete(signal) && claims.size === 0) this.forgetAbandoned(key);
+  }
+
+  /** Whether a call that is still running has yet to get a kept payment released. */
+  isStarting(key: IncomingKey): boolean {
+    const claims = this.#claims.get(formatKey(key)) ?? [];
+    return !this.#released.has(formatKey(key)) && [...claims].some(({ aborted }) => !aborted);
+  }
+
+  /** Forgets a payment unless it is starting or released. */
+  forgetAbandoned(key: IncomingKey): void {
+    if (!this.isStarting(key) && !this.#released.has(formatKey(key))) this.forget(key);
+  }
+
+  /** Records whether an invoice has uncollected HTLCs. */
+  setReleased(key: IncomingKey, isReleased: boolean): void {
+    if (isReleased) this.#released.add(formatKey(key));
+    else this.#released.delete(formatKey(key));
+  }
+
+  /** Calls `listener` for each reply that shows the app an invoice as released or final, until disposed. */
+  watch(hash: string, listener: (stage: SeenStage) => void): Disposable {
+    this.#watchers.set(listener, hash);
+    return { [Symbol.dispose]: () => void this.#watchers.delete(listener) };
+  }
+
+  /** Called when a reply shows an invoice to the app. */
+  noteSeen(hash: string, stage: SeenStage): void {
+    for (const [listener, watched] of this.#watchers) if (watched === hash) listener(stage);
+  }
+
   /** Lets the payee end a kept payment. */
   decide(key: IncomingKey, outcome: Collected): void {
     const payment = this.getKept(key);
@@ -94,8 +143,9 @@ export class Collections {
     if (!this.getKept(key) && this.shouldKeep?.(key)) this.keep({ ...key, isTemporary: true });
   }
 
-  /** Called when a payment has failed, or its invoice is final. */
+  /** Called when an invoice is final. */
   forget(key: IncomingKey): void {
+    this.#claims.delete(formatKey(key));
     if (this.getKept(key)) this.#kept.delete(formatKey(key));
   }
 
@@ -105,7 +155,7 @@ export class Collections {
    */
   async finish(key: IncomingKey): Promise<boolean> {
     const results = await Promise.all(this.#find(key).map((each) => each.finish(key.hash)));
-    return !results.includes(false) && !this.getKept(key);
+    return !results.includes(false) && !this.getKept(key) && !this.#released.has(formatKey(key));
   }
 
   #find({ to }: IncomingKey): readonly Collector[] {

@@ -234,3 +234,10 @@ for (const [outcome, expected, balance] of [
     assert.deepEqual([lab.channel.htlcs, lab.lightning.collections.listKept()], [[], []]);
   });
 }
+
+test("an invoice stays released if its node stops before it has collected", async () => {
+  const lab = await startPair();
+  await lab.payInvoice();
+  await lab.payee.process.kill();
+  assert.equal(await lab.lightning.collections.finish(lab.key), false);
+});

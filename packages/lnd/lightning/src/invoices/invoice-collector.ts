@@ -130,6 +130,15 @@ export class InvoiceCollector implements Collector {
   onLookup(invoice: InvoiceRecord, call: Call): void {
     if (call.metadata(setupCallKey).length === 0)
       this.#windows.noteLookup(invoice, isAppCall(call));
+    this.onReply(invoice, call);
+  }
+
+  /** Called with an invoice that a client is about to be sent, whether it has asked or subscribed. */
+  onReply(invoice: InvoiceRecord, call: Call): void {
+    const isReleased = invoice.state === "PENDING_SETTLE";
+    if (!isReleased && isPending(invoice)) return;
+    if (call.metadata(setupCallKey).length === 0 && isAppCall(call))
+      this.#deps.collections.noteSeen(invoice.hash, isReleased ? "released" : "final");
   }
 
   onHtlc({ incomingChannel: chanId, incomingIndex: htlcIndex, change }: HtlcNotice): void {
@@ -191,6 +200,7 @@ export class InvoiceCollector implements Collector {
       return;
     }
     this.#untrackHtlcs(hash);
+    this.#deps.collections.setReleased({ to: this.#deps.identity, hash }, true);
     for (const htlc of uncollected) this.#hashes.set(formatId(htlc), hash);
     const released = this.#released.get(hash) ?? {
       invoice,
@@ -211,6 +221,7 @@ export class InvoiceCollector implements Collector {
     const released = this.#released.get(hash);
     this.#untrackHtlcs(hash);
     this.#released.delete(hash);
+    this.#deps.collections.setReleased({ to: this.#deps.identity, hash }, false);
     if (released) wake(released);
   }
 

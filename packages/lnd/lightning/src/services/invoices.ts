@@ -56,6 +56,7 @@ export function createInvoicesService(deps: HandlerDeps): Implementation {
         call.signal,
       )) {
         if (isFirst && invoice.state !== "OPEN") collector.onLookup(invoice, call);
+        else collector.onReply(invoice, call);
         isFirst = false;
         yield describeInvoice(invoice, invoiceFormat);
       }

@@ -15,6 +15,7 @@ import {
   toIncomingKey,
 } from "./read-invoice.ts";
 import { readHash } from "./release-payment.ts";
+import { getSecondPartMsat, type PaymentOrder } from "./send-payment.ts";
 
 /** How many payments may be kept at once. */
 const maxKeptPayments = 10_000;
@@ -22,7 +23,11 @@ const maxKeptPayments = 10_000;
 const conflict = (message: string) => new CounterpartyError("conflict", message);
 
 /** Keeps the next payment to an invoice released. Throws a `CounterpartyError` if it cannot be. */
-export function keepPayment(invoice: FoundInvoice, directory: NodeDirectory): void {
+export function keepPayment(
+  invoice: FoundInvoice,
+  directory: NodeDirectory,
+  signal: AbortSignal,
+): void {
   const { collections } = directory.deps.lightning;
   const key = toIncomingKey(invoice);
   if (invoice.payee === undefined)
@@ -36,7 +41,38 @@ export function keepPayment(invoice: FoundInvoice, directory: NodeDirectory): vo
     throw conflict("lnd settles an AMP payment as it releases the preimage; use another invoice");
   if (collections.listKept().length >= maxKeptPayments)
     throw conflict(`${maxKeptPayments} payments are kept released already; collect some first`);
-  collections.keep(key);
+  collections.claim(key, signal);
+}
+
+/**
+ * Throws a `CounterpartyError` if kept payments leave too few HTLC slots in the payee's channels.
+ * lnd would send the parts that fit, and wait for minutes.
+ */
+export function requireHtlcSlots(
+  order: PaymentOrder,
+  payerKey: string,
+  { deps }: NodeDirectory,
+): void {
+  const { ledger, collections } = deps.lightning;
+  const { to, hash } = toIncomingKey(order.invoice);
+  const kept = collections.listKept().filter((each) => each.to === to && each.hash !== hash);
+  if (ledger === undefined || kept.length === 0) return;
+  const canRoute = ledger.channelsOf(payerKey).some((each) => each.isActive && !each.has(to));
+  const channels = ledger
+    .channelsOf(to)
+    .filter((channel) => channel.isActive && (canRoute || channel.has(payerKey)));
+  // A payment that is starting takes up to two slots, which may not be in a channel yet.
+  const starting = new Set(kept.flatMap((each) => (collections.isStarting(each) ? each.hash : [])));
+  let free = -2 * starting.size;
+  for (const channel of channels) {
+    const peer = channel.peerOf(to);
+    const taken = channel.htlcs.filter((htlc) => htlc.from === peer && !starting.has(htlc.hash));
+    free += channel.limitsOf(peer).maxHtlcs - taken.length;
+  }
+  if (channels.length === 0 || free >= (getSecondPartMsat(order) > 0n ? 2 : 1)) return;
+  throw conflict(
+    `the payee's channels have no room for this payment's HTLCs, because ${kept.length} payments are kept released; collect some first`,
+  );
 }
 
 /** Implements `Counterparty.collectPayment`. */
@@ -72,7 +108,15 @@ export async function collectPayment(
     return stored;
   };
   // The app may have yet to settle its hold invoice.
-  checkHtlcs(await waitFor("isReleased"), outcome, kept.to, directory);
+  const stored = await waitFor("isReleased");
+  if (!stored.preimage_released)
+    throw conflict("cannot collect the payment: its invoice was canceled before it was released");
+  const current = lightning.collections.getKept(kept);
+  if (current === undefined || (current.outcome ?? outcome) !== outcome)
+    throw conflict(
+      "cannot collect the payment: its outcome is already decided; look up its invoice",
+    );
+  checkHtlcs(stored, outcome, kept.to, directory);
   lightning.collections.decide(kept, outcome);
   await lightning.collections.finish(kept);
   return describeCollected(await waitFor("isFinal"), payee, directory);
@@ -84,8 +128,6 @@ function checkHtlcs(
   node: string,
   { deps }: NodeDirectory,
 ) {
-  if (!stored.preimage_released)
-    throw conflict("cannot collect the payment: its invoice was canceled before it was released");
   const htlcs = stored.htlcs.filter(({ resolve_time }) => Number(resolve_time) === 0);
   const isOnChain = htlcs.some(({ chan_id: channelId, htlc_index }) =>
     deps.lightning.ledger?.released.isOnChain({ node, channelId, htlcIndex: Number(htlc_index) }),

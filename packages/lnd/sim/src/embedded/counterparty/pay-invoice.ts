@@ -3,7 +3,7 @@ import type { Ledger } from "@leaderlab/ledger";
 import { allowsDirectPayments, readInvoiceState } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
 import { invalidArgument, readMsat } from "./arguments.ts";
-import { keepPayment } from "./collect-payment.ts";
+import { keepPayment, requireHtlcSlots } from "./collect-payment.ts";
 import type { Payment, PayOptions } from "./counterparty.ts";
 import { CounterpartyError } from "./errors.ts";
 import { checkAmount, explainInvoice, outboundMsat } from "./explain-failure.ts";
@@ -48,23 +48,22 @@ export async function pay(
   const { payee, decoded } = invoice;
   const payer = await findPayer(named?.name, invoice, amountMsat, directory, signal);
   payer?.requireBackend?.();
+  const payerKey = payer && (await directory.identify(payer, signal));
   const { collections } = directory.deps.lightning;
   const key = toIncomingKey(invoice);
   // An earlier payment that was to be kept may have failed after its call had returned.
-  if (collect) collections.forget(key);
-  else keepPayment(invoice, directory);
+  if (findStuckPayments(invoice, directory).length === 0) collections.forgetAbandoned(key);
+  const order = { invoice, amountMsat, payer, isSplit: !collect };
+  if (payerKey !== undefined) requireHtlcSlots(order, payerKey, directory);
+  if (!collect) keepPayment(invoice, directory, signal);
   const stuck = directory.deps.lightning.failures.stuck;
   const getsStuck = stuck.isArmed;
   // A held payment outlives this operation. A node keeps it in flight on its own, but a payment
   // from outside has to keep waiting until the lab stops.
-  const sending = sendPayment(
-    { invoice, amountMsat, payer, isSplit: !collect },
-    directory,
-    payer ? signal : directory.deps.signal,
-  );
+  const sending = sendPayment(order, directory, payer ? signal : directory.deps.signal);
   sending.catch((error) => {
     const hasFailed = error instanceof CounterpartyError && !error.isInterrupted;
-    if (!collect && hasFailed && !signal.aborted) collections.forget(key);
+    if (hasFailed) collections.withdraw(key, signal);
   });
   const held = payee?.isServing ? waitUntilHeld(invoice, payee, directory, signal) : undefined;
   // A payment that is stuck or held has no settlement yet, and `pay` does not wait for one.

@@ -88,7 +88,7 @@ interface Failure {
 }
 
 /** Returns the smaller part of a payment in whole satoshis, or 0 if it is sent in one piece. */
-function getSecondPartMsat({ invoice, amountMsat, isSplit }: PaymentOrder): bigint {
+export function getSecondPartMsat({ invoice, amountMsat, isSplit }: PaymentOrder): bigint {
   return isSplit && !isKeysend(invoice) ? (amountMsat / 4000n) * 1000n : 0n;
 }
 
