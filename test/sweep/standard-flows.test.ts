@@ -118,6 +118,15 @@ describe("the standard flows", { concurrency: 3 }, () => {
       /the app loses 10000 sat.*Book the sum/s,
     ],
     [
+      "polls slowly, and books what is not canceled once the invoice is no longer open",
+      "deposit that is released, then lost",
+      [
+        /await retry\(\(\) => readFinalInvoice\(hash\)\);.*?state === "SETTLED"/s,
+        'await retry(() => setTimeout(2500).then(() => readInvoice(hash)).then((i) => i.state !== "OPEN" && i)); const collected = htlcs.filter(({ state }) => state !== "CANCELED"',
+      ],
+      /the app loses 10000 sat.*Book the sum/s,
+    ],
+    [
       "books nothing for a canceled invoice",
       "deposit that is collected in part, then paid by another user",
       ['=> state === "SETTLED"', '=> state && htlcs.every((htlc) => htlc.state === "SETTLED")'],
@@ -138,6 +147,19 @@ describe("the standard flows", { concurrency: 3 }, () => {
       assert.match(output, verdict);
     });
   }
+
+  test("skip a wallet whose polls never meet the released stage", async () => {
+    const { output } = await runFlows("deposit that is released, then lost", {
+      wallet: [
+        [
+          "await retry(() => readFinalInvoice(hash));",
+          'await retry(() => lnd("/v1/invoices").then(() => setTimeout(100)));',
+        ],
+      ],
+      adapter: [sweepWith('patience: "2s"'), ["skip: []", 'skip: ["other payments"]']],
+    });
+    assert.match(output, /﹣ .*no lookup or list showed the app the released invoice within 2 s/);
+  });
 
   test("about released deposits pass on the sample wallet, and are skipped on lnd 0.21", async () => {
     const pattern = "deposit that (stays|is released|is collected).*";

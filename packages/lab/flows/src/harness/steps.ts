@@ -2,6 +2,7 @@ import type { Lab } from "@leaderlab/lab-core";
 import { Failure, readFirstLine } from "../model/failure.ts";
 import type { Flow, FlowSteps } from "../model/flow.ts";
 import { ProblemError } from "../model/problem.ts";
+import { defaultPatienceMs } from "../model/settings.ts";
 import type { Accounts, ForeignTerms } from "./accounts.ts";
 import type { Context } from "./context.ts";
 import { type Arrival, type Release, startHeldPayment } from "./held-payment.ts";
@@ -25,6 +26,8 @@ export interface Steps extends FlowSteps, Pick<Accounts, "record" | "send" | "se
   requireOpen(invoice: string): Promise<void>;
   /** What the run has found out about itself. */
   readonly notes: RunNotes;
+  /** How long the app may take to catch up. */
+  readonly patienceMs: number;
   /** Aborts when the app is removed. */
   readonly signal: AbortSignal;
 }
@@ -79,6 +82,7 @@ export function createSteps(deps: StepsDeps): Steps {
   return {
     lab,
     notes,
+    patienceMs: context.settings.patienceMs ?? defaultPatienceMs,
     signal: app.signal,
     user,
     other: accounts.getUser(1),

@@ -26,7 +26,7 @@ export interface FlowUser {
   withdraw(invoice: string, terms?: { readonly sats?: number }): unknown;
   /** Returns what the user can spend. It must fail with ECONNREFUSED once your app has exited. */
   balance(): number | Promise<number>;
-  /** Returns what stays reserved until a person has checked a payment. */
+  /** Returns the satoshis of withdrawals and partly collected deposits that a person must check. */
   underReview?(): number | undefined | Promise<number | undefined>;
 }
 

@@ -1,19 +1,21 @@
 /** Deposits that linger between the release of the preimage and the arrival of the money, as they can since lnd 0.22. */
 import { poll } from "@leaderlab/clock";
-import { type Lab, usualFixes } from "@leaderlab/lab-core";
+import { type Lab, usualFixes, watchInvoice } from "@leaderlab/lab-core";
 import { hasChange, parseLndRelease } from "@leaderlab/lnd-node";
 import { listAppCalls } from "../harness/flow-lab.ts";
 import { clock, mayFail } from "../harness/real-time.ts";
 import type { StandardFlow, Steps } from "../harness/steps.ts";
 import { askForBriefInvoice, maxWaitSeconds } from "./deposit-flows.ts";
 
-/** How often a polling app gets to see a stage, and how long it has for that. */
+/** How often a polling app gets to see a stage, and how long it has for that after the first time. */
 const lookups = { count: 3, timeoutMs: 1500 } as const;
 
 export const releasedFlows: Readonly<Record<string, StandardFlow>> = {
   "deposit that stays released": createFlow(0, usualFixes.awaitFinalInvoice, async (steps) => {
-    const collect = await steps.sendReleased(await steps.user.deposit(10_000));
-    await letAppLook(steps);
+    const invoice = await steps.user.deposit(10_000);
+    using watch = await watchApp(steps, invoice);
+    const collect = await steps.sendReleased(invoice);
+    await watch.letAppSee("released");
     await collect("all");
   }),
   "deposit that stays released past its expiry and a restart": createFlow(
@@ -22,11 +24,13 @@ export const releasedFlows: Readonly<Record<string, StandardFlow>> = {
     outlastExpiry,
   ),
   "deposit that is released, then lost": createFlow(0, usualFixes.bookCollected, async (steps) => {
-    const collect = await steps.sendReleased(await steps.user.deposit(10_000));
-    await letAppLook(steps);
+    const invoice = await steps.user.deposit(10_000);
+    using watch = await watchApp(steps, invoice);
+    const collect = await steps.sendReleased(invoice);
+    await watch.letAppSee("released");
     await collect("none");
     // An app that credits nothing would pass before it has heard of the loss.
-    await letAppLook(steps, 1);
+    await watch.letAppSee("final");
   }),
   "deposit that is collected in part, then paid by another user": createFlow(
     1,
@@ -49,7 +53,9 @@ function createFlow(
     sweep: false,
     explain: async () => ({ fix }),
     async run(steps) {
-      const version = steps.lab.status().nodes[0]?.version ?? "";
+      const leader = await steps.lab.waitForLeader();
+      const { version = "" } =
+        steps.lab.status().nodes.find(({ name }) => name === leader.name) ?? {};
       const release = parseLndRelease(version);
       if (release && hasChange(release, "releasedStage")) return run(steps);
       steps.notes.skipReason = `lnd ${version} settles an invoice as it releases the preimage; set lndVersion to 0.22 or newer`;
@@ -66,21 +72,57 @@ async function outlastExpiry(steps: Steps): Promise<void> {
     notes.skipReason = "the invoice could not be paid before it expired";
   });
   if (!collect) return;
-  await restartApp(() => clock.sleep(Math.max(0, brief.endMs - clock.now()), signal));
-  await letAppLook(steps);
+  using watch = await watchApp(steps, brief.invoice);
+  await restartApp(async () => {
+    await clock.sleep(Math.max(0, brief.endMs - clock.now()), signal);
+    watch.reset();
+  });
+  await watch.letAppSee("released");
   await collect("all");
 }
 
-/** Waits until the app has looked up invoices a few times. Some apps do so only when a user asks. */
-async function letAppLook({ lab, user, signal }: Steps, count: number = lookups.count) {
-  const lastId = (await listLookups(lab)).at(-1)?.id ?? 0;
-  const hasLooked = async () => {
-    await mayFail(user.balance());
-    return (await listLookups(lab)).filter(({ id }) => id > lastId).length >= count;
+/** Follows what the app gets to see of an invoice. */
+async function watchApp({ lab, user, notes, patienceMs, signal }: Steps, invoice: string) {
+  const { paymentHash } = await lab.counterparty.lookupInvoice(invoice);
+  let seen = watchInvoice(lab, paymentHash);
+  const waitUntil = (isDone: () => boolean, timeoutMs: number) => {
+    // Some apps look an invoice up only when a user asks.
+    const ask = () => mayFail(user.balance()).then(isDone);
+    return poll(clock, ask, { timeoutMs, intervalMs: 50, signal });
   };
-  await poll(clock, hasLooked, { timeoutMs: lookups.timeoutMs, intervalMs: 50, signal });
+  return {
+    [Symbol.dispose]: () => seen[Symbol.dispose](),
+    /** Forgets what the app has seen so far. */
+    reset() {
+      seen[Symbol.dispose]();
+      seen = watchInvoice(lab, paymentHash);
+    },
+    /** Waits until the app has seen a stage. The flow is skipped if a polling app never does. */
+    async letAppSee(stage: "released" | "final") {
+      const count = stage === "released" ? lookups.count : 1;
+      const isSeenEnough = () => seen[stage] >= count;
+      const endMs = clock.now() + patienceMs;
+      await waitUntil(isSeenEnough, lookups.timeoutMs);
+      if (seen[stage] > 0 || (await onlySubscribes(lab, paymentHash))) return;
+      if (await waitUntil(() => seen[stage] > 0, Math.max(0, endMs - clock.now()))) {
+        await waitUntil(isSeenEnough, lookups.timeoutMs);
+        return;
+      }
+      notes.skipReason ??= `no lookup or list showed the app the ${stage} invoice within ${patienceMs / 1000} s; if it polls more slowly, raise settings.sweep.patience`;
+    },
+  };
 }
 
-async function listLookups(lab: Lab) {
-  return (await listAppCalls(lab)).filter(({ method }) => /(Lookup|List)Invoice/.test(method));
+/** Whether the app has an open invoice stream, and has neither looked this invoice up nor listed any. */
+async function onlySubscribes(lab: Lab, paymentHash: string): Promise<boolean> {
+  const calls = await listAppCalls(lab);
+  const polls = calls.some(
+    (call) =>
+      call.method.endsWith(".ListInvoices") ||
+      (call.method.includes(".LookupInvoice") && Object(call.response).r_hash === paymentHash),
+  );
+  return (
+    !polls &&
+    calls.some(({ method, status }) => /Subscribe\w*Invoice/.test(method) && status === "OPEN")
+  );
 }
