@@ -76,6 +76,19 @@ describe("the flows about released deposits", { concurrency: 3 }, () => {
     assert.match(output, /﹣ .*no lookup or list showed the app the released invoice within 2 s/);
   });
 
+  test("judge a wallet that lists its invoices once, and then subscribes", async () => {
+    const { output } = await runFlows("deposit that is released, then lost", {
+      wallet: [
+        [
+          "await retry(() => readFinalInvoice(hash));",
+          'await retry(() => lnd("/v1/invoices").then(() => lnd("/v1/invoices/subscribe")));',
+        ],
+      ],
+      adapter: [sweepWith('patience: "2s"'), ["skip: []", 'skip: ["other payments"]']],
+    });
+    assert.match(output, /^✔ deposit that is released, then lost/m);
+  });
+
   test("pass on the sample wallet, and are skipped on lnd 0.21", async () => {
     const pattern = "deposit that (stays|is released|is collected).*";
     const passing = await runFlows(pattern);

@@ -97,32 +97,36 @@ async function watchApp({ lab, user, notes, patienceMs, signal }: Steps, invoice
       seen[Symbol.dispose]();
       seen = watchInvoice(lab, paymentHash);
     },
-    /** Waits until the app has seen a stage. The flow is skipped if a polling app never does. */
+    /** Waits until the app has seen a stage. The flow is skipped if an app that only polls never does. */
     async letAppSee(stage: "released" | "final") {
       const count = stage === "released" ? lookups.count : 1;
       const isSeenEnough = () => seen[stage] >= count;
       const endMs = clock.now() + patienceMs;
       await waitUntil(isSeenEnough, lookups.timeoutMs);
-      if (seen[stage] > 0 || (await onlySubscribes(lab, paymentHash))) return;
+      if (seen[stage] > 0) return;
+      const { polls, subscribes } = await classifyApp(lab, paymentHash);
+      if (subscribes && !polls) return;
       if (await waitUntil(() => seen[stage] > 0, Math.max(0, endMs - clock.now()))) {
         await waitUntil(isSeenEnough, lookups.timeoutMs);
         return;
       }
+      // Its only list was to catch up, and lnd's stream of invoices need not show the stage.
+      if (subscribes) return;
       notes.skipReason ??= `no lookup or list showed the app the ${stage} invoice within ${patienceMs / 1000} s; if it polls more slowly, raise settings.sweep.patience`;
     },
   };
 }
 
-/** Whether the app has an open invoice stream, and has neither looked this invoice up nor listed any. */
-async function onlySubscribes(lab: Lab, paymentHash: string): Promise<boolean> {
+/** Returns whether the app has looked this invoice up or listed any, and whether it has an open invoice stream. */
+async function classifyApp(lab: Lab, paymentHash: string) {
   const calls = await listAppCalls(lab);
   const polls = calls.some(
     (call) =>
       call.method.endsWith(".ListInvoices") ||
       (call.method.includes(".LookupInvoice") && Object(call.response).r_hash === paymentHash),
   );
-  return (
-    !polls &&
-    calls.some(({ method, status }) => /Subscribe\w*Invoice/.test(method) && status === "OPEN")
+  const subscribes = calls.some(
+    ({ method, status }) => /Subscribe\w*Invoice/.test(method) && status === "OPEN",
   );
+  return { polls, subscribes };
 }
