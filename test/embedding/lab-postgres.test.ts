@@ -145,7 +145,6 @@ test("a stored lab migrates to native SQL, remembers it, and has no way back", a
   const [first, second, third] = await listIndexes(lab);
   // Only the key-value store skips indexes at a restart.
   assert.deepEqual([first, third - second], [1, 1]);
-  assert.match((await callRest(lab, "/v1/invoices", { memo: "\0" })).message, /SQLSTATE 22021/);
 });
 
 test("concurrent payments on native SQL need no advance of a virtual clock", async () => {

@@ -60,7 +60,7 @@ test("upgrade and startNetwork run with --no-macaroons", async () => {
   const { stdout } = await runAt([...command, process.execPath, "--version"], {
     clock: createRealClock(),
   });
-  assert.match(stdout, /lnd 0\.21: passed/);
+  assert.match(stdout, /lnd 0\.21\.8: passed/);
   await using network = await startNetwork({ lndFlags: lndFlags });
   await network.fund("alice", 1000);
 });

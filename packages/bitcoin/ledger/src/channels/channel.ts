@@ -155,16 +155,6 @@ export class Channel {
     return Channel.restore({ ...this.save(), ...copies, isActive: this.isActive });
   }
 
-  /** Returns a copy in which a settled HTLC is still pending, unless its receiver has spent it. */
-  withPending(htlc: Htlc): Channel {
-    if (this.balanceOf(this.peerOf(htlc.from)) < htlc.amountMsat) return this;
-    const copy = this.snapshot();
-    if (htlc.from === this.terms.funder) copy.#fundeeMsat -= htlc.amountMsat;
-    copy.edit(copy.htlcs).push(htlc);
-    copy.edit(copy.sentMsat).set(htlc.from, (this.sentMsat.get(htlc.from) ?? 0n) - htlc.amountMsat);
-    return copy;
-  }
-
   /** The funder's CSV delay. See `limitsOf`. */
   get delay(): number {
     return this.limitsOf(this.terms.funder).delay;

@@ -13,8 +13,8 @@ const versionFlag = "--sim.version=";
 export async function findAbandonment(plan: SupervisorPlan): Promise<Abandonment> {
   const { lndFlags = [] } = plan;
   // A deposed leader exits with 1 instead if its database refuses it first.
-  if (!restartsAfterExit(plan, 1)) return "yes";
-  if ((await simulateSupervisor(plan)).abandonedNodes > 0) return "yes";
+  const restart = restartsAfterExit(plan, 1) ? plan.restart : "no";
+  if ((await simulateSupervisor({ ...plan, restart })).abandonedNodes > 0) return "yes";
   const restartsEveryExit = plan.restart === "always" && !plan.exitCodes?.notRestarted.length;
   if (restartsEveryExit || lndFlags.some((flag) => flag.startsWith(versionFlag))) return "no";
   const older = await simulateSupervisor({

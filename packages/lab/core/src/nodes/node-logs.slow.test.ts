@@ -20,6 +20,6 @@ test("in a lab with several nodes, a hint suggests set-node only for a peer", as
   await callRemovedMethod(await lab.waitForLeader());
   await callRemovedMethod(lab.node("alice"));
   const [nodeHint = "", peerHint = ""] = lab.status().hints;
-  assert.match(nodeHint, /To allow it, start the lab with `lndVersion: "0\.20"`\.$/);
+  assert.match(nodeHint, /To allow it, start the lab with `lndVersion: "0\.20\.8"`\.$/);
   assert.match(peerHint, /or run `.* set-node alice --lnd-version 0\.20/);
 });

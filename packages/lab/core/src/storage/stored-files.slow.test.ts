@@ -81,7 +81,10 @@ for (const [damage, apply] of Object.entries(damages)) {
     const others = [backup, manifest, ".env", "lab.json", "nodes/bob/.leaderlab-files"];
     for (const name of [...credentials, ...others]) apply(lab.path(name));
     const { isNew, options } = await lab.reopen();
-    assert.deepEqual([isNew, options.nodes, options.lndFlags], [false, 2, ["--sim.version=0.19"]]);
+    assert.deepEqual(
+      [isNew, options.nodes, options.lndFlags],
+      [false, 2, ["--sim.version=0.19.3"]],
+    );
     assert.deepEqual(credentials.map(lab.read), expected);
     assert.deepEqual([fs.existsSync(lab.path(backup)), lab.warnings], [false, []]);
   });

@@ -58,14 +58,13 @@ for (const [flags, released] of [
   [[], "ACCEPTED"],
   [[newNames], "PENDING_SETTLE"],
 ] as const) {
-  test(`a lookup right after a payment finds it ${released}, and the balance unchanged`, async () => {
+  test(`a lookup right after a payment finds it ${released}, although the channel has the money`, async () => {
     const lab = await startPair(...flags);
     await lab.payInvoice();
     assert.equal(await lab.describe(), `${released} ${released} true 50000 0`);
-    assert.equal(await lab.balance(), "0");
+    assert.equal(await lab.balance(), "50000");
     await lab.appClock.advance(60);
     assert.equal(await lab.describe(), "SETTLED SETTLED true 50000 1");
-    assert.equal(await lab.balance(), "50000");
   });
 }
 

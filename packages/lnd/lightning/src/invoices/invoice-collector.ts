@@ -1,5 +1,5 @@
 import { type Clock, LinkedAbortController, untilResumed } from "@leaderlab/clock";
-import type { Channel, HtlcKey, HtlcNotice, Ledger } from "@leaderlab/ledger";
+import type { HtlcKey, HtlcNotice, Ledger } from "@leaderlab/ledger";
 import { isAppCall, KeyedQueue, type Log, setupCallKey } from "@leaderlab/lnd-node";
 import type { Call } from "@leaderlab/rpc";
 import type { Collected, Collections, Collector } from "../htlc/collections.ts";
@@ -173,23 +173,6 @@ export class InvoiceCollector implements Collector {
     while (this.#released.get(hash) === released && !this.#signal.aborted && mayEnd())
       await waitForWake(released);
     return !this.#released.has(hash);
-  }
-
-  /** Returns a channel as the node reports it: an HTLC is pending for as long as its invoice says so. */
-  view(channel: Channel): Channel {
-    if (channel.closing !== undefined) return channel;
-    const from = channel.peerOf(this.#deps.identity);
-    let view = channel;
-    for (const [hash, { invoice }] of this.#released) {
-      if (!this.#windows.has(hash) || this.#getKept(invoice)) continue;
-      for (const { chanId, htlcIndex: index, ...htlc } of listUncollected(invoice)) {
-        if (chanId !== channel.id) continue;
-        if (view.htlcs.some((each) => each.from === from && each.index === index)) continue;
-        const [amountMsat, expiry] = [BigInt(htlc.amountMsat), htlc.expiryHeight];
-        view = view.withPending({ from, index, amountMsat, hash, expiry, origin: undefined });
-      }
-    }
-    return view;
   }
 
   #track(invoice: InvoiceRecord): void {

@@ -3,7 +3,6 @@ import type { Channel } from "@leaderlab/ledger";
 import type { ChannelSettings, LndConfig } from "@leaderlab/lnd-node";
 import { type ChannelBackup, createChannelBackup } from "../backup/channel-backup.ts";
 import { type Announcement, initialAnnouncement } from "../channels/announcement.ts";
-import type { InvoiceCollector } from "../invoices/invoice-collector.ts";
 import { Coins, type CoinsDeps } from "../onchain/coins.ts";
 import { ChannelAcceptors } from "../opening/channel-acceptors.ts";
 import { PsbtFundings } from "../opening/psbt-fundings.ts";
@@ -67,17 +66,13 @@ export function listReportedChannels({
   identity,
   lag,
   connections,
-  collector,
 }: Pick<ChannelServicesDeps, "ledger" | "identity"> &
   Pick<ChannelServices, "lag"> & {
     readonly connections: PeerConnections | undefined;
-    readonly collector: Pick<InvoiceCollector, "view">;
   }): readonly Channel[] {
   return (ledger?.channelsOf(identity) ?? []).map((channel) =>
-    collector.view(
-      channel.isActive && !connections?.has(channel.peerOf(identity))
-        ? Object.assign(channel.snapshot(), { isActive: false })
-        : (lag?.view(channel) ?? channel),
-    ),
+    channel.isActive && !connections?.has(channel.peerOf(identity))
+      ? Object.assign(channel.snapshot(), { isActive: false })
+      : (lag?.view(channel) ?? channel),
   );
 }
