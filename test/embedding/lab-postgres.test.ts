@@ -147,6 +147,11 @@ test("a stored lab migrates to native SQL, remembers it, and has no way back", a
   assert.deepEqual([first, third - second], [1, 1]);
 });
 
+test("before lnd 0.22, native SQL is what refuses a memo with a NUL", async () => {
+  await using lab = await startLab({ ...nativeSql, lndVersion: "0.21" });
+  assert.match((await callRest(lab, "/v1/invoices", { memo: "\0" })).message, /SQLSTATE 22021/);
+});
+
 test("concurrent payments on native SQL need no advance of a virtual clock", async () => {
   await using lab = await startLab({ ...nativeSql, clock: "virtual" });
   const pay = async () => {

@@ -56,7 +56,7 @@ export class InvoiceCollector implements Collector {
   /** As in lnd, outcomes are stored one at a time, so settle indexes follow their order. */
   readonly #writes = new KeyedQueue();
   /** Aborts when this process loses its peers. */
-  #connected = AbortSignal.abort();
+  #connected: AbortSignal | undefined;
 
   constructor(deps: CollectorDeps) {
     this.#deps = deps;
@@ -211,7 +211,7 @@ export class InvoiceCollector implements Collector {
   /** Settles the HTLCs in the ledger whose payers are not waiting for an answer, because they are offline. */
   #passOnPreimage({ htlcs, preimage }: InvoiceRecord): void {
     const { ledger, invoices } = this.#deps;
-    if (ledger === undefined || this.#connected.aborted) return;
+    if (ledger === undefined || !this.#connected || this.#connected.aborted) return;
     for (const htlc of htlcs) {
       const key = this.#toKey(htlc);
       if (!htlcStates[htlc.state].isReleased || !ledger.payments.has(key)) continue;
