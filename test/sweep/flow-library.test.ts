@@ -114,7 +114,7 @@ describe("the standard flows", { concurrency: 2 }, () => {
       adapter: [oneFault, ["30_000", "2000"] as Edit],
     };
     const { code, output } = await runFlows("withdrawal", options);
-    assert.match(output, /Set lndVersion in settings.lab.\n.*SendPaymentSync.*lndVersion: "0.20"/);
+    assert.match(output, /Set lndVersion in settings.lab.\n.*SendPaymentSync.*lndVersion: "0.20.8"/);
     assert.equal(code, 1, output);
   });
 
@@ -135,10 +135,12 @@ describe("the standard flows", { concurrency: 2 }, () => {
       flows: readReleased("flows.test.mjs"),
       adapter: [...readReleased("adapter.mjs"), sweepWith('patience: "1m"')],
       wallet: readReleased("wallet.mjs"),
+      // That wallet loses money on lnd 0.22, so its users take this step from the changelog.
+      env: { LEADERLAB_LND_VERSION: "0.21" },
     });
     assert.match(output, /withdrawal: Your app survived 13 failovers and 13 other faults/);
     assert.deepEqual(
-      [code, /ℹ fail 0\nℹ cancelled 0\nℹ skipped 10\n/.test(output)],
+      [code, /ℹ fail 0\nℹ cancelled 0\nℹ skipped 14\n/.test(output)],
       [0, true],
       output,
     );
