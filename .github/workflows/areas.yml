@@ -7,7 +7,7 @@ on:
       areas:
         description: The areas to run, as a JSON array. The default is all of them.
         type: string
-        default: '["etcd", "cluster", "cluster-soak", "cluster-quiet", "check", "race", "page", "install"]'
+        default: '["etcd", "cluster", "sweep", "cluster-soak", "cluster-quiet", "check", "race", "page", "install"]'
 
 permissions:
   contents: read

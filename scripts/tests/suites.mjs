@@ -230,7 +230,6 @@ function listEtcdArea() {
 function selectClusterFiles() {
   return select(
     [
-      "test/sweep",
       ...select(["test/e2e"], checkCommand),
       "test/embedding",
       "test/interop/alerts",
@@ -253,6 +252,11 @@ function listClusterArea() {
     suite("etcd 3.6", [...named("test/e2e", "lnd-split-brain"), ...nodeCrashes], on36),
     suite("", exceptGate(selectClusterFiles())),
   ]);
+}
+
+/** Sweeps and standard flows, each of which runs a real app many times. */
+function listSweepArea() {
+  return [suite("", exceptGate(select(["test/sweep"], listRunOnOurs(listLongRuns()))))];
 }
 
 function listLongRuns() {
@@ -356,6 +360,7 @@ export const suiteLists = {
     listSuites: listEtcdArea,
   },
   cluster: { tools: clusterTools, listSuites: listClusterArea },
+  sweep: { tools: "etcd postgres", listSuites: listSweepArea },
   "cluster-soak": { tools: clusterTools, listSuites: listClusterSoakArea },
   "cluster-quiet": { tools: clusterTools, listSuites: listClusterQuietArea },
   check: {

@@ -30,7 +30,9 @@ describe("leaderlab up", { timeout: 300_000 }, () => {
   test("with --peer, alice pays a lab that has a folder or a bitcoind, and the memo is escaped once", async () => {
     using folder = temporaryFolder();
     for (const flag of [`--dir=${folder.path}`, "--bitcoind-port=0"]) {
-      await using up = leaderlab(["up", "--json", "--peer", "--nodes=1", flag, ...freePortFlags]);
+      // lnd 0.22 refuses such a memo.
+      const flags = ["--peer", "--nodes=1", "--lnd-version=0.21", flag, ...freePortFlags];
+      await using up = leaderlab(["up", "--json", ...flags]);
       const api = `--api=${JSON.parse(await up.line(/"kind":"ready"/)).apiUrl}`;
       const invoice = await run("create-invoice", "1000", "--payee=lnd", "--memo=a\x1bb", api);
       const { output } = await run("pay", invoice.output, api);

@@ -22,7 +22,8 @@ test("status names the invoice that an app missed in a failover, and no other", 
   };
   const run = (...args: string[]) => expectExit(0, ...args);
   const flags = ["--nodes=3", "--ttl=2", "--proxy-ports=0,0,0", ...freePortFlags];
-  await using up = leaderlab(["up", "--json", dir, ...flags]);
+  // lnd 0.22 refuses the memo below, which has a control character.
+  await using up = leaderlab(["up", "--json", dir, "--lnd-version=0.21", ...flags]);
   const { apiUrl } = JSON.parse(await up.line(/"kind":"ready"/));
   const readMissed = async () => (await fetch(`${apiUrl}api/missed-events`)).json();
   const { nodes, proxy } = JSON.parse(readFileSync(join(folder.path, "lab.json"), "utf8"));
