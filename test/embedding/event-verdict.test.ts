@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { type TestContext, test } from "node:test";
+import { createRealClock, poll } from "@leaderlab/clock";
 import { startLab } from "@leaderlab/lab-core";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
@@ -10,6 +11,10 @@ type Lab = Awaited<ReturnType<typeof startLab>>;
 
 const preimage = Buffer.alloc(32, 7);
 const hash = createHash("sha256").update(preimage).digest();
+
+/** Waits for a condition, because a payer succeeds before its payee's invoice is settled. */
+const waitUntil = (condition: () => boolean | Promise<boolean>) =>
+  poll(createRealClock(), condition, { intervalMs: 20, timeoutMs: 30_000 });
 
 function connect(t: TestContext, { grpcHost, cert, macaroon }: ReturnType<Lab["node"]>) {
   const client = createRpcClient(grpcHost, { ca: Buffer.from(cert) });
@@ -59,6 +64,7 @@ test("an app's own payment tells it nothing about another payer", async (t) => {
   const { app, bob, countUnsent } = await start(t);
   const terms = { value: 1000, r_preimage: preimage };
   await bob.pay(await app.addInvoice(terms));
+  await waitUntil(() => countUnsent() > 0);
   await app.pay(await bob.addInvoice(terms));
   assert.equal(countUnsent(), 1);
   const reusable = { ...(await app.addInvoice({ value: 1000, is_amp: true })), amp: true };
@@ -76,6 +82,7 @@ test("a verdict counts the payments that it did not judge", async (t) => {
     payment_hash: hash,
     dest_custom_records: { 5482373484: preimage },
   });
+  await waitUntil(async () => (await counterparty.eventVerdict()).message.includes("keysend"));
   await assert.rejects(counterparty.assertNoMissedEvents(), /Inconclusive.*Not judged: 1 keysend/s);
   await bob.pay({ ...spontaneous, amp: true });
   await counterparty.pay((await bob.addInvoice({ value: 5 })).payment_request, { from: "lnd" });

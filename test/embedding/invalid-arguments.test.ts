@@ -124,7 +124,7 @@ test("loosely typed calls that have one meaning work", async () => {
   );
   assert.deepEqual(
     cluster.nodes.map(({ version }) => version),
-    ["0.19", "0.19"],
+    ["0.19.3", "0.19.3"],
   );
   assert.notEqual(cluster.proxy, undefined);
 });
