@@ -56,6 +56,7 @@ export const createScopes: Readonly<Record<string, CreateScope>> = {
       await counterparty.pay(held).catch(() => counterparty.pay(held));
       const variables = {
         held,
+        deposit: await create({ payee: "lnd" }),
         address: app.address,
         lnurl: app.withdraw,
         get invoice() {
