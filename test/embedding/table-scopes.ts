@@ -37,8 +37,11 @@ export const createScopes: Readonly<Record<string, CreateScope>> = {
     return () => ({ use: (fault) => etcd.injectFault(fault as object).undo() });
   },
   async "docs/reference/counterparty.md#Operations"(defer) {
-    const node = await startLab({ acceptKeysend: true });
+    const lndFlags = ["--db.use-native-sql", "--protocol.bolt12-offers"];
+    const node = await startLab({ acceptKeysend: true, lndFlags });
     const { counterparty } = node;
+    const tea = { description: "tea", amount_msat: 2000, quantity_max: 5, public_node_id: true };
+    const { offer } = await callRest(node, "/v2/invoices/createoffer", tea);
     defer(() => node.stop());
     const app = await startLnurlApp(node);
     defer(app[Symbol.dispose]);
@@ -56,6 +59,7 @@ export const createScopes: Readonly<Record<string, CreateScope>> = {
       await counterparty.pay(held).catch(() => counterparty.pay(held));
       const variables = {
         held,
+        offer,
         deposit: await create({ payee: "lnd" }),
         address: app.address,
         lnurl: app.withdraw,

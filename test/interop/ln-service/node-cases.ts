@@ -82,7 +82,7 @@ export function nodeCases(): void {
       (await ln.verifyAccess({ macaroon, permissions: [permission] })).is_valid;
     assert.deepEqual([await allows("info:read"), await allows("invoices:write")], [true, false]);
     const limited = connect(node, macaroon);
-    assert.equal((await limited.getMethods()).methods.length, 162);
+    assert.equal((await limited.getMethods()).methods.length, 169);
     await assertFails(limited.createInvoice({ tokens: 1 }), /permission denied/);
     const restricted = (limits: object) =>
       connect(node, lnService.restrictMacaroon({ macaroon, ...limits }).macaroon).getWalletInfo();
