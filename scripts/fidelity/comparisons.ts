@@ -15,6 +15,11 @@ import { bulletList, table } from "../reference/markdown.ts";
 const lndRecordings = listRecordings().filter(({ release }) => release !== undefined);
 const bitcoindRecordings = listRecordings().filter(({ release }) => release === undefined);
 
+const blindResults: Readonly<Record<string, string>> = {
+  "0.22.0": "99.7 %, with new sequences of known kinds of call",
+  "0.21.8": "90 to 96 %, on 0.21.2",
+};
+
 /** Renders the reasons why steps of lnd's recorded stories differ. */
 export function renderRecordedDifferences(): string {
   return bulletList([
@@ -37,7 +42,7 @@ export function renderComparisons(): string {
       .map(([release, group]) => [
         `responses of lnd ${release}`,
         countEqualSteps(group),
-        "90 to 96 %, on 0.21.2",
+        blindResults[String(release)] ?? "not measured",
       ]),
     ["responses of Bitcoin Knots 29.4", countEqualSteps(bitcoindRecordings), "65 %"],
     ["manifests on Kubernetes", "39 of 39", "7 of 10"],

@@ -114,7 +114,10 @@ describe("the standard flows", { concurrency: 2 }, () => {
       adapter: [oneFault, ["30_000", "2000"] as Edit],
     };
     const { code, output } = await runFlows("withdrawal", options);
-    assert.match(output, /Set lndVersion in settings.lab.\n.*SendPaymentSync.*lndVersion: "0.20.8"/);
+    assert.match(
+      output,
+      /Set lndVersion in settings.lab.\n.*SendPaymentSync.*lndVersion: "0.20.8"/,
+    );
     assert.equal(code, 1, output);
   });
 

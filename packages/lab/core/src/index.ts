@@ -31,7 +31,7 @@ export type { PointsStatus } from "./points/points-status.ts";
 export type { Connection, Lab, LabNode, LabProcess, NodeOptions } from "./running/lab.ts";
 export type { LabFault } from "./running/lab-faults.ts";
 export type { LaunchedLab } from "./running/launched-lab.ts";
-export { type InvoiceSightings, watchInvoice } from "./running/watch-invoice.ts";
+export { watchInvoice } from "./running/watch-invoice.ts";
 export { electionPrefix } from "./start/start-nodes.ts";
 export { startLab } from "./start-lab.ts";
 export type {
