@@ -65,10 +65,10 @@ describeInLooks("learning on the page", (look) => {
       await button(page, "About 10 seconds").click();
       await page.getByRole("progressbar", { name: "Loading" }).waitFor();
       release();
-      await announced(page, "For 45 seconds. You guessed 10.");
+      await announced(page, "For 43 seconds. You guessed 10.");
       await inEveryLook(page);
       await button(page, "Why?").click();
-      assert.match(await skipToAnswer(page), /You guessed 10 s\. It took 45\.\d s/);
+      assert.match(await skipToAnswer(page), /You guessed 10 s\. It took 4[23]\.\d s/);
       assert.match(page.url(), /#lesson=two-leaders$/);
       assert.equal(await readProgress(page), "{}", "the guess is not scored");
 

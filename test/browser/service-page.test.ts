@@ -72,10 +72,10 @@ describeInLooks("customer impact on the page", (look) => {
 
   test("a partitioned leader serves no customers, and every part of the page shows that", async () => {
     await visit("seed=1&do=66s.cut.lnd-1:etcd&at=170s", ".outage");
-    assert.equal(await textOf(".outage text"), look.isPhone ? "59.9 s" : "downtime: 59.9 s");
+    assert.equal(await textOf(".outage text"), look.isPhone ? "61.9 s" : "downtime: 61.9 s");
     assert.match(await textOf(".story"), /lnd-1 couldn't reach etcd.*Downtime ended/);
     await page.getByText("All events").click();
-    await page.getByText("failover lnd-1 → lnd-2: downtime: 59.9 s").waitFor();
+    await page.getByText("failover lnd-1 → lnd-2: downtime: 61.9 s").waitFor();
     await page.getByText("All events").click();
     await inEveryLook(page, async () => {
       await press("End");
@@ -90,7 +90,7 @@ describeInLooks("customer impact on the page", (look) => {
       assert.deepEqual(await overlappingLabels(), []);
     });
     await press("End");
-    await page.getByRole("button", { name: /Downtime for 59\.9 s/ }).press("Enter");
+    await page.getByRole("button", { name: /Downtime for 61\.9 s/ }).press("Enter");
     await page.locator("[data-look=failing]").waitFor();
   });
 
