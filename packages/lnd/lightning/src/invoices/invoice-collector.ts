@@ -167,7 +167,7 @@ export class InvoiceCollector implements Collector {
   async finish(hash: string): Promise<boolean> {
     const released = this.#released.get(hash);
     if (released === undefined) return true;
-    this.#windows.hurry(hash);
+    this.#windows.fastForward(hash);
     this.review(hash);
     const mayEnd = () => released.isWriting || this.#isDue(released.invoice);
     while (this.#released.get(hash) === released && !this.#signal.aborted && mayEnd())

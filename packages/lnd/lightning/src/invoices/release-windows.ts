@@ -100,7 +100,7 @@ export class ReleaseWindows {
   }
 
   /** Closes a window as soon as no poll is due. */
-  hurry(hash: string): void {
+  fastForward(hash: string): void {
     const window = this.#windows.get(hash);
     if (window === undefined) return;
     window.isAwaited = true;

@@ -5,7 +5,7 @@ import { ByteReader } from "../encoding/byte-reader.ts";
 import { parsePublicKey } from "../encoding/parse-public-key.ts";
 import { currencyCodes } from "./currency-codes.ts";
 import { decodeMessagePaths } from "./message-path.ts";
-import { chainHashes, type EncodedOffer, type Offer, offerTypes } from "./offer.ts";
+import { type EncodedOffer, getChainHash, type Offer, offerTypes } from "./offer.ts";
 import { readOfferText } from "./read-offer-text.ts";
 
 type Records = ReadonlyMap<bigint, Buffer>;
@@ -119,9 +119,9 @@ function findUnknownPart(
 }
 
 function findMissingPart(offer: Offer, network: Network): string | undefined {
-  const { chains = [chainHashes.mainnet], amount, paths } = offer;
+  const { chains = [getChainHash("mainnet")], amount, paths } = offer;
   if (chains.length === 0) return "offer_chains present but empty";
-  if (!chains.includes(chainHashes[network])) return "offer does not support our chain";
+  if (!chains.includes(getChainHash(network))) return "offer does not support our chain";
   if (amount !== undefined && offer.description === undefined)
     return "offer_amount set without offer_description";
   if (amount === 0n) return "offer_amount must be greater than zero";

@@ -1,5 +1,6 @@
 import type { Network } from "@leaderlab/lnd-node";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
+import { genesisHash } from "../chain/chain-tip.ts";
 import { toChars, toWords } from "../encoding/bech32-words.ts";
 import { encodeRecords } from "../htlc/custom-records.ts";
 import { encodeMessagePath, type MessagePath } from "./message-path.ts";
@@ -44,15 +45,10 @@ export const offerTypes = {
   issuerId: 22,
 } as const;
 
-/** Each network's genesis hash, in wire order. */
-export const chainHashes: Readonly<Record<Network, string>> = {
-  mainnet: "6fe28c0ab6f1b372c1a6a246ae63f74f931e8365e15a089c68d6190000000000",
-  testnet: "43497fd7f826957108f4a30fd9cec3aeba79972084e90ead01ea330900000000",
-  testnet4: "43f08bdab050e35b567c864b91f47f50ae725ae2de53bcfbbaf284da00000000",
-  signet: "f61eee3b63a380a477a063af32b2bbc97c9ff9f01f2c4225e973988108000000",
-  simnet: "f67ad7695d9b662a72ff3d8edbbb2de0bfa67b13974bb9910d116d5cbd863e68",
-  regtest: "06226e46111a0b59caaf126043eb5bbf28c34f3a5e332a1fc7b2b73cf188910f",
-};
+/** Returns a network's genesis hash in wire order, as hex. */
+export function getChainHash(network: Network): string {
+  return Buffer.from(genesisHash(network), "hex").reverse().toString("hex");
+}
 
 /** Encodes an offer as TLV records, in bech32 without a checksum. */
 export function encodeOffer(offer: Offer): EncodedOffer {

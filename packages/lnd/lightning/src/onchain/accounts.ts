@@ -2,6 +2,8 @@ import type { NamedAccount } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
 import type { AddressKind } from "../chain/address.ts";
 
+export const addressKinds: readonly AddressKind[] = ["nested", "witness", "taproot"];
+
 /** The BIP 43 purpose for each address type. Mirrors: BIP 49, 84, 86. */
 export const purposes: { readonly [K in AddressKind]: number } = {
   nested: 49,

@@ -54,6 +54,14 @@ export interface AddressBookOptions {
   readonly listNamedAccounts?: () => readonly Account[];
 }
 
+/** Returns the addresses that belong to an account. */
+export function filterByAccount(
+  issued: readonly IssuedAddress[],
+  { name, kind }: Account,
+): readonly IssuedAddress[] {
+  return issued.filter((entry) => entry.account.name === name && entry.kind === kind);
+}
+
 /** Names the stored index of an account's branch. */
 function toCounter({ kind, number }: Account, branch: 0 | 1): string {
   return `${purposes[kind]}-${branch}${number === 0 ? "" : `-${number}`}`;

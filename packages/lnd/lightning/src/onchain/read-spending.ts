@@ -16,10 +16,15 @@ const psbtMagic = Buffer.from("psbt\xff", "latin1");
 const maxLabelBytes = 500;
 
 /** The request fields that can set a fee rate. */
-interface FeeRequest {
+export interface FeeRequest {
   readonly sat_per_vbyte?: string | undefined;
   readonly sat_per_kw?: string | undefined;
   readonly target_conf?: number | undefined;
+}
+
+/** Returns the fee rate that a request sets, in sat/kw, or 0 if it sets none. */
+export function readExplicitRate({ sat_per_vbyte = "0", sat_per_kw = "0" }: FeeRequest): bigint {
+  return BigInt(sat_per_vbyte) * oneSatPerVbyte || BigInt(sat_per_kw);
 }
 
 /** Throws an `LndError` if a request has the field that `sat_per_vbyte` has replaced. */
@@ -36,8 +41,8 @@ export function rejectSatPerByte({
  * `LndError` if fields conflict. Mirrors: lnd lnrpc.CalculateFeeRate.
  */
 export function readFeeRate(request: FeeRequest, ledger?: Ledger): bigint {
-  const { sat_per_vbyte = "0", sat_per_kw = "0", target_conf = 0 } = request;
-  const rate = BigInt(sat_per_vbyte) * oneSatPerVbyte || BigInt(sat_per_kw);
+  const { target_conf = 0 } = request;
+  const rate = readExplicitRate(request);
   if (rate !== 0n && target_conf !== 0) throw new LndError("feePreferenceConflict");
   if (rate === 0n) return ledger?.fees.satPerKw ?? floorSatPerKw;
   return rate > floorSatPerKw ? rate : floorSatPerKw;

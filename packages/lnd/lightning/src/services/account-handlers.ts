@@ -7,6 +7,7 @@ import type { NodeServices } from "../node/node-services.ts";
 import { requireLedger } from "../node/on-chain.ts";
 import {
   type Account,
+  addressKinds,
   defaultAccountName,
   findAccount,
   findAccounts,
@@ -14,7 +15,7 @@ import {
   purposes,
   toAccountPath,
 } from "../onchain/accounts.ts";
-import { type IssuedAddress, keyFamilyCount } from "../onchain/addresses.ts";
+import { filterByAccount, type IssuedAddress, keyFamilyCount } from "../onchain/addresses.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 
 /** lnd's account type for each address type. */
@@ -23,7 +24,6 @@ const accountTypes = {
   witness: "WITNESS_PUBKEY_HASH",
   taproot: "TAPROOT_PUBKEY",
 } as const;
-const kinds = ["nested", "witness", "taproot"] as const;
 /**
  * The BIP 43 purpose under which lnd derives its own keys. Each key family is an account under it.
  */
@@ -63,7 +63,7 @@ export function accountHandlers({
       const services = getServices();
       await services.coins.refresh();
       const issued = await services.addresses.issued();
-      const kind = kinds.find((kind) => accountTypes[kind] === address_type);
+      const kind = addressKinds.find((kind) => accountTypes[kind] === address_type);
       if (kind !== undefined && name !== "" && name !== importedAccountName)
         findAccount(services.addresses.accounts, name, kind);
       // lnd looks a name up among the wallet's address accounts only.
@@ -113,7 +113,8 @@ export function accountHandlers({
 
 function readAccountKind(type: lnd.walletrpc.AddressType): AddressKind {
   if (type === "NESTED_WITNESS_PUBKEY_HASH") throw new LndError("nestedAccount");
-  const kind = type === "UNKNOWN" ? "taproot" : kinds.find((kind) => accountTypes[kind] === type);
+  const kind =
+    type === "UNKNOWN" ? "taproot" : addressKinds.find((kind) => accountTypes[kind] === type);
   if (kind === undefined) throw new LndError("accountType", type);
   return kind;
 }
@@ -123,10 +124,6 @@ function listAccounts({ addresses: { accounts } }: NodeServices, name: string): 
   if (name === importedAccountName) return [];
   const found = name === "" ? accounts : findAccounts(accounts, name);
   return found.toSorted((a, b) => purposes[a.kind] - purposes[b.kind]);
-}
-
-function filterByAccount(issued: readonly IssuedAddress[], { name, kind }: Account) {
-  return issued.filter((entry) => entry.account.name === name && entry.kind === kind);
 }
 
 function describeAccount(

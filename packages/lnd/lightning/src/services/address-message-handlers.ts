@@ -5,11 +5,11 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
 import { type AddressKind, decodeAddress, publicKeyToAddress } from "../chain/address.ts";
 import { compactSize } from "../encoding/compact-size.ts";
+import { addressKinds } from "../onchain/accounts.ts";
 import type { IssuedAddress } from "../onchain/addresses.ts";
 import { addressPrivateKey } from "../signer/signing-keys.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 
-const kinds = ["nested", "witness", "taproot"] as const;
 const compactHeader = 31;
 
 /** Returns WalletKit's handlers that sign and verify messages with an address. */
@@ -40,7 +40,7 @@ export function addressMessageHandlers({
       if (!isForNetwork(addr)) throw new LndError("verifyOnWrongNetwork", addr);
       const { network } = getServices();
       const matchesAddress = (kind: AddressKind) => publicKeyToAddress(key, kind, network) === addr;
-      return { valid: kinds.some(matchesAddress), pubkey: key };
+      return { valid: addressKinds.some(matchesAddress), pubkey: key };
     },
   };
 

@@ -4,7 +4,7 @@ import type { Handlers } from "@leaderlab/rpc";
 import { findDisallowedCharacter } from "../encoding/bolt-text.ts";
 import type { NodeServices } from "../node/node-services.ts";
 import { decodeOffer } from "../offers/decode-offer.ts";
-import { chainHashes, type EncodedOffer, encodeOffer } from "../offers/offer.ts";
+import { type EncodedOffer, encodeOffer, getChainHash } from "../offers/offer.ts";
 import { buildOfferPaths, readPathLimits } from "../offers/offer-paths.ts";
 import type { OfferStore } from "../offers/offer-store.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
@@ -84,7 +84,7 @@ function draftOffer(
   if (findDisallowedCharacter(description) !== undefined)
     throw new LndError("offerDescriptionInvalid");
   return encodeOffer({
-    chains: network.name === "mainnet" ? undefined : [chainHashes[network.name]],
+    chains: network.name === "mainnet" ? undefined : [getChainHash(network.name)],
     amount: amount || undefined,
     description: description || undefined,
     expiryUnix: expiryUnix || undefined,

@@ -2,7 +2,7 @@ import { LndError, toOlderWalletError } from "@leaderlab/lnd-node";
 import type { MethodDefinition } from "@leaderlab/proto";
 import { lightning, signer, walletKit } from "@leaderlab/proto/lnd";
 import { keyFamilyCount } from "../onchain/addresses.ts";
-import { maxSatPerKw, oneSatPerVbyte } from "../onchain/read-spending.ts";
+import { type FeeRequest, maxSatPerKw, readExplicitRate } from "../onchain/read-spending.ts";
 import { type BehaviourChange, change } from "./behaviour-change.ts";
 
 const [ln, kit] = [lightning.methods, walletKit.methods];
@@ -36,12 +36,7 @@ function acceptSatPerByte(conflict: "twoByteRates" | "twoBumpRates" = "twoByteRa
   };
 }
 
-function exceedsMaxRate(
-  request: Partial<Record<"sat_per_vbyte" | "sat_per_kw", string | undefined>>,
-) {
-  const { sat_per_vbyte = "0", sat_per_kw = "0" } = request;
-  return (BigInt(sat_per_vbyte) * oneSatPerVbyte || BigInt(sat_per_kw)) > maxSatPerKw;
-}
+const exceedsMaxRate = (request: FeeRequest) => readExplicitRate(request) > maxSatPerKw;
 
 function rejectSpendConfs(confirmations: number): void {
   if (confirmations !== 0) throw new LndError("spendConfsRemoved");

@@ -1,5 +1,5 @@
 import { PaymentError } from "@leaderlab/lnd-sim";
-import { onlyForKeysend, onlyForOffer, parseLnurl } from "@leaderlab/lnd-sim/lnurl";
+import { onlyForKeysend, parseLnurl, rejectOfferOptions } from "@leaderlab/lnd-sim/lnurl";
 import * as z from "zod";
 import { flag, fromDigits } from "../http/read-input.ts";
 import { listOf, object, oneOf, text } from "../schemas/json-schema.ts";
@@ -60,7 +60,7 @@ export const payInvoiceRoute = route("POST /api/invoices/pay", {
     // On this reason, the command and the clients contact the app themselves.
     if (parseLnurl(invoice) !== undefined) {
       if (customRecords !== undefined) throw onlyForKeysend();
-      if ((options.quantity ?? options.note) !== undefined) throw onlyForOffer();
+      rejectOfferOptions(options);
       const message =
         "the lab does not contact an LNURL or a Lightning address; use leaderlab pay, or a client's pay";
       throw new PaymentError("lnurl_unsupported", message);

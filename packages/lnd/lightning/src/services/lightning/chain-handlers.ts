@@ -12,6 +12,7 @@ import {
   findAccounts,
   importedAccountName,
 } from "../../onchain/accounts.ts";
+import { filterByAccount } from "../../onchain/addresses.ts";
 import { sumAmounts } from "../../onchain/coins.ts";
 import { describeTransaction } from "../../onchain/describe-transaction.ts";
 import { newestFirst, oldestFirst } from "../../onchain/transaction-order.ts";
@@ -82,9 +83,8 @@ export function chainHandlers({ getServices }: HandlerDeps): LightningHandlers {
 
 /** Returns an account's oldest receiving address that has no transaction, if there is one. */
 async function findUnused({ addresses, ledger, release }: NodeServices, owner: Account) {
-  const issued = (await addresses.issued()).filter(
-    ({ account, kind, branch }) =>
-      account.name === owner.name && kind === owner.kind && branch === 0,
+  const issued = filterByAccount(await addresses.issued(), owner).filter(
+    ({ branch }) => branch === 0,
   );
   const candidates = hasChange(release, "oldestUnusedAddress") ? issued : issued.slice(-1);
   return candidates.find(({ script }) => !ledger?.chain.historyOf(script).length)?.address;

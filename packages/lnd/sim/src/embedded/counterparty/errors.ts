@@ -44,9 +44,13 @@ export function onlyForKeysend(): CounterpartyError {
   return new CounterpartyError("invalid", message);
 }
 
-/** Returns the error for a quantity or a note on a payment that has no offer. */
-export function onlyForOffer(): CounterpartyError {
-  return new CounterpartyError(
+/** Throws if a payment that is not to an offer has a quantity or a note. */
+export function rejectOfferOptions(options: {
+  readonly quantity?: number | undefined;
+  readonly note?: string | undefined;
+}): void {
+  if ((options.quantity ?? options.note) === undefined) return;
+  throw new CounterpartyError(
     "invalid",
     "only an offer takes a quantity or a note; leave them out",
   );

@@ -13,7 +13,7 @@ import { RpcError } from "@leaderlab/rpc";
 import { readMsat, requireInteger, requireString } from "./arguments.ts";
 import type { PayOptions } from "./counterparty.ts";
 import { derivePayment } from "./derive-payment.ts";
-import { CounterpartyError, onlyForOffer, PaymentError } from "./errors.ts";
+import { CounterpartyError, PaymentError, rejectOfferOptions } from "./errors.ts";
 import { checkAmount } from "./explain-failure.ts";
 import { type CounterpartyNode, describeOffline, type NodeDirectory } from "./node-directory.ts";
 import { findOfferText, type ParsedInvoice } from "./read-invoice.ts";
@@ -32,7 +32,7 @@ export async function planOfferPayment(
 ): Promise<ParsedInvoice | undefined> {
   const text = findOfferText(target);
   if (text === undefined) {
-    if ((options.quantity ?? options.note) !== undefined) throw onlyForOffer();
+    rejectOfferOptions(options);
     return undefined;
   }
   const offer = parseOffer(text, directory);

@@ -1,5 +1,5 @@
 /** The LNURL customer, which a command runs in its own process. It loads none of the simulation. */
-export { CounterpartyError, onlyForKeysend, onlyForOffer, PaymentError } from "../errors.ts";
+export { CounterpartyError, onlyForKeysend, PaymentError, rejectOfferOptions } from "../errors.ts";
 export type { LnurlDeps } from "./lnurl-service.ts";
 export { parseLnurl } from "./parse-lnurl.ts";
 export { payLnurl } from "./pay-lnurl.ts";

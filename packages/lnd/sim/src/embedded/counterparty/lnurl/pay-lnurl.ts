@@ -1,7 +1,7 @@
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import { readMsat } from "../arguments.ts";
 import type { Invoice, Payment, PayOptions } from "../counterparty.ts";
-import { onlyForOffer, PaymentError } from "../errors.ts";
+import { PaymentError, rejectOfferOptions } from "../errors.ts";
 import { readRange, requireInRange } from "./amount-range.ts";
 import {
   badField,
@@ -22,7 +22,7 @@ export async function payLnurl(
   const lnurl = requireLnurl(text);
   const offeredMsat = readMsat(options, ["satoshis", "amountMsat"], { minMsat: 1 });
   const service = new LnurlService(lnurl, deps);
-  if ((options.quantity ?? options.note) !== undefined) throw onlyForOffer();
+  rejectOfferOptions(options);
   const terms = await service.readTerms("payRequest");
   const callBack = service.readCallback(terms);
   const range = readRange(terms, "Sendable", 1);
