@@ -134,8 +134,7 @@ test("no file contains leftover markers, local paths or registry URLs", () => {
     [
       "TO" + "DO",
       "FIX" + "ME",
-      // It is also a currency code.
-      "X" + "XX\\b(?! [A-Z]{3} )",
+      "X" + "XX\\b",
       "@ts-ig" + "nore",
       "\\.on" + "ly\\(",
       "\\bon" + "ly: true",

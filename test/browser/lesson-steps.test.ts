@@ -68,7 +68,7 @@ describeInLooks("learning on the page", (look) => {
       await announced(page, "For 43 seconds. You guessed 10.");
       await inEveryLook(page);
       await button(page, "Why?").click();
-      assert.match(await skipToAnswer(page), /You guessed 10 s\. It took 4[23]\.\d s/);
+      assert.match(await skipToAnswer(page), /You guessed 10 s\. It took 43\.\d s/);
       assert.match(page.url(), /#lesson=two-leaders$/);
       assert.equal(await readProgress(page), "{}", "the guess is not scored");
 

@@ -65,6 +65,7 @@ for (const [flags, released] of [
     assert.equal(await lab.balance(), "50000");
     await lab.appClock.advance(60);
     assert.equal(await lab.describe(), "SETTLED SETTLED true 50000 1");
+    assert.equal(await lab.balance(), "50000");
   });
 }
 

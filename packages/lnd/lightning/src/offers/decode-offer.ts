@@ -139,6 +139,6 @@ function findInvalidText({ currency }: Offer, records: Records): string | undefi
   if (currency === undefined) return undefined;
   const invalid = "invalid offer_currency: currency: tag is not";
   if (!/^[a-z]{3}$/i.test(currency)) return `${invalid} well-formed`;
-  const isKnown = currencyCodes.includes(currency.toUpperCase());
+  const isKnown = currencyCodes.includes(currency.toLowerCase());
   return isKnown ? undefined : `${invalid} a recognized currency`;
 }
