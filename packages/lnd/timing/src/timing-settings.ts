@@ -55,9 +55,9 @@ export const defaultProbe: ProbeSettings = {
 /** The longest round trip to etcd that the formulas and the search cover, in milliseconds. */
 export const maxEtcdLatencyMs = 500;
 
-/** The shortest takeover without key derivation, in milliseconds, rounded down and up. */
+/** Bounds on the fastest release's takeover time, excluding key derivation, in milliseconds. */
 const takeoverWork = { minMs: 500, maxMs: 600 } as const;
-/** The same in the newest release, which is the slowest. A nearby etcd answers in a millisecond. */
+/** The same bounds for the newest release, which is the slowest. Both assume 1 ms per etcd call. */
 const newestWork = { minMs: 2550, maxMs: 2600 } as const;
 
 /** The time from winning the election to SERVER_ACTIVE with a nearby etcd, in the fastest and the slowest release. */
@@ -99,7 +99,7 @@ export function takeoverRange({
 }
 
 /**
- * Returns how long a simulated node must derive keys to match one end of a takeover's range. It
+ * Returns the key derivation time that makes a simulated takeover match one end of its range. It
  * names an older release only if the newest makes too many calls to be that fast.
  */
 export function planTakeover(

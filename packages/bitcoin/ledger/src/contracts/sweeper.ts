@@ -11,7 +11,7 @@ import { isMature, maturityHeight, type PendingSweep, type SweepRequest } from "
 export interface SweepWallet {
   /** Returns the confirmed coins that are not leased. */
   listSpendable(): readonly OwnCoin[];
-  /** Whether the smallest coins pay for a sweep, as in older releases of lnd. */
+  /** Whether to select the smallest coins first for a sweep's fee, as lnd did before 0.20.8 and 0.21.7. */
   prefersSmallCoins?(): boolean;
   /** Returns one of the wallet's outputs with its keys, even if it is already spent. */
   findCoin(output: Outpoint & TxOutput): OwnCoin | undefined;

@@ -42,14 +42,14 @@ export interface StuckPayment {
   readonly state: "waiting" | "delivered" | "rejected";
 }
 
-/** A payment that a test keeps from being collected, once its payee has released the preimage. */
+/** A payment that is kept in the released stage until a test chooses its outcome. */
 export interface KeptPayment {
   /** The payee's key. */
   readonly to: string;
   readonly hash: string;
-  /** How many of its HTLCs the payee collects, once the test has decided that. */
+  /** How much of it the payee collects. Unset until the test has chosen. */
   readonly outcome?: "all" | "part" | "none";
-  /** Whether only this process will end it. The next process then lets the payee collect it. */
+  /** Whether it is kept only for an injected fault. If the lab restarts first, it is collected in full. */
   readonly isTemporary?: boolean;
 }
 

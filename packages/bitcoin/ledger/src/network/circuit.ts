@@ -87,7 +87,7 @@ export function toHtlcEvent(
   return { kind: "htlc", htlc: { ...circuitAt(attempt, position), type, change } };
 }
 
-/** Returns the event that tells the receiver of an HTLC how it has ended. */
+/** Returns the final HTLC event for the receiver of a leg. */
 export function toFinalEvent(
   { channel, htlc }: Leg,
   outcome: { readonly isSettled: boolean; readonly isOnChain?: boolean },

@@ -16,7 +16,7 @@ export function findRelease(flags: readonly string[]): LndRelease {
   return parseLndRelease(flag?.slice(versionFlag.length) ?? "") ?? latestRelease;
 }
 
-/** Returns the lnd version that a file of an older format was written for, and so still runs. */
+/** Returns the default lnd version of scenario formats 1 and 2, or undefined for later formats. */
 function getImpliedVersion({ version = 3 }: Scenario): string | undefined {
   return version < 3 ? "0.21.8" : undefined;
 }

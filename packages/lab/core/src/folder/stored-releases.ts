@@ -12,16 +12,16 @@ interface Settings {
   readonly nodeSettings?: readonly NodeSettings[];
 }
 
-/** What leaderlab 1.0.0 ran if a lab named no version. */
+/** The default lnd version of leaderlab 1.0.0. */
 const firstDefault = "0.21.8";
 
-/** What leaderlab 1.0.0 ran for these versions, which now mean another release. */
+/** The patches that leaderlab 1.0.0 chose for these minor versions, which now resolve differently. */
 const firstMeanings: Readonly<Record<string, string>> = {
   "0.20": "0.20.1",
   "0.21": "0.21.0",
 };
 
-/** Gives a lab from leaderlab 1.0.0 or earlier the releases that it ran. */
+/** Migrates a manifest from leaderlab 1.0.0 or earlier, so that it names the exact releases that it ran. */
 export function migrateReleases<T extends Settings>(manifest: T): T {
   if (manifest.defaultVersion !== undefined) return manifest;
   const renamed = mapLndFlags(manifest, replaceMaster);
@@ -33,7 +33,7 @@ export function migrateReleases<T extends Settings>(manifest: T): T {
   });
 }
 
-/** Replaces each minor version with the patch that it means today, so that the lab keeps that. */
+/** Resolves each minor version to its latest patch, so that the lab stays on that release. */
 export function pinReleases<T extends Settings>(manifest: T): T {
   return mapVersions(manifest, (text) => parseLndRelease(text)?.version ?? text);
 }

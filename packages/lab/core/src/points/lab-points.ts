@@ -161,7 +161,7 @@ export class LabPoints {
     return true;
   }
 
-  /** Returns whether an invoice has to stay released, because the fault now begins. */
+  /** Passes the point `released`. If that is armed, starts the fault and returns true to keep the payment. */
   #passReleased(payment: KeptPayment): boolean {
     const injection = payment.to === this.#identity && this.#pass("released", payment.hash);
     if (!injection) return false;

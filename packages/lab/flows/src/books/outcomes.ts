@@ -18,7 +18,7 @@ export interface InvoiceEntry {
   isSettled?: boolean;
   /** Whether the app's node has issued it for another app, which owns what it receives. */
   readonly isOtherApp?: boolean;
-  /** Whether the node has given out its preimage and then canceled it, so that nobody may pay it again. */
+  /** Whether it was canceled after its preimage was released, so that it must not be paid again. */
   isSpent?: boolean;
   /** Whether its payee does not exist. */
   readonly isForged?: boolean;

@@ -1,4 +1,4 @@
-/** Deposits that linger between the release of the preimage and the arrival of the money, as they can since lnd 0.22. */
+/** Flows for deposits whose preimage is released but whose payment is not collected yet, which lnd 0.22 reports. */
 import { poll } from "@leaderlab/clock";
 import { type Lab, usualFixes, watchInvoice } from "@leaderlab/lab-core";
 import { hasChange, parseLndRelease } from "@leaderlab/lnd-node";
@@ -7,7 +7,7 @@ import { clock, mayFail } from "../harness/real-time.ts";
 import type { StandardFlow, Steps } from "../harness/steps.ts";
 import { askForBriefInvoice, maxWaitSeconds } from "./deposit-flows.ts";
 
-/** How often a polling app gets to see a stage, and how long it has for that after the first time. */
+/** How many times a polling app should observe the released stage, and how long to wait for that. */
 const lookups = { count: 3, timeoutMs: 1500 } as const;
 
 export const releasedFlows: Readonly<Record<string, StandardFlow>> = {
@@ -81,7 +81,7 @@ async function outlastExpiry(steps: Steps): Promise<void> {
   await collect("all");
 }
 
-/** Follows what the app gets to see of an invoice. */
+/** Tracks which stages of an invoice have been returned to the app. */
 async function watchApp({ lab, user, notes, patienceMs, signal }: Steps, invoice: string) {
   const { paymentHash } = await lab.counterparty.lookupInvoice(invoice);
   let seen = watchInvoice(lab, paymentHash);

@@ -8,7 +8,7 @@ import {
   type TrackedItem,
 } from "./tracked-item.ts";
 
-/** Returns what the app must be told of an invoice that is not AMP, if anything. */
+/** Returns the change of a non-AMP invoice that must be delivered to the app, if there is one. */
 export function describeInvoiceChange(
   invoice: StoredInvoice,
   { change, sentProgress }: TrackedItem,
@@ -31,7 +31,7 @@ export function describeInvoiceChange(
   }
 }
 
-/** A payment that has left no money matters only to an app that may have counted on it. */
+/** Describes a loss. A total loss is reported only if the app could have been expecting the payment. */
 function describeLoss({ htlcs }: StoredInvoice, wasExpected: boolean) {
   const collectedSatoshis = Number(paidMsat(htlcs)) / 1000;
   if (collectedSatoshis === 0 && !wasExpected) return undefined;

@@ -70,7 +70,7 @@ export interface Change extends Pick<MissedEvent, "state"> {
    * delivering its success also counts as delivering this change.
    */
   readonly paidBy?: string | undefined;
-  /** For an invoice that was canceled after its release, what the node has collected all the same. */
+  /** The amount that was collected from an invoice that was canceled after its release. */
   readonly collectedSatoshis?: number;
   /** Whether it is the success of a payment to the payer's own wallet. */
   readonly isPaidToSelf?: boolean;

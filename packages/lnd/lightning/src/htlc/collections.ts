@@ -4,7 +4,7 @@ import type { KeptPayment } from "@leaderlab/ledger";
 /** Identifies an incoming payment by its payee and its hash. */
 export type IncomingKey = Pick<KeptPayment, "to" | "hash">;
 
-/** How many of a kept payment's HTLCs its payee collects. */
+/** The outcome of a kept payment: the payee collects all, part or none of it. */
 export type Collected = NonNullable<KeptPayment["outcome"]>;
 
 /** The key of `ReleasedHtlcs.kept` in the ledger. */
@@ -14,7 +14,7 @@ const formatKey = ({ to, hash }: IncomingKey) => `${to} ${hash}`;
 export interface Collector {
   /** False if the node's release has no released stage. */
   readonly finalizes: boolean;
-  /** Looks for the outcomes of an invoice's HTLCs again. */
+  /** Rechecks an invoice's HTLCs, and finalizes those that have been resolved. */
   review(hash: string): void;
   /** See `Collections.finish`. */
   finish(hash: string): Promise<boolean>;
@@ -48,7 +48,7 @@ export class Collections {
     return this.#clock;
   }
 
-  /** Makes the released stage last long enough for an app to meet it. `clock` must never be paused. */
+  /** Makes the released stage last long enough for an app to observe it. `clock` must never be paused. */
   start(clock: Clock): void {
     this.#clock ??= clock;
   }
@@ -69,7 +69,7 @@ export class Collections {
     signal.addEventListener("abort", () => this.#collectors.delete(collector), { once: true });
   }
 
-  /** Whether a node is running, and with a release that has the released stage. */
+  /** Whether the payee is running, and its release has the released stage. */
   canKeep(key: IncomingKey): boolean {
     const collectors = this.#find(key);
     return collectors.length > 0 && collectors.every(({ finalizes }) => finalizes);
@@ -102,7 +102,7 @@ export class Collections {
     if (claims?.delete(signal) && claims.size === 0) this.forgetAbandoned(key);
   }
 
-  /** Whether a call that is still running has yet to get a kept payment released. */
+  /** Whether a `pay` call for a kept payment is running, and its preimage is not released yet. */
   isStarting(key: IncomingKey): boolean {
     const claims = this.#claims.get(formatKey(key)) ?? [];
     return !this.#released.has(formatKey(key)) && [...claims].some(({ aborted }) => !aborted);
@@ -130,7 +130,7 @@ export class Collections {
     for (const [listener, watched] of this.#watchers) if (watched === hash) listener(stage);
   }
 
-  /** Lets the payee end a kept payment. */
+  /** Sets the outcome of a kept payment, unless it already has one. */
   decide(key: IncomingKey, outcome: Collected): void {
     const payment = this.getKept(key);
     if (payment === undefined || payment.outcome !== undefined) return;

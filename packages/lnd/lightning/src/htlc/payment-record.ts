@@ -30,7 +30,7 @@ export interface PaymentHop {
 
 /** A stored route. It has at least one hop. */
 export interface PaymentRoute {
-  /** The public key of the node at which it starts, in hex. Default: the payer. */
+  /** The source node's public key, in hex. Default: the payer. */
   readonly source?: string;
   readonly hops: readonly PaymentHop[];
   readonly totalMsat: string;

@@ -19,7 +19,7 @@ import {
 export interface InvoiceFormat {
   readonly network: NetworkParams;
   /**
-   * What it does with the states `PENDING_SETTLE` and `FAILED`. It reports them under older names
+   * How it handles the states `PENDING_SETTLE` and `FAILED`. It reports them under older names
    * by default, and a release before 0.22 cannot read them.
    */
   readonly newStates: "reported" | "renamed" | "unknown";

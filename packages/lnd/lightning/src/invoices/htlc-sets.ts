@@ -100,7 +100,7 @@ export function refuseSet(
   };
 }
 
-/** Gives out an invoice's preimage for the HTLCs that it holds. A settled invoice stays settled. */
+/** Releases an invoice's preimage for its held HTLCs. A settled invoice stays settled. */
 export function releaseInvoice(invoice: InvoiceRecord, preimage: string): InvoiceRecord {
   const htlcs = invoice.htlcs.map(
     (htlc): InvoiceHtlc =>

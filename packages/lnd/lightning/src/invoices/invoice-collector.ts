@@ -24,7 +24,7 @@ export interface CollectorDeps {
   readonly invoices: Pick<InvoiceRegistry, "finalize" | "isReceiving" | "hasSubscribers">;
   readonly ledger: Ledger | undefined;
   readonly collections: Collections;
-  /** False before lnd 0.22, which leaves alone the released invoices that it finds. */
+  /** False before lnd 0.22, which never finalizes a released invoice that it finds in the database. */
   readonly finalizes: boolean;
   readonly clock: Clock;
   readonly log: Log;
@@ -37,9 +37,9 @@ interface Released {
   invoice: InvoiceRecord;
   /** Set while outcomes are being stored. */
   isWriting: boolean;
-  /** Set while it waits to repeat a write that has failed. */
+  /** Set during the backoff after a failed write. */
   isRetrying: boolean;
-  /** Called when it may no longer be about to end. */
+  /** Woken when a write finishes or fails, or the invoice is no longer tracked. */
   readonly waiters: (() => void)[];
 }
 
@@ -55,7 +55,7 @@ export class InvoiceCollector implements Collector {
   readonly #hashes = new Map<string, string>();
   /** As in lnd, outcomes are stored one at a time, so settle indexes follow their order. */
   readonly #writes = new KeyedQueue();
-  /** Aborts when this process loses its peers. */
+  /** Aborts when this process disconnects from its peers. Undefined until it first connects. */
   #connected: AbortSignal | undefined;
 
   constructor(deps: CollectorDeps) {
@@ -78,7 +78,7 @@ export class InvoiceCollector implements Collector {
     return this.#deps.finalizes;
   }
 
-  /** Called with an invoice as this process has just stored it. */
+  /** Called after this process has stored an update to an invoice. */
   onUpdate(invoice: InvoiceRecord, isNewState: boolean): void {
     const { identity: to, collections } = this.#deps;
     const { hash } = invoice;
@@ -126,14 +126,14 @@ export class InvoiceCollector implements Collector {
     return found;
   }
 
-  /** Called with an invoice that a client is about to be sent because it has asked. */
+  /** Called before an invoice is returned from a lookup or a list. */
   onLookup(invoice: InvoiceRecord, call: Call): void {
     if (call.metadata(setupCallKey).length === 0)
       this.#windows.noteLookup(invoice, isAppCall(call));
     this.onReply(invoice, call);
   }
 
-  /** Called with an invoice that a client is about to be sent, whether it has asked or subscribed. */
+  /** Called before an invoice is sent to a client, in a response or on a stream. */
   onReply(invoice: InvoiceRecord, call: Call): void {
     const isReleased = invoice.state === "PENDING_SETTLE";
     if (!isReleased && isPending(invoice)) return;
@@ -146,7 +146,7 @@ export class InvoiceCollector implements Collector {
     if (hash) this.review(hash);
   }
 
-  /** Called each time that this process gets its peers. The signal aborts when it loses them. */
+  /** Called whenever this process connects to its peers. The signal aborts when it disconnects. */
   onConnected(connected: AbortSignal): void {
     this.#connected = connected;
     this.reviewAll();
@@ -208,7 +208,7 @@ export class InvoiceCollector implements Collector {
     if (released) wake(released);
   }
 
-  /** Settles the HTLCs in the ledger whose payers are not waiting for an answer, because they are offline. */
+  /** Settles released HTLCs in the ledger that have no pending `receive` call, as when the payer is offline. */
   #passOnPreimage({ htlcs, preimage }: InvoiceRecord): void {
     const { ledger, invoices } = this.#deps;
     if (ledger === undefined || !this.#connected || this.#connected.aborted) return;
@@ -219,7 +219,7 @@ export class InvoiceCollector implements Collector {
     }
   }
 
-  /** Stores each outcome that is known, and retries until the node shuts down. */
+  /** Finalizes an invoice's resolved HTLCs in the database. Retries with backoff until shutdown. */
   async #collect(released: Released): Promise<void> {
     const { invoices, ledger, clock, log } = this.#deps;
     const { hash } = released.invoice;
@@ -268,7 +268,7 @@ export class InvoiceCollector implements Collector {
     return this.#findOutcome(invoice, htlc) !== undefined;
   }
 
-  /** Returns whether an HTLC is collected, or undefined while that is open. */
+  /** Returns true if an HTLC was collected, false if it was lost, and undefined while it is unresolved. */
   #findOutcome(invoice: InvoiceRecord, htlc: InvoiceHtlc): boolean | undefined {
     const released = this.#deps.ledger?.released;
     const [key, kept] = [this.#toKey(htlc), this.#getKept(invoice)];

@@ -44,7 +44,7 @@ export const expireCallKey = "leaderlab-expire";
 export interface RegistryOptions {
   /** Returns the height up to which held HTLCs are too close to their expiry. */
   readonly holdCutoff?: () => number;
-  /** Called with an invoice after each update, before its subscribers and HTLCs hear of it. */
+  /** Called with an invoice after each update, before subscribers and pending HTLCs are notified. */
   readonly onUpdate?: (invoice: InvoiceRecord, isNewState: boolean) => void;
   /** With `unknown`, the default, an HTLC counts as collected as soon as it is released. */
   readonly newStates?: InvoiceFormat["newStates"];

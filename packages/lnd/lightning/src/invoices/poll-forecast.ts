@@ -1,17 +1,17 @@
-/** The interval that is assumed of an app that has looked up an open invoice only once. */
+/** The polling interval to assume until a second lookup allows it to be measured. */
 const guessedIntervalMs = 100;
 /** Lookups that are closer together than this are concurrent requests, and not a poll. */
 const minIntervalMs = 5;
-/** Nobody waits for an app that polls more slowly. It would rarely meet the stage on real lnd either. */
+/** The longest polling interval to wait for. Slower apps rarely see the released stage on real lnd either. */
 const maxIntervalMs = 2000;
 /** How late a poll may be. A lookup this soon after a payment is the payer's own check, and not a poll. */
 const slackMs = 200;
-/** How many invoices are remembered. The oldest are dropped, which only delays the forecast. */
+/** The maximum number of tracked invoices. Evicting the oldest only delays the estimate. */
 const maxInvoices = 1000;
-/** How many payments in a row an app that has polled before may ignore, for example while it is down. */
+/** How many consecutive expected polls may be missed before the app counts as not polling. */
 const maxMisses = 3;
 
-/** Learns how often an app polls its open invoices, so that a released one can wait for the next poll. */
+/** Estimates an app's polling interval, so that an invoice can stay released until the next poll. */
 export class PollForecast {
   /** When each open invoice was last looked up, and when its released stage ended. */
   readonly #invoices = new Map<string, { lookupMs: number; endMs?: number }>();
@@ -52,7 +52,7 @@ export class PollForecast {
     this.#hasGuessed = true;
   }
 
-  /** Records that an invoice's released stage has ended without a lookup. If one was due, the app may not poll. */
+  /** Records that a released stage ended without a lookup. `wasDue` says whether a poll was expected. */
   noteMiss(hash: string, wasDue: boolean, nowMs: number): void {
     if (wasDue && --this.#missesLeft <= 0) this.#intervalMs = undefined;
     const last = this.#invoices.get(hash);

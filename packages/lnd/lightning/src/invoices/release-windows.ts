@@ -3,7 +3,7 @@ import type { Collections } from "../htlc/collections.ts";
 import type { InvoiceRecord } from "./invoice-record.ts";
 import { PollForecast } from "./poll-forecast.ts";
 
-/** A window ages in steps, so that it lasts longer while this process is too busy to answer a lookup. */
+/** Windows count ticks instead of elapsed time, so a blocked event loop does not shorten them. */
 const tickMs = 20;
 
 /** How long a window waits for a lookup, in milliseconds. */
@@ -27,7 +27,7 @@ interface Window {
   /** The age by which a polling app will have looked the invoice up. */
   pollMs: number;
   wasSeen: boolean;
-  /** Whether a call of the lab is waiting for it to close. */
+  /** Whether a counterparty call, such as `pay`, is waiting for it to close. */
   isAwaited: boolean;
 }
 
@@ -139,7 +139,7 @@ export class ReleaseWindows {
   }
 }
 
-/** A call of the lab may itself advance a virtual clock, which must not cut short its wait for a poll. */
+/** Returns a window's age. An awaited window ignores the node's clock, which the waiting call may advance. */
 function getAgeMs({ ages, isAwaited }: Window): number {
   return isAwaited ? ages.app : Math.max(ages.app, ages.node);
 }

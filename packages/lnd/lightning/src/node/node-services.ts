@@ -184,7 +184,7 @@ function collectInvoices({ store, config, clock }: NodeServicesDeps): Promise<vo
   return deleteCanceledInvoices(invoices, clock.unixNow());
 }
 
-/** Returns how the ledger tells a node's payment services of HTLCs and blocks. */
+/** Returns the hooks through which the ledger notifies the payment services of HTLCs and blocks. */
 function createHtlcHooks(services: PaymentServices, release: LndRelease) {
   return {
     onBlock: services.expireHtlcs,

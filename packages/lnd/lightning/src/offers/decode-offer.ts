@@ -15,7 +15,7 @@ const maxChains = 32;
 /** The only feature that an offer may require: payments in several parts. */
 const mppBit = 16;
 
-/** Thrown for an offer that is sound, but has expired. */
+/** Thrown for an offer that is valid, but has expired. */
 export class OfferExpiredError extends Error {
   constructor() {
     super("validate: offer has expired");
@@ -100,7 +100,7 @@ function readTruncated(value: Buffer): bigint {
   return BigInt(`0x0${value.toString("hex")}`);
 }
 
-/** Finds a record or a feature that the reader must understand, and does not. */
+/** Returns lnd's error for a TLV type out of range, or for an unknown required record or feature. */
 function findUnknownPart(
   { features = Buffer.alloc(0) }: Offer,
   records: Records,

@@ -1,7 +1,7 @@
 import { ByteReader } from "../encoding/byte-reader.ts";
 import { parsePublicKey } from "../encoding/parse-public-key.ts";
 
-/** A blinded path over which an offer's node takes requests (BOLT 4). */
+/** A blinded path over which an offer's node receives invoice requests (BOLT 4). */
 export interface MessagePath {
   /** A public key, or a direction and a short channel ID. */
   readonly introduction: Buffer;

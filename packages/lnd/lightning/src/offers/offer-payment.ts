@@ -84,7 +84,7 @@ export async function draftOfferInvoice(
   };
 }
 
-/** Cuts a text to a number of bytes, without splitting a character. */
+/** Truncates a string to `maxBytes` of UTF-8, without splitting a character. */
 function truncate(text: string, maxBytes: number): string {
   return text.slice(0, new TextEncoder().encodeInto(text, new Uint8Array(maxBytes)).read);
 }

@@ -17,7 +17,7 @@ export interface Offer {
   readonly expiryUnix?: bigint | undefined;
   readonly paths?: readonly MessagePath[] | undefined;
   readonly issuer?: string | undefined;
-  /** How many items one payment may buy, or 0 for any number. Without it, a payer names none. */
+  /** The maximum quantity per payment, or 0 for no limit. If unset, payers must not send a quantity. */
   readonly maxQuantity?: bigint | undefined;
   readonly issuerId?: Buffer | undefined;
 }

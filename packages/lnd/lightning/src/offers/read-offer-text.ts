@@ -6,7 +6,7 @@ const prefixes = [offerPrefix, "lnr", "lni"];
 
 const formatByte = (character: string) => `0x${Buffer.from(character, "latin1").toString("hex")}`;
 
-/** Returns the bytes that an offer's text stands for, or throws lnd's error. */
+/** Decodes an offer string to its TLV bytes, or throws lnd's error. */
 export function readOfferText(text: string): Buffer {
   const fail = (reason: string) => new Error(`bech32: bolt12: ${reason}`);
   // Positions count bytes. A `+` and the whitespace after it join two lines.

@@ -48,7 +48,7 @@ export interface AddressBook {
 /** The number of key families that every wallet has. */
 export const keyFamilyCount = 256;
 
-/** What an address book needs to know of its lab. */
+/** The options of `createAddressBook`. */
 export interface AddressBookOptions {
   readonly isSettingUp?: (() => boolean) | undefined;
   readonly listNamedAccounts?: () => readonly Account[];
@@ -62,7 +62,7 @@ export function filterByAccount(
   return issued.filter((entry) => entry.account.name === name && entry.kind === kind);
 }
 
-/** Names the stored index of an account's branch. */
+/** Returns the database key of the address counter for one branch of an account. */
 function toCounter({ kind, number }: Account, branch: 0 | 1): string {
   return `${purposes[kind]}-${branch}${number === 0 ? "" : `-${number}`}`;
 }

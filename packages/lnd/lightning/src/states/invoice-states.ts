@@ -1,6 +1,6 @@
-/** The states of an invoice and of its HTLCs, with lnd's names. Ask these tables instead of listing states. */
+/** The states of an invoice and of its HTLCs, with lnd's names. Use these tables instead of listing states. */
 
-/** What is true of an invoice in one state. */
+/** The properties of an invoice state. */
 interface InvoiceTraits {
   /** Whether it can no longer change. */
   readonly isFinal: boolean;
@@ -33,7 +33,7 @@ export type InvoiceState = keyof typeof invoiceTable;
 
 export const invoiceStates: Readonly<Record<InvoiceState, InvoiceTraits>> = invoiceTable;
 
-/** What is true of an invoice's HTLC in one state. */
+/** The properties of an HTLC state. */
 interface HtlcTraits {
   /** Whether the node has yet to settle or cancel it. */
   readonly isHeld: boolean;
@@ -96,7 +96,7 @@ export function isReleased(invoice: {
   );
 }
 
-/** Returns the state behind an invoice that lnd has reported, with or without the new names. */
+/** Returns the actual state of an invoice in an RPC response, which may report PENDING_SETTLE as ACCEPTED. */
 export function readInvoiceState(invoice: {
   readonly state?: unknown;
   readonly preimage_released?: boolean | undefined;

@@ -107,7 +107,7 @@ const errorPrefixes: Partial<Record<LndError["reason"], string>> = {
   partsExceedAmount: notVerified,
 };
 
-/** Words the refusal of a number beyond 32 bits. Mirrors: pgx 5, and pgx 4 before lnd 0.21.5. */
+/** Returns the error text for a cursor that overflows int4. Mirrors: pgx 5, and pgx 4 before lnd 0.21.5. */
 function describeOverflow(cursor: bigint, release: LndRelease): string {
   if (!hasChange(release, "offsetRangeText"))
     return `${cursor} is greater than maximum value for Int4`;

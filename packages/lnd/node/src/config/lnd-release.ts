@@ -26,7 +26,7 @@ export function parseLndRelease(text: string): LndRelease | undefined {
   );
 }
 
-/** Returns the release with a version that is written in our own source. Throws if there is none. */
+/** Returns the release for a version literal. Throws if there is none, so use `parseLndRelease` for user input. */
 export function getRelease(version: string): LndRelease {
   const release = parseLndRelease(version);
   if (release === undefined) throw new RangeError(`lnd has no release ${version}`);

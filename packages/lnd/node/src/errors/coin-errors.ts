@@ -1,7 +1,7 @@
 import { bitcoins } from "./channel-errors.ts";
 import { codedError, goError, wrappingError } from "./error-definition.ts";
 
-/** What the wallet puts before the reason for which the mempool refuses a transaction. */
+/** The prefix of the wallet's errors for a transaction that the mempool rejects. */
 export const mempoolPrefix = "tx rejected by mempool: ";
 
 /** lnd's errors about the on-chain wallet. */

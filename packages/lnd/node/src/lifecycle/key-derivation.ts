@@ -4,7 +4,7 @@ import type { LndConfig } from "../config/lnd-config.ts";
 /** How many keys lnd derives with scrypt. The first of them is the one that checks the password. */
 const derivations = { unlock: 2, create: 6 } as const;
 
-/** Spends the time that `--sim.kdf-time` gives to lnd's key derivations. */
+/** Simulates the duration of lnd's key derivations, as set by `--sim.kdf-time`. */
 export interface KeyDerivation {
   /** Waits for as long as the check of a password takes. */
   checkPassword(): Promise<void>;

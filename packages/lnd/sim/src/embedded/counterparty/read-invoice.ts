@@ -111,7 +111,7 @@ export const stateNames = {
   CANCELED: "canceled",
 } as const satisfies Record<InvoiceState, Invoice["state"]>;
 
-/** Names the state of an invoice as its payee has reported it. */
+/** Converts an invoice from LookupInvoice to the counterparty's state name. */
 export function describeState(stored: lnd.Invoice, { deps }: NodeDirectory): Invoice["state"] {
   const state = stateNames[readInvoiceState(stored)];
   const expiresAtMs = (Number(stored.creation_date) + Number(stored.expiry)) * 1000;
