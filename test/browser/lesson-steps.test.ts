@@ -142,7 +142,7 @@ describeInLooks("learning on the page", (look) => {
       await inEveryLook(page, async (name) =>
         assert.match(
           (await page.locator(".step-text").textContent()) ?? "",
-          /= 45\.0\ss.*\+10\ss: lnd-1.s leader check times out/s,
+          /= 43\.0\ss.*\+8\ss: lnd-1.s leader check times out/s,
           name,
         ),
       );
@@ -162,7 +162,7 @@ describeInLooks("learning on the page", (look) => {
     await button(page, look.isPhone ? "See what happens" : "▶ Play").click();
     await atMoment(page, 1);
     await checkStep(page, look, "Continue");
-    assert.match(await skipToAnswer(page), /You guessed 90 s\. Right, roughly: it took 72/);
+    assert.match(await skipToAnswer(page), /You guessed 90 s\. Right, roughly: it took 74/);
     await assertStepFits(page, "Now fix it");
     await button(page, "Now fix it").click();
     if (!look.isPhone) {
@@ -378,9 +378,9 @@ describeInLooks("learning on the page", (look) => {
 
     await page.goto(link);
     await announced(page, `${sentence} How long until the service recovers?`);
-    await page.getByLabel("Your guess in seconds").fill("50");
+    await page.getByLabel("Your guess in seconds").fill("52");
     await button(page, "See what happens").click();
-    await announced(page, /Right: it took 5[3-5]\.\d s/);
+    await announced(page, /Right: it took 5[5-7]\.\d s/);
     await checkStep(page, look, "Open in the simulator");
   });
 });
