@@ -45,7 +45,12 @@ export {
 } from "./config/override-settings.ts";
 export type { PaymentConfig } from "./config/payment-config.ts";
 export { leaderSettingFlags, readLeaderSettings } from "./config/read-leader-settings.ts";
-export { explainMissingFlag, getReleaseFlags, lndFlagRows } from "./config/release-flags.ts";
+export {
+  correctFlag,
+  explainMissingFlag,
+  getReleaseFlags,
+  lndFlagRows,
+} from "./config/release-flags.ts";
 export {
   type AprioriConfig,
   type BimodalConfig,

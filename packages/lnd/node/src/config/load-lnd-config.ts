@@ -1,5 +1,4 @@
 import { goJoinPath, goReadError } from "@leaderlab/golang";
-import { nearest } from "@leaderlab/text";
 import { configTexts, simulationTexts } from "../errors/config-texts.ts";
 import { flagTexts } from "../errors/flag-texts.ts";
 import { listSubsystems } from "../log/debug-level.ts";
@@ -19,7 +18,12 @@ import { allFlagRows, leaderGuideSpellings } from "./lnd-flags.ts";
 import { lndHelp } from "./lnd-help.ts";
 import { type LndRelease, latestRelease } from "./lnd-release.ts";
 import { readRelease } from "./read-release.ts";
-import { explainMissingFlag, getReleaseFlags, lookUpLndFlags } from "./release-flags.ts";
+import {
+  correctFlag,
+  explainMissingFlag,
+  getReleaseFlags,
+  lookUpLndFlags,
+} from "./release-flags.ts";
 import { resolveDefault } from "./resolve-default.ts";
 import { listRefusals } from "./unsimulated-flags.ts";
 import { type ConfigOutput, validateConfig } from "./validate-config.ts";
@@ -119,11 +123,8 @@ function suggestFlag(
   if (absence !== undefined) {
     return { hint: `--${option} ${absence}, and this node simulates ${release.version}` };
   }
-  const names = getReleaseFlags(release).rows.map((row) => row.name);
-  const suggestion = name === undefined ? undefined : nearest(name, names);
-  return suggestion === undefined || suggestion === name
-    ? {}
-    : { hint: `did you mean --${suggestion}?` };
+  const meant = name === undefined ? undefined : correctFlag(name, getReleaseFlags(release).rows);
+  return meant === undefined ? {} : { hint: `did you mean --${meant}?` };
 }
 
 /** Like lnd, the parser does not skip a byte order mark, and reads UTF-16 as text with NUL bytes. */

@@ -81,6 +81,14 @@ test("a flag of another release is rejected, with the release that added or remo
   accepted("0.17", ["--litecoin.active", "--neutrino.feeurl=x"]);
 });
 
+test("a misspelling is never corrected to a flag that cannot be undone", () => {
+  assert.match(rejected("", ["--no-reputation"]), /did you mean --routing\.no-reputation\?/);
+  for (const version of ["0.21", "0.22"]) {
+    for (const flag of ["--db.use-nativesql", "--db.use-native-sql-walet", "--use-native-sql"])
+      assert.doesNotMatch(rejected(version, [flag]), /did you mean/);
+  }
+});
+
 test("lnd.conf can choose the release, and the command line overrides it", () => {
   assert.match(rejected("", ["--fee.url=x"], "sim.version=0.17"), /unknown flag `fee.url'/);
   assert.equal(accepted("0.19", ["--fee.url=x"], "sim.version=0.17").config.release.minor, 19);

@@ -1,4 +1,5 @@
 import { apiStatus, getApiEvents } from "@leaderlab/proto/lnd-history";
+import { nearest } from "@leaderlab/text";
 import { isSince } from "../versions/version-change.ts";
 import { versionChanges } from "../versions/version-changes.ts";
 import { type FlagGroup, type FlagRow, flatten } from "./flag-row.ts";
@@ -76,6 +77,21 @@ export function getReleaseFlags(release: LndRelease): ReleaseFlags {
     cache.set(release, flags);
   }
   return flags;
+}
+
+/** Flags that change a node's data for good, so that nobody should try one on a guess. */
+const irreversibleFlags = new Set([
+  "db.use-native-sql",
+  "db.use-native-sql-wallet",
+  "db.skip-native-sql-migration",
+  "db.prune-revocation",
+]);
+
+/** Returns the flag that an unknown name probably means, unless setting it cannot be undone. */
+export function correctFlag(name: string, rows: readonly FlagRow[]): string | undefined {
+  const names = rows.map((row) => row.name);
+  const meant = names.find((full) => full.endsWith(`.${name}`)) ?? nearest(name, names);
+  return meant === undefined || meant === name || irreversibleFlags.has(meant) ? undefined : meant;
 }
 
 /** The flags of the newest release, in lnd's order. */
