@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { type Lab, startLab } from "@leaderlab/lab-core";
-import { callRest } from "../harness/lab-app.ts";
+import { addInvoice, callRest, readBalance } from "../harness/lab-app.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const cluster = { nodes: 2, clock: "virtual", ttl: "90s" } as const;
@@ -19,6 +19,45 @@ for (const db of [undefined, "etcd"] as const) {
     const log = readFileSync(findNode(lab, "lnd-2")?.logPath ?? "", "utf8");
     assert.match(log, /CHDB: Refusing to revert from db_version=35 to lower version=33/);
     assert.match((await callRest(lab, "/v1/getinfo")).version, /^0\.21\.8/);
+  });
+}
+
+for (const options of [{}, { db: "etcd" }] as const) {
+  test(`a 0.21 standby finds no wallet if 0.22 created it: ${JSON.stringify(options)}`, async () => {
+    await using lab = await startLab({ ...cluster, ...options });
+    await lab.setNode("lnd-2", { lndVersion: "0.21" });
+    await lab.setNode("lnd-1", { alias: "restarted" });
+    assert.equal(findNode(lab, "lnd-2")?.state, null);
+    const log = readFileSync(findNode(lab, "lnd-2")?.logPath ?? "", "utf8");
+    assert.match(log, /password file was specified but wallet does not exist/);
+    assert.match((await callRest(lab, "/v1/getinfo")).version, /^0\.22/);
+  });
+
+  test(`a forgotten 0.21 standby cannot read a released invoice: ${JSON.stringify(options)}`, async () => {
+    await using lab = await startLab({ ...cluster, ...options, lndVersion: "0.21" });
+    await lab.setNode("lnd-2", { lndVersion: "0.22" });
+    await lab.node("lnd-1").restart();
+    assert.equal((await lab.waitForLeader()).name, "lnd-2");
+    await addInvoice(lab, 500);
+    const invoice = await addInvoice(lab, 1000);
+    const { paymentHash } = await lab.counterparty.pay(invoice, { collect: false });
+    const balance = await readBalance(lab);
+
+    await lab.node("lnd-2").restart();
+    assert.equal((await lab.waitForLeader()).name, "lnd-1");
+    const collected = await readBalance(lab);
+    assert.ok(collected >= balance + 1000);
+    for (const path of [`/v1/invoice/${paymentHash}`, "/v1/invoices"])
+      assert.equal((await callRest(lab, path)).message, "unknown invoice state Unknown");
+    for (const query of ["pending_only=true", "num_max_invoices=1"])
+      assert.equal((await callRest(lab, `/v1/invoices?${query}`)).invoices.length, 1);
+    await assert.rejects(lab.counterparty.collectPayment(invoice), /let a node with 0\.22 lead/);
+
+    await lab.node("lnd-1").restart();
+    assert.equal((await lab.waitForLeader()).name, "lnd-2");
+    assert.equal(await readBalance(lab), collected);
+    const { state, settle_index } = await callRest(lab, `/v1/invoice/${paymentHash}`);
+    assert.deepEqual([state, settle_index], ["SETTLED", "1"]);
   });
 }
 

@@ -95,6 +95,18 @@ function rejectNewStates({ state, htlcs }: InvoiceRecord): void {
   if (unknown) throw new LndError("unknownHtlcState", unknown.state === "FAILED" ? 4 : 3);
 }
 
+/** Throws as lnd 0.21 does if it is asked to change an invoice that 0.22 has left released. */
+export function rejectUnknownState(
+  { state, isHold, addIndex }: InvoiceRecord,
+  newStates: InvoiceFormat["newStates"],
+  change: "settle" | "cancel",
+): void {
+  if (newStates !== "unknown" || !invoiceStates[state].legacyState) return;
+  throw change === "settle" && !isHold
+    ? new LndError("notHoldInvoice", addIndex)
+    : new LndError("unknownStateTransition");
+}
+
 function describeHtlc(
   htlc: InvoiceHtlc,
   invoice: InvoiceRecord,

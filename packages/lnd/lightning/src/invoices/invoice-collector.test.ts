@@ -164,6 +164,13 @@ test("lnd 0.21 cannot read a released invoice, and leaves it to 0.22", async () 
   await assert.rejects(lab.lookUp(), error);
   await assert.rejects(lab.payee.call(ln.ListInvoices), error);
   assert.deepEqual((await lab.payee.call(ln.ListInvoices, { pending_only: true })).invoices, []);
+  assert.equal(await lab.balance(), "50000");
+  await assert.rejects(lab.payee.call(invoices.CancelInvoice, { payment_hash: hash }), {
+    message: "unknown state transition",
+  });
+  await assert.rejects(lab.payee.call(invoices.SettleInvoice, { preimage }), {
+    message: "unable to settle hodl invoice: 1 is not a hodl invoice",
+  });
   await lab.restart(lab.payee);
   assert.equal(await lab.describe(), "SETTLED SETTLED true 50000 1");
 });

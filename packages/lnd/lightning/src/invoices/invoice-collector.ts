@@ -99,7 +99,8 @@ export class InvoiceCollector implements Collector {
 
   /** Takes over an invoice that another process may have released. */
   adopt(invoice: InvoiceRecord): void {
-    if (!this.#released.has(invoice.hash)) this.#track(invoice);
+    if (!this.#deps.finalizes) this.#collectKept(invoice);
+    else if (!this.#released.has(invoice.hash)) this.#track(invoice);
   }
 
   /**
@@ -173,6 +174,18 @@ export class InvoiceCollector implements Collector {
     while (this.#released.get(hash) === released && !this.#signal.aborted && mayEnd())
       await waitForWake(released);
     return !this.#released.has(hash);
+  }
+
+  /**
+   * A release before 0.22 has no stage in which a payment could be kept, so it gets the money at
+   * once. The invoice stays released until 0.22 leads again.
+   */
+  #collectKept(invoice: InvoiceRecord): void {
+    const { identity: to, collections, ledger } = this.#deps;
+    if (this.#getKept(invoice) === undefined) return;
+    collections.decide({ to, hash: invoice.hash }, "all");
+    for (const htlc of listUncollected(invoice))
+      ledger?.released.end(this.#toKey(htlc), this.#findOutcome(invoice, htlc) === true);
   }
 
   #track(invoice: InvoiceRecord): void {

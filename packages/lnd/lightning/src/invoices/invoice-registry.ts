@@ -3,7 +3,7 @@ import { createBroadcast, KeyedQueue, LndError } from "@leaderlab/lnd-node";
 import type { IncomingPayment, PaymentOutcome } from "../htlc/incoming-payment.ts";
 import { htlcStates, invoiceStates, isReleased } from "../states/invoice-states.ts";
 import type { InvoiceStoreRules } from "../stores/store-rules.ts";
-import type { InvoiceFormat } from "./describe-invoice.ts";
+import { type InvoiceFormat, rejectUnknownState } from "./describe-invoice.ts";
 import { followInvoice } from "./follow-invoice.ts";
 import {
   addHtlc,
@@ -56,6 +56,7 @@ export class InvoiceRegistry {
   readonly #clock: Pick<Clock, "unixNow" | "setTimer">;
   readonly #serverStarted: Promise<void>;
   readonly #options: RegistryOptions;
+  readonly #newStates: InvoiceFormat["newStates"];
   readonly #events = createBroadcast<InvoiceEvent>();
   readonly #queue = new KeyedQueue();
   /** HTLCs that are waiting for the rest of their set, or for a hold invoice to be resolved. */
@@ -73,6 +74,7 @@ export class InvoiceRegistry {
     options: RegistryOptions = {},
   ) {
     this.#options = options;
+    this.#newStates = options.newStates ?? "unknown";
     this.#store = store;
     this.#clock = clock;
     this.#serverStarted = serverStarted;
@@ -138,6 +140,7 @@ export class InvoiceRegistry {
    */
   async cancel(hash: string): Promise<void> {
     const found = await this.#update(hash, (invoice) => {
+      rejectUnknownState(invoice, this.#newStates, "cancel");
       if (invoiceStates[invoice.state].isReleased) throw new LndError("invoiceSettled");
       if (invoice.settledSets !== undefined) throw new LndError("htlcSettled");
       return isPending(invoice) ? cancelInvoice(invoice, this.#clock.unixNow()) : undefined;
@@ -176,6 +179,7 @@ export class InvoiceRegistry {
       const invoice = this.#withExpiry(stored) ?? stored;
       if (invoice.state === "OPEN") throw new LndError("invoiceStillOpen");
       if (invoice.state === "CANCELED") throw new LndError("invoiceCanceled");
+      rejectUnknownState(invoice, this.#newStates, "settle");
       return isReleased(invoice) ? undefined : releaseInvoice(invoice, preimage);
     });
     if (found === undefined) throw new LndError("invoiceNotFound");
@@ -290,8 +294,7 @@ export class InvoiceRegistry {
       this.#store.update(hash, (stored) => {
         before = stored;
         const changed = change(stored);
-        const { newStates = "unknown" } = this.#options;
-        if (changed === undefined || newStates !== "unknown") return changed;
+        if (changed === undefined || this.#newStates !== "unknown") return changed;
         const released = listUncollected(changed);
         if (released.length === 0) return changed;
         return finalizeHtlcs(changed, released, true, this.#clock.unixNow());
@@ -316,7 +319,7 @@ export class InvoiceRegistry {
       clock: this.#clock,
       find: () => this.find(hash),
       withExpiry: (invoice) => this.#withExpiry(invoice),
-      reportsRelease: this.#options.newStates === "reported",
+      reportsRelease: this.#newStates === "reported",
     });
   }
 

@@ -138,7 +138,7 @@ function createInvoiceServices(deps: PaymentServicesDeps, deliveries: DeliveryLo
     finalizes,
   });
   const adoptReleased = async () => {
-    if (!finalizes) return;
+    if (!finalizes && !collections.listKept().some(({ to }) => to === deps.identity)) return;
     for (const invoice of await invoiceStore.listReleased()) collector.adopt(invoice);
   };
   return { invoiceStore, invoiceFormat, invoices, collector, adoptReleased };

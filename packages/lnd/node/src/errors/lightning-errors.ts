@@ -88,6 +88,10 @@ export const lightningErrors = {
   ),
   unknownInvoiceState: goError("unknown invoice state Unknown"),
   unknownHtlcState: goError((state: number) => `unknown state ${state}`),
+  unknownStateTransition: goError("unknown state transition"),
+  notHoldInvoice: goError(
+    (addIndex: number) => `unable to settle hodl invoice: ${addIndex} is not a hodl invoice`,
+  ),
   noInvoiceHash: goError("invoice hash must be provided"),
   hashTextLength: goError((length: number) => `invalid hash string length of ${length}, want 64`),
   invoiceStillOpen: goError("invoice still open"),

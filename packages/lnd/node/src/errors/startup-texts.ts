@@ -47,6 +47,7 @@ export const startupTexts = {
   // Wallet.
   walletListeners: (reason: string) =>
     walletConfig(`unable to set up wallet password listeners: ${reason}`),
+  managerExists: "the specified address manager already exists",
   shuttingDown: "shutting down",
   /** The first line of the crash after a failed read of the wallet's accounts, with exit code 2. */
   nilPointerPanic: "panic: runtime error: invalid memory address or nil pointer dereference",

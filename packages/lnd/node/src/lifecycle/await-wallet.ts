@@ -35,8 +35,11 @@ export interface AwaitWalletDeps {
 export async function awaitWallet(deps: AwaitWalletDeps): Promise<UnlockResult> {
   const { config, loader, hub, beforeLeaving, log } = deps;
   const { noSeedBackup, unlockPasswordFile, unlockAllowCreate } = config.wallet;
-  const exists = await loader.exists();
-  if (!exists && unlockPasswordFile !== "" && !unlockAllowCreate) {
+  const presence = await loader.find();
+  const exists = presence === "present";
+  // Unlike a real cluster's nodes, a lab's may create a wallet. That applies only to an empty database.
+  const mayCreate = unlockAllowCreate && presence === "missing";
+  if (!exists && unlockPasswordFile !== "" && !mayCreate) {
     throw new Error(startupTexts.noWalletForPasswordFile);
   }
   hub.move(exists ? "LOCKED" : "NON_EXISTING");

@@ -33,7 +33,7 @@ for (const [releases, expected] of [
   ["0.20.3 0.21.1 0.20.3", /may serve too\. On Postgres.* exits once 0\.21\.2 or later has used/],
   ["0.21.0 0.20.1", /^lnd 0\.20\.1 opened a database that lnd 0\.21\.0 has used/],
   ["0.21.2 0.20.3 0.21.2", /^opens$/],
-  ["0.22 0.21", /may serve too\. It cannot open a wallet that 0\.22 created/],
+  ["0.22 0.21", /may serve too\. It cannot collect a payment [^.]*0\.22[^.]*\.$/],
   ["0.20.3 0.19.3", /^opens$/],
   ["0.17 0.18 0.19 0.20 0.21 0.22", /^opens$/],
 ] as const) {
@@ -51,6 +51,8 @@ test("a cluster takes a database back only once none of its leaders runs the new
   const inCluster = (...releases: string[]) => ({ leaderReleases: releases.map(parse) });
   assert.match(await open("0.22 0.20", inCluster("0.21", "0.20")), /^refuses/);
   assert.match(await open("0.22 0.20", inCluster("0.20", "0.20")), /real one exits instead/);
+  assert.doesNotMatch(await open("0.22 0.21", inCluster("0.22", "0.21")), /wallet/);
+  assert.match(await open("0.22 0.21", inCluster("0.21", "0.21")), /does not find a wallet/);
   assert.equal(await open("0.22 0.20 0.20", inCluster("0.20", "0.20")), "opens");
 });
 

@@ -6,6 +6,8 @@ import {
   getRecordedVersion,
   listRollbackEffects,
 } from "../versions/database-changes.ts";
+import { hasChange } from "../versions/version-changes.ts";
+import { ignoresReadyKey } from "./ready-key.ts";
 
 const metadata = ["channeldb", "metadata"] as const;
 const versionKey = "dbp";
@@ -80,7 +82,9 @@ function decide(
     const notSimulated = `${subject} The real one exits instead, with "cannot revert to prior version".`;
     return { notSimulated, history: { ...created, allowsRollback } };
   }
-  const effects = listRollbackEffects({ older: release, newer, usesNativeSql });
+  const { notSimulated: effects } = listRollbackEffects({ older: release, newer, usesNativeSql });
+  if (ignoresReadyKey(release, leaderReleases) && hasChange(newer, "readyKeyDropped"))
+    effects.push("On Postgres or etcd, it does not find a wallet that 0.22 created");
   if (effects.length === 0) return {};
   const hint =
     getDatabaseFormat(newer).channelDbVersion > own

@@ -38,7 +38,7 @@ test("the consequence of a rollback depends on both releases and on the tables",
   assert.equal(describe("0.21.0", "0.21.8"), "none");
   assert.match(
     describe("0.21.8", "0.22.0"),
-    /^may still serve\. With native SQL, .*PENDING_SETTLE$/,
+    /^may still serve\. .*"unknown invoice state"\. .*"wallet does not exist"\. With native SQL/,
   );
 });
 

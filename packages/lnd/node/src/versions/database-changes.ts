@@ -25,7 +25,12 @@ export interface DatabaseFormat {
 interface DatabaseChange extends VersionChange {
   readonly format?: Partial<DatabaseFormat>;
   /** What goes wrong if an earlier release serves from the database afterwards. No sentence has its period. */
-  readonly afterRollback?: { readonly always?: string; readonly withNativeSql?: string };
+  readonly afterRollback?: {
+    /** What a simulated node does too. It does not do the rest. */
+    readonly simulated?: string;
+    readonly always?: string;
+    readonly withNativeSql?: string;
+  };
 }
 
 /** The format of 0.17, the oldest release that is simulated. */
@@ -116,10 +121,20 @@ export const databaseChanges = {
     ),
     format: { sqlMigrations: 21 },
     afterRollback: {
-      always:
-        "It cannot open a wallet that 0.22 created, and fails to look up or list invoices while one is stored as PENDING_SETTLE",
+      simulated:
+        'If 0.22 stopped in the middle of a payment, it fails LookupInvoice and ListInvoices with "unknown invoice state"',
+      always: "It cannot collect a payment whose preimage 0.22 had yet to send to the peer",
       withNativeSql:
         "With native SQL, 0.22 can later miss the nodes and channels that the older release adds to the graph",
+    },
+  },
+  readyKeyDropped: {
+    ...simulated(
+      "0.22",
+      "A new wallet in Postgres or etcd lacks the key by which earlier releases find it.",
+    ),
+    afterRollback: {
+      simulated: 'If 0.22 created the wallet, it exits with "wallet does not exist"',
     },
   },
   migrationConnections: simulated(
@@ -158,14 +173,17 @@ export interface ReleasePair {
 }
 
 /** Lists what goes wrong if the older release serves after the newer one, as sentences without a period. */
-export function listRollbackEffects({ older, newer, usesNativeSql }: ReleasePair): string[] {
+export function listRollbackEffects({ older, newer, usesNativeSql }: ReleasePair) {
   const effects = changes
     .filter(({ since }) => isSince(newer, since) && !isSince(older, since))
-    .flatMap(({ afterRollback }) => afterRollback ?? [])
-    .toReversed();
+    .flatMap(({ afterRollback }) => afterRollback ?? []);
+  const list = (kind: keyof (typeof effects)[number]) =>
+    effects.flatMap((effect) => effect[kind] ?? []);
   const isPossible = usesNativeSql !== false && getDatabaseFormat(older).sqlData.length > 0;
-  const sqlEffects = isPossible ? effects.flatMap((effect) => effect.withNativeSql ?? []) : [];
-  return [...sqlEffects, ...effects.flatMap(({ always }) => always ?? [])];
+  return {
+    simulated: list("simulated"),
+    notSimulated: [...list("always"), ...(isPossible ? list("withNativeSql") : [])].toReversed(),
+  };
 }
 
 /**
@@ -174,7 +192,8 @@ export function listRollbackEffects({ older, newer, usesNativeSql }: ReleasePair
  */
 export function describeRollback(pair: ReleasePair): string | undefined {
   const [older, newer] = [getDatabaseFormat(pair.older), getDatabaseFormat(pair.newer)];
-  const effects = listRollbackEffects(pair);
+  const { simulated, notSimulated } = listRollbackEffects(pair);
+  const effects = [...simulated, ...notSimulated];
   const serves = ["may still serve", ...effects].join(". ");
   if (older.channelDbVersion >= newer.channelDbVersion)
     return effects.length === 0 ? undefined : serves;

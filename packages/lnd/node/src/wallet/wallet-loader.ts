@@ -7,11 +7,12 @@ import { LndError, startupTexts } from "../errors/index.ts";
 import {
   changeWalletPassword,
   createWallet,
+  findWallet,
   type NewWallet,
   unlockWallet,
   type WalletCryptoDeps,
+  type WalletPresence,
   type WalletSecrets,
-  walletExists,
 } from "./wallet.ts";
 
 /** How long a WalletUnlocker call waits for the node to produce its admin macaroon. */
@@ -113,7 +114,9 @@ export class WalletLoader {
   /** Creates and unlocks a wallet. Rejects with "wallet already exists" if there is one. */
   create(wallet: NewWallet, options: UnlockOptions): Promise<Buffer> {
     return this.#enqueue(async (store) => {
-      if (await walletExists(store)) throw new LndError("walletExists");
+      const presence = await findWallet(store, this.#deps.readyKey);
+      if (presence === "present") throw new LndError("walletExists");
+      if (presence === "hidden") throw this.#failCreation(new Error(startupTexts.managerExists));
       return this.#handOver(await this.#createOrFail(store, wallet), true, options);
     });
   }
@@ -153,17 +156,27 @@ export class WalletLoader {
       return await createWallet(store, wallet, this.#deps);
     } catch (error) {
       if (!(error instanceof DatabaseError)) throw error;
-      this.fail(new Error(startupTexts.walletListeners(error.message), { cause: error }));
-      throw new RpcError("CANCELLED", startupTexts.connectionClosing);
+      throw this.#failCreation(error);
     }
   }
 
+  /** Makes the node exit, and returns the error that the caller gets. */
+  #failCreation(cause: Error): RpcError {
+    this.fail(new Error(startupTexts.walletListeners(cause.message), { cause }));
+    return new RpcError("CANCELLED", startupTexts.connectionClosing);
+  }
+
+  async find(): Promise<WalletPresence> {
+    return findWallet(await this.#store, this.#deps.readyKey);
+  }
+
   async exists(): Promise<boolean> {
-    return walletExists(await this.#store);
+    return (await this.find()) === "present";
   }
 
   async #decrypt(store: KeyValueStore, password: Buffer): Promise<WalletSecrets> {
-    if (!(await walletExists(store))) throw new LndError("walletNotFound");
+    if ((await findWallet(store, this.#deps.readyKey)) !== "present")
+      throw new LndError("walletNotFound");
     const wallet = await unlockWallet(store, password, this.#deps);
     if (wallet === undefined) throw new LndError("wrongPassword");
     return wallet;

@@ -10,8 +10,8 @@ import {
   createWallet,
   decrypt,
   encrypt,
+  findWallet,
   unlockWallet,
-  walletExists,
 } from "./wallet.ts";
 
 const tools = { random: createSystemRandom(), deriveKey: scryptKey };
@@ -20,9 +20,9 @@ const entropy = Buffer.from("0123456789abcdef");
 
 test("a wallet opens with its password on any node that reads the store, and with no other", async () => {
   const store = createMemoryStore();
-  assert.equal(await walletExists(store), false);
+  assert.equal(await findWallet(store), "missing");
   const created = await createWallet(store, { password, entropy, birthday: 1_700_000_000 }, tools);
-  assert.equal(await walletExists(store), true);
+  assert.equal(await findWallet(store), "present");
   assert.deepEqual(await unlockWallet(store, password, tools), created);
   assert.equal(await unlockWallet(store, Buffer.from("a passwor"), tools), undefined);
   assert.equal(await unlockWallet(store, Buffer.alloc(0), tools), undefined);

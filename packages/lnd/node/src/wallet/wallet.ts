@@ -16,6 +16,17 @@ export interface WalletSecrets {
   readonly dataKey: Buffer;
 }
 
+/** How a node treats the key by which lnd before 0.22 finds a wallet in Postgres or etcd. */
+export interface ReadyKeyRules {
+  /** Whether a wallet that it creates lacks the key. */
+  readonly isOmitted: boolean;
+  /** Whether it overlooks a wallet that lacks the key. */
+  isRequired(): boolean;
+}
+
+/** What a node finds in its database. A `hidden` wallet exists, but lacks the key that the node looks for. */
+export type WalletPresence = "missing" | "hidden" | "present";
+
 /** The dependencies for encrypting a wallet. */
 export interface WalletCryptoDeps {
   readonly random: Pick<Random, "nextBytes">;
@@ -30,6 +41,8 @@ export interface WalletCryptoDeps {
    * process which starts many labs runs scrypt only once.
    */
   readonly isPasswordPublic?: (() => boolean) | undefined;
+  /** Default: the key is written, and not required. */
+  readonly readyKey?: ReadyKeyRules | undefined;
 }
 
 /** The data for a new wallet. */
@@ -49,6 +62,8 @@ const corruptWallet =
   "corrupt wallet data in the database: a stored key cannot be decrypted. " +
   "Restore the database, and check that no other program writes to its keys";
 const walletVersion = Buffer.from([8, 0, 0, 0]);
+/** A wallet without the ready key says so after its version, which saves a round trip. */
+const versionWithoutReadyKey = Buffer.from([...walletVersion, 1]);
 
 /**
  * The scrypt parameters. The cost is lower than in lnd's release builds, and higher than in its
@@ -66,9 +81,14 @@ const verifierBytes = 32;
 const addressRecords = 763;
 const addressReads = 514;
 
-/** Returns whether the store contains a wallet. */
-export function walletExists(store: KeyValueStore): Promise<boolean> {
-  return updateBuckets(store, async (tx) => (await tx.get(mainBucket, versionName)) !== undefined);
+/** Looks for a wallet in the store. */
+export async function findWallet(
+  store: KeyValueStore,
+  readyKey?: ReadyKeyRules,
+): Promise<WalletPresence> {
+  const version = await updateBuckets(store, (tx) => tx.get(mainBucket, versionName));
+  if (version === undefined) return "missing";
+  return version.equals(versionWithoutReadyKey) && readyKey?.isRequired() ? "hidden" : "present";
 }
 
 /**
@@ -95,7 +115,11 @@ export async function createWallet(
     const wonRace = (await tx.get(mainBucket, wrappedKeyName))?.equals(wrappedKey) === true;
     if (!wonRace) throw new LndError("walletExists");
     await putAddresses(tx, wallet.entropy, deps.storesOneAddress ? 1 : addressRecords);
-    await tx.put(mainBucket, versionName, walletVersion);
+    await tx.put(
+      mainBucket,
+      versionName,
+      deps.readyKey?.isOmitted ? versionWithoutReadyKey : walletVersion,
+    );
   });
   return { entropy: wallet.entropy, dataKey };
 }

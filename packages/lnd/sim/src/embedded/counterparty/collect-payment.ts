@@ -95,6 +95,11 @@ export async function collectPayment(
       "no payment to this invoice is kept released; on lnd 0.22 or newer, pay it with --no-collect (collect: false) first";
     throw new CounterpartyError("notFound", message);
   }
+  if (kept.outcome !== undefined && payee.isServing && !lightning.collections.canKeep(kept)) {
+    throw conflict(
+      `${payee.name} runs an lnd before 0.22, which has collected the payment, but cannot read its invoice; let a node with 0.22 lead`,
+    );
+  }
   const waitFor = async (trait: "isReleased" | "isFinal") => {
     let stored!: lnd.Invoice;
     const isDone = async () => {
