@@ -44,6 +44,7 @@ import { stuckUpdate } from "./rollout/stuck-update.ts";
 import { unnamedStandbys } from "./rollout/unnamed-standbys.ts";
 import { updateOutage } from "./rollout/update-outage.ts";
 import { changingCertificate } from "./route/changing-certificate.ts";
+import { dataInEtcd } from "./route/data-in-etcd.ts";
 import { lockedLeader } from "./route/locked-leader.ts";
 import { mixedReleases } from "./route/mixed-releases.ts";
 import { noSafeguard } from "./route/no-safeguard.ts";
@@ -144,6 +145,7 @@ export const allRules: readonly CheckRule[] = [
   unguardedFence,
   mixedReleases,
   noSafeguard,
+  dataInEtcd,
   // This one is last, because it reports only what no other rule explains.
   neverPasses,
 ];

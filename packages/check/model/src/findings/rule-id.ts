@@ -70,6 +70,7 @@ const ids = [
   "ROUTE009",
   "ROUTE010",
   "ROUTE011",
+  "ROUTE012",
 ] as const;
 
 /** The stable ID of a rule. IDs are never reused. */
