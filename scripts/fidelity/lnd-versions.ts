@@ -26,7 +26,17 @@ Releases store their data differently:
 ${renderDatabaseFormats()}
 
 Like [real lnd](guides/upgrade-a-cluster.md#if-an-older-node-is-elected), a node exits if its database records a higher version than its own. To see that, let 0.21.2 or later lead first.
-The node exits only if a node that has led since the lab started still runs the newer release. So you can give a whole lab any version, and a stored lab always starts.
+In a lab, a node refuses a newer database or wallet only if a node that has led since the lab started still runs the newer release. So you can give a whole lab any version, and a stored lab always starts.
+
+lnd 0.21 serves on 0.22's database, whether it has key-value tables or native SQL, with these limits:
+
+| what 0.22 left behind | what 0.21 does |
+|---|---|
+| a [released](reference/payments.md#receive-a-payment) invoice | It gets the money, even of a kept payment. \`LookupInvoice\`, and each page of \`ListInvoices\` with that invoice, fail with \`unknown invoice state Unknown\`, and \`pending_only\` omits it. The invoice is settled when 0.22 leads again. |
+| a wallet that it created, unless that is in a local file | It exits with \`wallet does not exist\`, or waits in \`NON_EXISTING\` if it has no password file. Unlike lnd, it also exits with \`--wallet-unlock-allow-create\`, which a lab's nodes have. |
+
+To see the first, start a lab on 0.21, and let a node with 0.22 lead. Pay with \`--no-collect\`, and fail over.
+A simulated 0.21 collects every released payment, whereas a real one cannot if 0.22 had yet to send the preimage to the peer.
 
 No data is migrated in the simulation. So if an older node does open a newer release's database, it serves with all the data, whereas a real one can lack some. The node reports that in its log, and in a \`notSimulated\` event.`;
 }
