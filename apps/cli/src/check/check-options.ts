@@ -31,7 +31,14 @@ import {
 } from "../command-line/node-address.ts";
 import { checkOutput } from "../files/check-output.ts";
 import { etcdLatencyFlag } from "../timing/search-flags.ts";
-import { checkContractFlag, checkFiles, ignoreFlag, kindFlag, roles } from "./file-flags.ts";
+import {
+  checkContractFlag,
+  checkFiles,
+  ignoreFlag,
+  kindFlag,
+  lndVersionFlag,
+  roles,
+} from "./file-flags.ts";
 
 /** The options of `leaderlab check`. */
 export interface CheckOptions {
@@ -46,6 +53,7 @@ export interface CheckOptions {
   readonly shells: readonly Shell[] | undefined;
   readonly role: ProbeRole | undefined;
   readonly kubernetes: string | undefined;
+  readonly lndVersion: string | undefined;
   /** The number of nodes with which single nodes are checked as a cluster. */
   readonly asCluster: number | undefined;
   readonly etcdLatencyMs: number | undefined;
@@ -96,6 +104,7 @@ const flags = {
     help: "Check each standalone node as if it were in a cluster of N, to show what would break if you enabled leader election.",
     read: integerBetween(2, 12),
   }),
+  "lnd-version": lndVersionFlag,
   "etcd-latency": etcdLatencyFlag(),
   values: repeatedFlag({
     placeholder: "FILE",
@@ -194,7 +203,7 @@ export const checkCommandLine: CommandLine<typeof flags, CheckOptions> = {
   flags,
   groups: {
     Everyday: ["command", "url", "verbose", "ignore", "format", "output"],
-    "Files and charts": ["kind", "values", "set", "as-cluster"],
+    "Files and charts": ["kind", "values", "set", "lnd-version", "as-cluster"],
     Probes: ["role", "contract", "timeout", "rest-port", "rpc-port"],
     Proxies: ["node", "grpc", "strict"],
     "What runs on this machine": ["lint-only", "shell", "run-anything"],
@@ -232,6 +241,7 @@ export const checkCommandLine: CommandLine<typeof flags, CheckOptions> = {
       shells: shell.length === 0 ? undefined : [...new Set(shell)],
       role: values.role,
       kubernetes: values.kubernetes,
+      lndVersion: values["lnd-version"]?.version,
       asCluster: values["as-cluster"],
       etcdLatencyMs: values["etcd-latency"],
       helm: { values: values.values, set: values.set },

@@ -2,6 +2,7 @@ import { ruleIdOf } from "@leaderlab/check-lint";
 import { UsageError } from "@leaderlab/options";
 import { quoteInput } from "@leaderlab/text";
 import { choice, repeatedFlag } from "../command-line/flag.ts";
+import { versionFlag } from "../lnd/version-flag.ts";
 
 /** The roles that a probe can have. */
 export const roles = ["readiness", "liveness", "startup", "waiter"] as const;
@@ -24,6 +25,9 @@ export const checkContractFlag = choice({
   names: ["serving", "leader", "synced"],
   initial: "serving",
 });
+
+/** The `--lnd-version` flag of commands that apply the rules. */
+export const lndVersionFlag = versionFlag("lnd's version, unless its image names a known one");
 
 /** The `--ignore` flag of commands that apply the rules. */
 export const ignoreFlag = repeatedFlag({

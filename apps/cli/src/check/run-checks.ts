@@ -155,6 +155,7 @@ function createSettings(
     isStrict: options.isStrict,
     ...(options.asCluster !== undefined && { asCluster: options.asCluster }),
     ...(options.etcdLatencyMs !== undefined && { etcdLatencyMs: options.etcdLatencyMs }),
+    ...(options.lndVersion !== undefined && { lndVersion: options.lndVersion }),
     ...(role !== undefined && { role }),
     ...(kind !== undefined && { kind }),
     ...(kubernetes !== undefined && { kubernetes }),

@@ -1,7 +1,14 @@
 import { fileKinds } from "@leaderlab/check-formats";
 import type { LintFileSettings } from "@leaderlab/check-lint";
 import { UsageError } from "@leaderlab/options";
-import { checkContractFlag, checkFiles, ignoreFlag, kindFlag, roles } from "../check/file-flags.ts";
+import {
+  checkContractFlag,
+  checkFiles,
+  ignoreFlag,
+  kindFlag,
+  lndVersionFlag,
+  roles,
+} from "../check/file-flags.ts";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { choice, toggle } from "../command-line/flag.ts";
 
@@ -24,6 +31,7 @@ const flags = {
   contract: checkContractFlag,
   ignore: ignoreFlag,
   kind: kindFlag(fileKinds),
+  "lnd-version": lndVersionFlag,
   shell: choice({
     placeholder: "SHELL",
     help: `The probes' /bin/sh: ${shells.join(", ")}. Default: unknown, treated like dash.`,
@@ -48,7 +56,7 @@ export const fixCommandLine: CommandLine<typeof flags, FixOptions> = {
   notes:
     "Exit code 0: no findings remain; 1: some findings remain; 2: a file cannot be read, judged or written.",
   allowPositionals: true,
-  read({ write, contract, ignore, kind, shell, role, json }, files) {
+  read({ write, contract, ignore, kind, shell, role, json, "lnd-version": release }, files) {
     if (files.length === 0) throw new UsageError("expected a FILE");
     if (write && files.includes("-")) {
       throw new UsageError("--write needs a file to write to, not standard input (-)");
@@ -61,6 +69,7 @@ export const fixCommandLine: CommandLine<typeof flags, FixOptions> = {
       ...(kind !== undefined && { kind }),
       ...(shell !== undefined && { shell }),
       ...(role !== undefined && { role }),
+      ...(release !== undefined && { lndVersion: release.version }),
     };
     return { files, shouldWrite: write, settings, isJson: json };
   },

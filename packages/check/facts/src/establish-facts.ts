@@ -4,8 +4,10 @@ import {
   type Deployment,
   type EvaluatedCluster,
   findRestApi,
+  formatImageVersion,
   getOwner,
   hasWatchdog,
+  type ImageVersion,
   type JointFacts,
   joinDeployments,
   type LintSettings,
@@ -71,7 +73,11 @@ export async function establishFacts(
   outer?: Deployment,
 ): Promise<Facts> {
   const { hostNode, leaderPorts } = settings.together ?? {};
-  const resolved = await resolveDeployment(markLeaderProxies(declared, leaderPorts), settings);
+  const starters = hostNode ? [hostNode] : listOuterNodes(outer, settings);
+  const resolved = await resolveDeployment(markLeaderProxies(declared, leaderPorts), {
+    ...settings,
+    inheritedVersion: findCommonVersion(starters),
+  });
   const deployment = withKnownPools(withHostNode(resolved, hostNode), outer, settings);
   const { kubernetes, project, unit, pools = [], nodes: lndNodes = [] } = deployment;
   const probes = await runProbes(deployment, settings);
@@ -85,7 +91,6 @@ export async function establishFacts(
     hostNode,
     ...(together ?? (await establishJointFacts(deployment, probes, settings))),
   };
-  const starters = hostNode ? [hostNode] : listOuterNodes(outer, settings);
   const nodes = lndNodes.map((node) =>
     readNodeFacts(inheritGuard(node, starters), settings.etcdLatencyMs),
   );
@@ -146,6 +151,13 @@ function listOuterNodes(outer: Deployment | undefined, { together }: LintSetting
   if (outer === undefined) return [];
   if (outer.nodes?.length) return outer.nodes;
   return together?.routes?.flatMap(({ group }) => group.nodes) ?? [];
+}
+
+/** Returns the version of lnd that all of some nodes have. */
+function findCommonVersion(nodes: readonly DeclaredNode[]): ImageVersion | undefined {
+  const versions = nodes.map(({ effective }) => effective?.version);
+  const names = new Set(versions.map((version) => version && formatImageVersion(version)));
+  return names.size === 1 ? versions[0] : undefined;
 }
 
 /** Puts an lnd.conf under the watchdog, if all nodes that may load it run under one. */

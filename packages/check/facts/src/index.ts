@@ -67,6 +67,7 @@ export { groupNodes } from "./route/node-groups.ts";
 export { addNodeLinks } from "./route/node-links.ts";
 export { type HostContext, resolveHostRoute, resolveRoutes } from "./route/resolve-routes.ts";
 export { watchesOneMember } from "./route/watchdog-settings.ts";
+export type { Abandonment } from "./starts/abandonment.ts";
 export { type ComposeFacts, observeCompose } from "./starts/compose-facts.ts";
 export { findClusterServices, planProject } from "./starts/plan-project.ts";
 export { observeUnit, type UnitFacts } from "./starts/unit-facts.ts";

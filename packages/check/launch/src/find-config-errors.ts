@@ -3,14 +3,18 @@ import {
   type ConfigError,
   findLastEntry,
   hasPlaceholder,
+  hasUnknownRelease,
   isIpAddress,
+  isSamePosition,
+  type NodeRelease,
   type Position,
+  previousRelease,
 } from "@leaderlab/check-model";
-import { createFakeEnvironment, loadLndConfig } from "@leaderlab/lnd-node";
+import { createFakeEnvironment, type LndRelease, loadLndConfig } from "@leaderlab/lnd-node";
 import { blankLines, type ConfFile, type Flag, readConfEntries } from "./read-options.ts";
 
 /** A node's command line and configuration file. */
-export interface NodeInput {
+interface NodeInput {
   readonly flags: readonly Flag[];
   readonly conf: ConfFile | undefined;
   readonly versionFlags: readonly string[];
@@ -39,11 +43,41 @@ export function loadConfig(args: readonly string[], conf = ""): string | undefin
   return host !== undefined && /^[\w.-]+$/.test(host) && !isIpAddress(host) ? undefined : message;
 }
 
+/** Returns the flags that select a release. Without one, the latest is simulated. */
+export function toVersionFlags(release: LndRelease | undefined): readonly string[] {
+  return release === undefined ? [] : [`--sim.version=${release.version}`];
+}
+
+/**
+ * Returns the errors that a node's release finds in its options. A node without a version gets those
+ * of the previous and the latest release, and one with an unknown version gets none.
+ */
+export function findReleaseErrors(
+  input: Omit<NodeInput, "versionFlags">,
+  node: NodeRelease,
+): readonly ConfigError[] {
+  if (hasUnknownRelease(node)) return [];
+  const find = (release?: LndRelease) =>
+    findConfigErrors({ ...input, versionFlags: toVersionFlags(release) });
+  if (node.release !== undefined) return find(node.release);
+  const [previous, latest] = [find(previousRelease), find()];
+  const isAmong = (errors: readonly ConfigError[], { position }: ConfigError) =>
+    errors.some((other) => isSamePosition(other.position, position));
+  return [
+    ...latest.map((error) =>
+      isAmong(previous, error) ? error : { ...error, releases: "since 0.22" as const },
+    ),
+    ...previous
+      .filter((error) => !isAmong(latest, error))
+      .map((error) => ({ ...error, releases: "before 0.22" as const })),
+  ];
+}
+
 /**
  * Runs lnd's own loader on a node's options, and returns its errors. lnd stops at the first error,
  * so each invalid option is removed before the next attempt.
  */
-export function findConfigErrors(input: NodeInput): readonly ConfigError[] {
+function findConfigErrors(input: NodeInput): readonly ConfigError[] {
   const { conf, versionFlags, isComplete, position } = input;
   const flags = input.flags.filter(({ entry }) => entry.name !== "configfile");
   const configErrors = [

@@ -8,7 +8,7 @@ import {
   type Notice,
   type ParsedContainer,
 } from "@leaderlab/check-model";
-import { resolveNode } from "./resolve-node.ts";
+import { type ResolveSettings, resolveNode } from "./resolve-node.ts";
 
 /**
  * Replaces each node of a deployment with its effective configuration, and derives from it which
@@ -16,7 +16,7 @@ import { resolveNode } from "./resolve-node.ts";
  */
 export async function resolveDeployment(
   deployment: Deployment,
-  settings: Pick<LintSettings, "asCluster" | "isSingleNode">,
+  settings: ResolveSettings,
 ): Promise<Deployment> {
   const { kubernetes, project, unit } = deployment;
   const resolved = new Map<DeclaredNode, DeclaredNode>();

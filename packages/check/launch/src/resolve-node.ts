@@ -19,10 +19,11 @@ import {
   type Notice,
   parseImageVersion,
   type StartedReplica,
+  selectRelease,
 } from "@leaderlab/check-model";
-import { type LndRelease, leaderSettingFlags, parseLndRelease } from "@leaderlab/lnd-node";
+import { leaderSettingFlags } from "@leaderlab/lnd-node";
 import { summarizeGuard } from "./describe-watchdog.ts";
-import { findConfigErrors, loadConfig } from "./find-config-errors.ts";
+import { findReleaseErrors, loadConfig, toVersionFlags } from "./find-config-errors.ts";
 import { hasReaper } from "./has-reaper.ts";
 import { resolveShutdown } from "./resolve-shutdown.ts";
 import { type Replica, startReplica } from "./start-replica.ts";
@@ -35,20 +36,27 @@ const electionOptions: readonly string[] = [
 const maxTtlSeconds = 3600;
 const defaultRestPort = 8080;
 
+/** The settings that decide a node's effective configuration. */
+export interface ResolveSettings
+  extends Pick<LintSettings, "asCluster" | "isSingleNode" | "lndVersion"> {
+  /** For an lnd.conf, the version of the nodes that load it. */
+  readonly inheritedVersion?: ImageVersion | undefined;
+}
+
 /**
  * Resolves a node's effective configuration from its arguments, environment, mounted files,
  * entrypoint and image, and passes it through lnd's own loader.
  */
 export async function resolveNode(
   node: DeclaredNode,
-  { asCluster, isSingleNode = false }: Pick<LintSettings, "asCluster" | "isSingleNode">,
+  { asCluster, isSingleNode = false, lndVersion, inheritedVersion }: ResolveSettings,
 ): Promise<DeclaredNode> {
   const { launch } = node;
   if (launch === undefined) return node;
   const replica = await startReplica(node, launch, 0);
-  const version = parseImageVersion(launch.image);
-  const release = findRelease(version);
-  const versionFlags = toVersionFlags(release);
+  const tagged = node.isFile === true ? inheritedVersion : parseImageVersion(launch.image);
+  const nodeRelease = selectRelease(tagged, lndVersion);
+  const versionFlags = toVersionFlags(nodeRelease.release);
   const configured = detectElection(
     replica,
     launch.looksStandalone === true || isSingleNode,
@@ -61,7 +69,7 @@ export async function resolveNode(
   const { replicas, unstarted } = await startReplicas(node, launch, replica, nodes);
   const [, second] = replicas;
   const configErrors = replicas
-    .map((item) => findConfigErrors({ ...item, versionFlags, position: launch.position }))
+    .map((item) => findReleaseErrors({ ...item, position: launch.position }, nodeRelease))
     .find(({ length }) => length > 0);
   const entries = [
     ...(launch.hostname && !isForcedCluster ? [launch.hostname] : []),
@@ -83,8 +91,7 @@ export async function resolveNode(
   const effective: EffectiveConfig = {
     election,
     electionKey: [launch.scope ?? "", ...keyParts].join(" "),
-    version,
-    release,
+    ...nodeRelease,
     database: readDatabase(replica, node),
     restApi: readRestApi(replica, node),
     flags: [...versionFlags, ...toTimingFlags(entries, versionFlags)],
@@ -257,16 +264,4 @@ function findLoopbackPorts({
     (option) => entries.filter(({ name }) => name === option).map(({ value }) => value),
     isComplete && entries.length > 0,
   );
-}
-
-/** Returns the simulated release for an image's version, or the next newer one. Undefined if none is. */
-function findRelease(version: ImageVersion | undefined): LndRelease | undefined {
-  if (version === undefined) return undefined;
-  const { minor, patch } = version;
-  const series = Array.from({ length: 20 }, (_, step) => `0.${minor + step}`);
-  return [`0.${minor}.${patch}`, ...series].map((text) => parseLndRelease(text)).find(Boolean);
-}
-
-function toVersionFlags(release: LndRelease | undefined): readonly string[] {
-  return release === undefined ? [] : [`--sim.version=${release.version}`];
 }

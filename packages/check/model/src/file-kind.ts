@@ -36,6 +36,8 @@ export interface LintSettings {
   readonly timeoutMs?: number | undefined;
   /** The Kubernetes version to simulate, such as `1.35`. Default: `1.34`. */
   readonly kubernetes?: string | undefined;
+  /** lnd's release, such as `0.22`, for nodes whose image names none that leaderlab knows. Default: unknown. */
+  readonly lndVersion?: string | undefined;
   /** Reads a file by its path relative to the checked file. Returns undefined if it does not exist. */
   readonly readFile?: ((path: string) => string | undefined) | undefined;
   /** Lists the names in a folder of the same project, by its path relative to the checked file. */

@@ -60,6 +60,7 @@ export {
   describeMissingProgram,
   getOfficialMinorVersion,
   hasBusyBoxWget,
+  isInSomeImages,
   listExtraPaths,
 } from "./deployment/image-programs.ts";
 export {
@@ -102,6 +103,7 @@ export {
   type PortMismatch,
 } from "./deployment/listening-ports.ts";
 export {
+  formatImageVersion,
   type ImageVersion,
   isOfficialImage,
   mayBeOtherImage,
@@ -145,6 +147,13 @@ export type {
   PolicyPort,
   PolicyRule,
 } from "./deployment/network-policy.ts";
+export {
+  type AffectedReleases,
+  hasUnknownRelease,
+  type NodeRelease,
+  previousRelease,
+  selectRelease,
+} from "./deployment/node-release.ts";
 export {
   createWaiter,
   explainUnreachable,

@@ -19,7 +19,7 @@ const clusterRequirements = [
   "that its logins have no other grants",
   "that etcd is private and has three members",
   "that the nodes have separate chain backends",
-  "that they run one lnd release if no image tag shows it",
+  "that they run one lnd release, 0.21 or later, if no image tag shows it",
   "that peers reach the leader",
   "that no node has wallet-unlock-allow-create",
   "that the lease file survives a restart",

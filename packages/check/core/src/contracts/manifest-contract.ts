@@ -15,7 +15,14 @@ export interface ManifestSubject {
 export interface ManifestContractOptions
   extends Pick<
     CheckPathsOptions,
-    "contract" | "kubernetes" | "asCluster" | "helm" | "ignore" | "isStrict" | "signal"
+    | "contract"
+    | "kubernetes"
+    | "lndVersion"
+    | "asCluster"
+    | "helm"
+    | "ignore"
+    | "isStrict"
+    | "signal"
   > {
   /** What the cluster must survive. Pass an empty list for a single node. Default: a failover, a rollout and a drain. */
   readonly survives?: readonly SurvivalAnswer["question"][];
@@ -97,6 +104,7 @@ function explainInconclusive(reports: readonly CheckReport[], fallback: string):
 const manifestContractTable: OptionTable<ManifestContractOptions> = {
   contract: true,
   kubernetes: true,
+  lndVersion: is.string,
   asCluster: true,
   helm: helmTable,
   ignore: checkSettingTable.ignore,

@@ -172,7 +172,7 @@ async function createReport(
 
 function toLintSettings(settings: CheckSettings, target: TargetKind) {
   const { contract = "serving", kind, role, timeoutMs, readFile, kubernetes } = settings;
-  const { listFiles, manifests, asCluster, isSingleNode, etcdLatencyMs } = settings;
+  const { listFiles, manifests, asCluster, isSingleNode, etcdLatencyMs, lndVersion } = settings;
   return {
     contract,
     isContractRequired: contract !== "serving" || target === "command" || target === "url",
@@ -188,6 +188,7 @@ function toLintSettings(settings: CheckSettings, target: TargetKind) {
     asCluster,
     isSingleNode,
     etcdLatencyMs,
+    lndVersion,
   };
 }
 

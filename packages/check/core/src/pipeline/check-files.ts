@@ -74,6 +74,7 @@ export async function checkTogether(
       .flatMap((source) => readHostProxy(source, getSettings(source)) ?? []),
     sources.some(({ text }) => joinsEtcdMembers(text)),
     unmounted.flatMap((source) => readProxyUnit(source) ?? []),
+    settings.lndVersion,
   );
   const nodeApis = await readNodeApis(sources, (source) => ({
     ...getSettings(source),
@@ -162,13 +163,14 @@ async function simulateTogether(
     .filter(isCandidate)
     .flatMap((source) => readManifest(source, { ...settings, manifests }) ?? []);
   if (deployments.length < 2) return { manifests };
-  const { kubernetes, asCluster, isSingleNode, etcdLatencyMs, signal } = settings;
+  const { kubernetes, asCluster, isSingleNode, etcdLatencyMs, lndVersion, signal } = settings;
   const lintSettings = {
     contract: getContract(settings),
     kubernetes,
     asCluster,
     isSingleNode,
     etcdLatencyMs,
+    lndVersion,
   };
   const together = await abortable(simulateJointDeployment(deployments, lintSettings), signal);
   return { manifests, ...(together && { together }) };

@@ -1,4 +1,13 @@
-import { baseName, describeMissingProgram, type ParsedProbe } from "@leaderlab/check-model";
+import {
+  baseName,
+  describeMissingProgram,
+  hasUnknownRelease,
+  isInSomeImages,
+  type LintSettings,
+  type ParsedProbe,
+  parseImageVersion,
+  selectRelease,
+} from "@leaderlab/check-model";
 import {
   internalPrograms,
   ScriptEvaluation,
@@ -10,6 +19,8 @@ export interface MissingProgram {
   readonly name: string;
   /** Such as `no curl since 0.21`. */
   readonly absence: string;
+  /** Whether that depends on the image's release, which nothing names. */
+  readonly isUncertain: boolean;
   /** The state in which the probe is wrong without it: it fails on a serving node, or passes without lnd. */
   readonly wrongState: "SERVER_ACTIVE" | "nothing-listening";
 }
@@ -32,15 +43,18 @@ export async function findMissingPrograms(
   parsed: ParsedProbe,
   script: ScriptEvaluation,
   options: ScriptEvaluationOptions,
+  { lndVersion }: Pick<LintSettings, "lndVersion">,
 ): Promise<readonly MissingProgram[]> {
   const { image = "", probe } = parsed;
+  const { version, release } = selectRelease(parseImageVersion(image), lndVersion);
+  if (hasUnknownRelease({ version, release })) return [];
   const called = new Set(script.runs.flatMap(({ programs }) => programs.map(({ name }) => name)));
   // The shell runs its own jq and yq, so they are not among the recorded calls.
   for (const name of script.text.match(/\b[jy]q\b/g) ?? []) called.add(name);
   const missing = [...called].flatMap((name) => {
-    const absence = describeMissingProgram(image, name);
+    const absence = describeMissingProgram(image, name, release);
     if (absence === undefined || mayBeInstalled(name, parsed, script.text)) return [];
-    return [{ name, absence }];
+    return [{ name, absence, isUncertain: version === undefined && isInSomeImages(name) }];
   });
   if (missing.length === 0 || probe.action.kind !== "exec") return [];
   const text = script.text.replace(/[\w./+-]+/g, (word) =>

@@ -154,7 +154,7 @@ export class ProbeResults {
       await script.runInStates(heldStates);
     }
     const results = new ProbeResults(parsed, settings, script, isSingleNode);
-    results.missingPrograms = await findMissingPrograms(parsed, script, options);
+    results.missingPrograms = await findMissingPrograms(parsed, script, options, settings);
     results.oldJqStates = await findOldJqStates(parsed, script);
     results.ignoredStatus = await findIgnoredStatus(parsed, script, settings.contract, (text) =>
       ScriptEvaluation.read(action.command, { ...options, text }),
@@ -188,7 +188,12 @@ export class ProbeResults {
       for (const part of parts) {
         const evaluation = part.script ?? whole;
         const waitOptions = { ...options, text: evaluation.text };
-        part.missingPrograms = await findMissingPrograms(part.parsed, evaluation, waitOptions);
+        part.missingPrograms = await findMissingPrograms(
+          part.parsed,
+          evaluation,
+          waitOptions,
+          settings,
+        );
         part.oldJqStates = await findOldJqStates(parsed, evaluation);
         part.ignoredStatus = await findIgnoredStatus(
           part.parsed,

@@ -13,6 +13,7 @@ import {
 import type { RunSettings } from "@leaderlab/check-probes";
 import type { NodeAddresses } from "@leaderlab/check-proxies";
 import { createRealClock, createSystemRandom } from "@leaderlab/clock";
+import { parseLndRelease, versionChoices } from "@leaderlab/lnd-node/release";
 import { maxEtcdLatencyMs } from "@leaderlab/lnd-timing";
 import { checkOptions, is, type OptionTable, type WithDurations } from "@leaderlab/options";
 import { quoteInput } from "@leaderlab/text";
@@ -73,6 +74,8 @@ export interface CheckSettings extends RunSettings {
   readonly together?: JointFacts;
   /** The Kubernetes version to simulate, such as `1.35`. Default: `1.34`. */
   readonly kubernetes?: string;
+  /** lnd's release, such as `0.22`, for nodes whose image names none that leaderlab knows. Default: unknown. */
+  readonly lndVersion?: string;
   /** Skips proxies, real shells and probe scenarios, so that nothing runs on this machine. Default: false. */
   readonly isLintOnly?: boolean;
   /**
@@ -111,7 +114,11 @@ export function validateSettings({
   timeoutMs = 1,
   asCluster = 2,
   etcdLatencyMs = 0,
-}: Pick<CheckSettings, "asCluster" | "etcdLatencyMs" | "contract" | "role" | "timeoutMs">): void {
+  lndVersion,
+}: Pick<
+  CheckSettings,
+  "asCluster" | "etcdLatencyMs" | "contract" | "role" | "timeoutMs" | "lndVersion"
+>): void {
   const requireOneOf = (name: string, value: string, allowed: readonly string[]) => {
     if (allowed.includes(value)) return;
     throw new TypeError(`${name} must be one of ${allowed.join(", ")}, not ${quoteInput(value)}`);
@@ -124,6 +131,8 @@ export function validateSettings({
     throw new TypeError(
       `etcdLatencyMs must be from 0 to ${maxEtcdLatencyMs}, not ${etcdLatencyMs}`,
     );
+  if (lndVersion !== undefined && parseLndRelease(lndVersion) === undefined)
+    throw new TypeError(`lndVersion must be ${versionChoices}, not ${quoteInput(lndVersion)}`);
   if (!(timeoutMs > 0)) throw new TypeError(`timeoutMs must be above 0, not ${timeoutMs}`);
 }
 
@@ -154,6 +163,7 @@ export const checkSettingTable: OptionTable<CheckSettings> = {
   kind: is.string,
   timeoutMs: is.signedMilliseconds,
   kubernetes: true,
+  lndVersion: is.string,
   readFile: is.callback,
   listFiles: is.callback,
   asCluster: is.number,

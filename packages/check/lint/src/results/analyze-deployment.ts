@@ -5,6 +5,8 @@ import {
   enablesElection,
   findClusterGuard,
   findLastEntry,
+  formatImageVersion,
+  hasUnknownRelease,
   type Linted,
   type LintSettings,
   type LndSettings,
@@ -12,6 +14,7 @@ import {
   type RuleId,
   type Unjudged,
 } from "@leaderlab/check-model";
+import { latestRelease } from "@leaderlab/lnd-node/release";
 import type { Violation } from "../rules/rule.ts";
 import { runRules } from "../rules/run-rules.ts";
 import { isUnjudged, toUnjudged } from "../rules/to-finding.ts";
@@ -65,6 +68,7 @@ export async function analyzeDeployment(
       ...pools.notices,
     ],
     unjudged: [
+      ...withRule(listUnknownReleases(nodes), "START006"),
       ...withRule(unjudged, "ROUTE003"),
       ...withRule(probes.unjudged, "PROBE020"),
       ...withRule(clusters.unjudged, "ROLLOUT002"),
@@ -85,6 +89,19 @@ export async function analyzeDeployment(
 
 const withRule = (parts: readonly Unjudged[], rule: RuleId) =>
   parts.map((part) => ({ rule, ...part }));
+
+/** Returns one notice for each version in an image that leaderlab does not know. */
+function listUnknownReleases(nodes: readonly DeclaredNode[]): readonly Unjudged[] {
+  const notices = new Map<string, Unjudged>();
+  for (const { effective, launch } of nodes) {
+    // An lnd.conf has the version of a node that is reported itself.
+    if (!launch?.image || !effective?.version || !hasUnknownRelease(effective)) continue;
+    const version = formatImageVersion(effective.version);
+    const message = `what depends on the release, such as options and exit codes, because leaderlab does not know lnd ${version}: upgrade leaderlab, or pass --lnd-version with a release that behaves alike, up to ${latestRelease.version}`;
+    if (!notices.has(version)) notices.set(version, { message, position: launch.position });
+  }
+  return [...notices.values()];
+}
 
 function isJudgedNode({ isFile, entries, effective }: DeclaredNode): boolean {
   return isFile === true

@@ -1,5 +1,7 @@
+import type { LndRelease } from "@leaderlab/lnd-node/release";
 import type { ProcessSpec } from "./launch.ts";
 import { isOfficialImage, parseImageVersion } from "./lnd-image.ts";
+import { oldestMinor } from "./node-release.ts";
 import { isWatchdogPath } from "./watchdog.ts";
 
 /**
@@ -45,9 +47,21 @@ export function getOfficialMinorVersion(image: string): number | undefined {
 export const hasBusyBoxWget = (image = "") =>
   isOfficialImage(image) && (getOfficialMinorVersion(image) ?? 0) < 21;
 
-/** Returns a phrase such as `no curl since 0.21` if an official image is known to lack a program. */
-export function describeMissingProgram(image: string, program: string): string | undefined {
-  const version = getOfficialMinorVersion(image);
+/** Returns whether only some releases of the official image have a program. */
+export const isInSomeImages = (program: string) => installedVersions.has(program);
+
+/**
+ * Returns a phrase such as `no curl since 0.21` if an official image is known to lack a program.
+ * `release` takes the place of the one in its tag.
+ */
+export function describeMissingProgram(
+  image: string,
+  program: string,
+  release?: LndRelease,
+): string | undefined {
+  const tagged = getOfficialMinorVersion(image);
+  const isOlderThanList = tagged !== undefined && tagged < oldestMinor;
+  const version = tagged === undefined || isOlderThanList ? tagged : (release?.minor ?? tagged);
   if (version === undefined || programs.has(program)) return undefined;
   const { from, to = Number.POSITIVE_INFINITY } = installedVersions.get(program) ?? {};
   if (from === undefined) return `no ${program}`;

@@ -24,6 +24,13 @@ export function mayBeOtherImage(first: string, second: string): boolean {
 export interface ImageVersion {
   readonly minor: number;
   readonly patch: number | undefined;
+  /** The suffix of a release candidate, such as `rc2`. */
+  readonly candidate?: string | undefined;
+}
+
+/** Formats a version as `0.21`, `0.21.8` or `0.22.0-rc2`. */
+export function formatImageVersion({ minor, patch, candidate }: ImageVersion): string {
+  return `0.${minor}${patch === undefined ? "" : `.${patch}`}${candidate ? `-${candidate}` : ""}`;
 }
 
 /**
@@ -33,14 +40,19 @@ export interface ImageVersion {
 export function parseImageVersion(image = ""): ImageVersion | undefined {
   const { name, tag } = splitImage(image);
   const lndSuffix = /(?:^|[-_])lnd[-_]?(v?0\..*)/.exec(tag)?.[1];
-  const [, minor, patch, beta] =
-    /^v?0\.(\d{1,2})(?:\.(\d{1,2}))?(-beta)?(?!\.?\d)/.exec(lndSuffix ?? tag) ?? [];
+  const [, minor, patch, beta, candidate] = versionPattern.exec(lndSuffix ?? tag) ?? [];
   // Third-party images may have their own version numbers, so require lnd's `-beta` suffix.
   const isRebuild = lndBuildName.test(name) && beta !== undefined;
   const isLndVersion = lndSuffix !== undefined || isOfficialImage(image) || isRebuild;
   if (minor === undefined || !isLndVersion) return undefined;
-  return { minor: Number(minor), patch: patch === undefined ? undefined : Number(patch) };
+  return {
+    minor: Number(minor),
+    patch: patch === undefined ? undefined : Number(patch),
+    candidate,
+  };
 }
+
+const versionPattern = /^v?0\.(\d{1,2})(?:\.(\d{1,2}))?(-beta)?(?!\.?\d)(?:[-.](rc\d*))?/;
 
 /** Matches names such as `lnd` and `docker-lnd`, but not tools such as `lndinit`, `lnd-init` and `lndmon`. */
 const lndBuildName =

@@ -1,6 +1,5 @@
-import type { LndRelease } from "@leaderlab/lnd-node";
 import type { Notice, Position } from "../findings/finding.ts";
-import type { ImageVersion } from "./lnd-image.ts";
+import type { AffectedReleases, NodeRelease } from "./node-release.ts";
 import type { Guard, WatchdogLaunch } from "./watchdog.ts";
 
 /** One lnd option, from an lnd.conf or a command line. */
@@ -49,6 +48,8 @@ export interface ConfigError {
   readonly unknownSection?: string;
   /** Whether the error is a missing option, which an unread file may set. */
   readonly mayBeSetElsewhere?: boolean;
+  /** Set if the node has no version, and only some releases have this error. */
+  readonly releases?: AffectedReleases;
 }
 
 /** What happens when the platform stops a node. */
@@ -68,13 +69,10 @@ export interface RestApi {
 }
 
 /** The configuration that a node ends up with after its entrypoint has run. */
-export interface EffectiveConfig {
+export interface EffectiveConfig extends NodeRelease {
   readonly election: ElectionStatus;
   /** Equal for nodes that take part in the same election. */
   readonly electionKey: string;
-  readonly version?: ImageVersion | undefined;
-  /** The release that is simulated for that version. Undefined means the latest. */
-  readonly release?: LndRelease | undefined;
   /** What the files show of its database. Each field is undefined if they leave it open. */
   readonly database?: {
     readonly backend: string | undefined;

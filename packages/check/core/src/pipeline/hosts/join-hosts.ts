@@ -47,6 +47,7 @@ export async function joinHosts(
   proxies: readonly HostProxy[],
   hasEtcdCluster: boolean,
   leaderProxies: readonly DeployedProxy[],
+  lndVersion: string | undefined,
 ): Promise<ReadonlyMap<SourceText, JointFacts>> {
   const joined = new Map<SourceText, JointFacts>();
   const leaderPorts = leaderProxies.flatMap(({ listeners = [] }) =>
@@ -60,7 +61,7 @@ export async function joinHosts(
     const reporter = files.find(({ node }) => node.isFile && node.entries.length > 0) ?? files[0];
     return reporter ? joined.set(reporter.source, { ...base, unjudged: [{ message }] }) : joined;
   }
-  const hosts = await resolveHosts(files);
+  const hosts = await resolveHosts(files, lndVersion);
   const repeatedIds = findRepeatedHostIds(hosts.map(({ node }) => node));
   const groups = groupHosts(new Map(hosts.map(({ node, folder }) => [node, folder])));
   // With several clusters, the files do not say which proxy belongs to which.
@@ -71,8 +72,11 @@ export async function joinHosts(
     hasEtcdCluster,
   };
   const createFacts = (hostNode: DeclaredNode) => ({ ...base, hostNode });
-  for (const { node, unit } of hosts)
+  for (const { node, conf, unit } of hosts) {
     for (const { source } of unit) joined.set(source, createFacts(node));
+    // Outside a cluster too, an lnd.conf is judged by the release in its unit's image.
+    if (unit[0]?.node.launch?.image) joined.set(conf.source, createFacts(node));
+  }
   for (const group of groups) {
     const members = hosts.filter(({ node }) => group.members.some((item) => item.node === node));
     const isGuessed = group.isGuessed || group.members.length > members.length;
@@ -123,7 +127,7 @@ function resolveRoute(
   return { ...route, links };
 }
 
-async function resolveHosts(files: readonly HostFile[]) {
+async function resolveHosts(files: readonly HostFile[], lndVersion: string | undefined) {
   const confs = files.filter(({ node }) => node.isFile === true);
   const units = files.filter(({ node }) => node.isFile !== true);
   // Leave out configurations without cluster options, such as a signer's or a watchtower's.
@@ -140,7 +144,7 @@ async function resolveHosts(files: readonly HostFile[]) {
       unit[0] === undefined ? conf.node : combineUnitAndConf(unit[0], conf, clustered);
     const workload = { kind: "file", name: conf.source.file.slice(root.length) };
     const subject = `file ${workload.name}`;
-    const resolved = await resolveNode({ ...declared, subject, workload }, {});
+    const resolved = await resolveNode({ ...declared, subject, workload }, { lndVersion });
     // An id with a specifier such as %H, a variable or a template may differ from host to host.
     const isLiteral = /^[a-z\d][\w.-]*$/i.test(
       findLastEntry(resolved.entries, "cluster.id")?.value ?? "",

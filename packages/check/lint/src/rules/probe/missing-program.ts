@@ -12,6 +12,12 @@ const discarded = {
   impact: { consequence: "no-recovery", uncertainty: { condition: "lnd hangs", kind: "expected" } },
 } as const;
 
+const ifReleaseLacks = (program: string) =>
+  ({
+    consequence: "no-recovery",
+    uncertainty: { condition: `the image's release, which --lnd-version names, lacks ${program}` },
+  }) as const;
+
 /** PROBE004: the official lnd image has lncli, bash and jq, but few other tools. */
 export const missingProgram: CheckRule = {
   id: "PROBE004",
@@ -33,11 +39,12 @@ export const missingProgram: CheckRule = {
   survivalDetail: "a script of its pods calls a program that the image lacks",
   check: {
     *probe({ probe }) {
-      for (const { name, absence, wrongState } of probe.missingPrograms) {
+      for (const { name, absence, isUncertain, wrongState } of probe.missingPrograms) {
         yield {
           message: `${probe.parsed.image} has ${absence}: the probe ${probe.isDiscarded ? discarded.effect : effects[wrongState]}`,
           states: probe.isDiscarded ? undefined : [wrongState],
           impact: probe.isDiscarded ? discarded.impact : undefined,
+          ...(isUncertain && { impact: ifReleaseLacks(name) }),
           position: probe.locate(probe.commands.find((command) => command.name === name)),
         };
       }

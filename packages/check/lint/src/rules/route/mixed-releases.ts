@@ -1,11 +1,11 @@
 import {
   type DeclaredNode,
+  formatImageVersion as format,
   getOwner,
   hasPlaceholder,
-  type ImageVersion,
   mayBeOtherImage,
 } from "@leaderlab/check-model";
-import { describeRollback, latestRelease, parseLndRelease } from "@leaderlab/lnd-node/release";
+import { describeRollback, parseLndRelease } from "@leaderlab/lnd-node/release";
 import { recommendedReleases } from "@leaderlab/lnd-timing";
 import type { CheckRule, RuleMatch } from "../rule.ts";
 
@@ -60,12 +60,12 @@ function compareReleases(nodes: readonly DeclaredNode[]): RuleMatch | undefined 
   const [oldName, newName] = [getOwner(older.node), getOwner(newer.node)];
   const difference = `${oldName} runs lnd ${format(older)} and ${newName} runs ${format(newer)}`;
   const position = older.node.launch?.position;
-  // A release outside the table stands for the nearest one in it.
-  const consequence = describeRollback({
-    older: older.node.effective?.release ?? latestRelease,
-    newer: newer.node.effective?.release ?? latestRelease,
-    usesNativeSql: older.node.effective?.database?.usesNativeSql,
-  });
+  const [oldRelease, newRelease] = [older, newer].map(({ node }) => node.effective?.release);
+  const usesNativeSql = older.node.effective?.database?.usesNativeSql;
+  const consequence =
+    oldRelease &&
+    newRelease &&
+    describeRollback({ older: oldRelease, newer: newRelease, usesNativeSql });
   if (consequence !== undefined)
     return {
       message: `${difference}. Once ${format(newer)} has led, ${oldName} ${consequence}`,
@@ -78,9 +78,6 @@ function compareReleases(nodes: readonly DeclaredNode[]): RuleMatch | undefined 
   const impact = toImpact("the newer release changes the database");
   return { message: `${difference}, and leaderlab ${knowledge}`, position, impact };
 }
-
-const format = ({ minor, patch }: ImageVersion) =>
-  patch === undefined ? `0.${minor}` : `0.${minor}.${patch}`;
 
 /** Finds two different images of which at least one does not name its release. */
 function compareImages(nodes: readonly DeclaredNode[]): RuleMatch | undefined {

@@ -3,21 +3,21 @@ import {
   type ConfigError,
   type DeclaredNode,
   type EffectiveConfig,
+  formatImageVersion,
   isSamePosition,
+  previousRelease,
 } from "@leaderlab/check-model";
 import {
+  correctFlag,
   explainMissingFlag,
   getReleaseFlags,
   latestRelease,
-  lndFlagRows,
 } from "@leaderlab/lnd-node";
 import { handoverOptions } from "@leaderlab/lnd-timing";
-import { nearest } from "@leaderlab/text";
 import { atOption, type CheckRule, type RuleMatch } from "../rule.ts";
+import { onReleases } from "./on-releases.ts";
 
-const knownOptions = new Set(
-  lndFlagRows.map(({ name }) => name).filter((name) => !name.startsWith("sim.")),
-);
+const advice = "Compare the option with `lnd --help` and sample-lnd.conf of your version.";
 
 /** Options that exist only in lnd's development builds. */
 const testOptions = /^(?:dev|hodl)\.|^protocol\.(?:anchors|script-enforced-lease)$/;
@@ -33,7 +33,7 @@ export const refusedOption: CheckRule = {
   title: "an option that lnd refuses",
   reason:
     "lnd refuses to start when its command line or lnd.conf has an option or a section that its version does not know, an option in the wrong section, or a value that it cannot use. It also exits if two listen addresses overlap, such as localhost and 0.0.0.0 on one port.",
-  advice: "Compare the option with `lnd --help` and sample-lnd.conf of your version.",
+  advice,
   example: { wrong: "db.etcd.certfile=/etcd.pem", right: "db.etcd.cert_file=/etcd.pem" },
   survivalDetail: "lnd does not start",
   check: {
@@ -53,8 +53,12 @@ export const refusedOption: CheckRule = {
         const isAppended =
           effective.guard.hasHandover &&
           Object.hasOwn(handoverOptions, error.unknownOption?.name ?? "");
-        const advice = isAppended ? appendedOptionAdvice : undefined;
-        yield { advice, ...explainConfigError(error, effective), ...atOption(error) };
+        yield {
+          advice: isAppended ? appendedOptionAdvice : undefined,
+          ...explainConfigError(error, effective),
+          ...(error.releases && onReleases(error.releases, advice)),
+          ...atOption(error),
+        };
       }
     },
   },
@@ -87,12 +91,13 @@ const ifVersionLacksOption = rejectedIf("the node's version lacks the option");
  * version may accept is only a warning. A likely typo is always an error.
  */
 function explainConfigError(
-  { message, unknownOption, unknownSection, mayBeSetElsewhere }: ConfigError,
+  { message, unknownOption, unknownSection, mayBeSetElsewhere, releases }: ConfigError,
   { version, release }: EffectiveConfig,
 ): Omit<RuleMatch, "position"> {
-  const patch = version?.patch === undefined ? "" : `.${version.patch}`;
-  const lnd = version === undefined ? "lnd" : `lnd 0.${version.minor}${patch}`;
-  const isCertain = version !== undefined && version.minor === release?.minor;
+  const simulated = release ?? (releases === "before 0.22" ? previousRelease : latestRelease);
+  const named = version ?? (releases && simulated);
+  const lnd = named === undefined ? "lnd" : `lnd ${formatImageVersion(named)}`;
+  const isCertain = named?.minor === simulated.minor;
   if (unknownOption === undefined) {
     // lnd had Litecoin sections until 0.18 removed them.
     const mayBeOlderVersion = /^(?:litecoin|ltcd)/i.test(unknownSection ?? "") && !isCertain;
@@ -109,8 +114,8 @@ function explainConfigError(
       message: `only builds for lnd's own tests have ${name}`,
       ...rejectedIf("the node runs a release build"),
     };
-  const simulated = release ?? latestRelease;
-  if (getReleaseFlags(simulated).rows.some((row) => row.name === name)) {
+  const rows = getReleaseFlags(simulated).rows.filter((row) => !row.name.startsWith("sim."));
+  if (rows.some((row) => row.name === name)) {
     return {
       message: `${name} is in the wrong section, so lnd refuses to start: move it to [Application Options]`,
     };
@@ -123,11 +128,10 @@ function explainConfigError(
       message: `${name} ${history}: check which version reads this`,
       ...ifVersionLacksOption,
     };
-  const suggestion =
-    [...knownOptions].find((full) => full.endsWith(`.${name}`)) ?? nearest(name, knownOptions);
+  const suggestion = correctFlag(name, rows);
   if (suggestion === undefined) {
     return {
-      message: `${version === undefined ? "lnd 0.21" : lnd} has no ${name}`,
+      message: `lnd ${formatImageVersion(named ?? simulated)} has no ${name}`,
       ...(!isCertain && ifVersionLacksOption),
     };
   }
