@@ -123,6 +123,7 @@ test("objects of several files belong to one deployment", async () => {
   assert.deepEqual(
     found.violations.map(toFinding).map(({ rule, position }) => [rule, position?.file]),
     [
+      ["ROUTE012", "0.yaml"],
       ["TIME003", "0.yaml"],
       ["TIME004", "0.yaml"],
       ["ROLLOUT005", "1.yaml"],
