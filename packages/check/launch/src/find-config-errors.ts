@@ -3,13 +3,15 @@ import {
   type ConfigError,
   findLastEntry,
   hasPlaceholder,
-  hasUnknownRelease,
   isIpAddress,
   isSamePosition,
-  type NodeRelease,
   type Position,
-  previousRelease,
 } from "@leaderlab/check-model";
+import {
+  hasUnknownRelease,
+  type NodeRelease,
+  previousRelease,
+} from "@leaderlab/check-model/release";
 import { createFakeEnvironment, type LndRelease, loadLndConfig } from "@leaderlab/lnd-node";
 import { blankLines, type ConfFile, type Flag, readConfEntries } from "./read-options.ts";
 

@@ -19,8 +19,8 @@ import {
   type Notice,
   parseImageVersion,
   type StartedReplica,
-  selectRelease,
 } from "@leaderlab/check-model";
+import { selectRelease } from "@leaderlab/check-model/release";
 import { leaderSettingFlags } from "@leaderlab/lnd-node";
 import { summarizeGuard } from "./describe-watchdog.ts";
 import { findReleaseErrors, loadConfig, toVersionFlags } from "./find-config-errors.ts";

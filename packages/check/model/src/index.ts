@@ -148,13 +148,6 @@ export type {
   PolicyRule,
 } from "./deployment/network-policy.ts";
 export {
-  type AffectedReleases,
-  hasUnknownRelease,
-  type NodeRelease,
-  previousRelease,
-  selectRelease,
-} from "./deployment/node-release.ts";
-export {
   createWaiter,
   explainUnreachable,
   findShellCall,

@@ -74,7 +74,6 @@ export async function checkTogether(
       .flatMap((source) => readHostProxy(source, getSettings(source)) ?? []),
     sources.some(({ text }) => joinsEtcdMembers(text)),
     unmounted.flatMap((source) => readProxyUnit(source) ?? []),
-    settings.lndVersion,
   );
   const nodeApis = await readNodeApis(sources, (source) => ({
     ...getSettings(source),

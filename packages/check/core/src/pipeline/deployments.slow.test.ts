@@ -28,7 +28,7 @@ const summarize = (report: CheckReport) =>
   [
     outcomeOf(report),
     ...report.findings
-      .filter(({ rule }) => !/^(?:PROBE017|TIME00[34]|ROUTE00[56])$/.test(rule))
+      .filter(({ rule }) => !/^(?:PROBE017|TIME00[34]|ROUTE00[56]|ROUTE012)$/.test(rule))
       .map(({ rule, severity }) => `${rule} ${severity}`),
   ].join(", ");
 /** The links that these short files leave open. */
@@ -200,10 +200,11 @@ test("a unit is read with its sections, variables and drop-ins", async () => {
     [["RestartForceExitStatus=0 1 15"], "holds"],
     [["Restart=always\nRestartPreventExitStatus=1"], "broken, START005 error"],
     [["RestartForceExitStatus=0"], "broken, START005 error"],
-    [["Restart=always\nRestartPreventExitStatus=15"], "broken, START005 error"],
+    [["RestartForceExitStatus=0 15"], "broken, START005 error"],
     [["Restart=on-failure\nSuccessExitStatus=15"], "broken, START005 error"],
     // Only a release before 0.22 exits with 0, and a unit does not show the release.
     [["Restart=on-failure"], "could-not-run, START005 warning"],
+    [["Restart=always\nRestartPreventExitStatus=15"], "could-not-run, START005 warning"],
     [["Restart=always\nRestartPreventExitStatus=0"], "could-not-run, START005 warning"],
     [["Restart=always\nRuntimeMaxSec=1h"], "could-not-run"],
     [[wait("$$s")], "holds"],

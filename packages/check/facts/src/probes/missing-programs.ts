@@ -1,13 +1,12 @@
 import {
   baseName,
   describeMissingProgram,
-  hasUnknownRelease,
   isInSomeImages,
   type LintSettings,
   type ParsedProbe,
   parseImageVersion,
-  selectRelease,
 } from "@leaderlab/check-model";
+import { hasUnknownRelease, selectRelease } from "@leaderlab/check-model/release";
 import {
   internalPrograms,
   ScriptEvaluation,

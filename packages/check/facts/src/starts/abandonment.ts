@@ -1,5 +1,5 @@
 import { toVersionFlags } from "@leaderlab/check-launch";
-import { type AffectedReleases, previousRelease } from "@leaderlab/check-model";
+import { type AffectedReleases, previousRelease } from "@leaderlab/check-model/release";
 import { restartsAfterExit, type SupervisorPlan } from "@leaderlab/check-orchestrators";
 import { simulateSupervisor } from "../common/cached-simulations.ts";
 
@@ -9,15 +9,20 @@ import { simulateSupervisor } from "../common/cached-simulations.ts";
  */
 export type Abandonment = "yes" | "no" | AffectedReleases;
 
+const neverRestart = {
+  restart: "no",
+  exitCodes: { clean: [], restarted: [], notRestarted: [] },
+} as const;
+
 /** Simulates an etcd outage under a supervisor. */
 export async function findAbandonment(plan: SupervisorPlan): Promise<Abandonment> {
   const { lndFlags = [] } = plan;
   // A deposed leader exits with 1 instead if its database refuses it first.
-  const restart = restartsAfterExit(plan, 1) ? plan.restart : "no";
+  const policy: SupervisorPlan = restartsAfterExit(plan, 1) ? plan : { ...plan, ...neverRestart };
   const isAbandoned = async (flags: readonly string[]) =>
-    (await simulateSupervisor({ ...plan, restart, lndFlags: flags })).abandonedNodes > 0;
+    (await simulateSupervisor({ ...policy, lndFlags: flags })).abandonedNodes > 0;
   const staysDown = await isAbandoned(lndFlags);
-  const treatsExitsAlike = restart !== "on-failure" && !hasExitCodes(plan);
+  const treatsExitsAlike = policy.restart !== "on-failure" && !hasExitCodes(policy);
   const hasRelease = lndFlags.some((flag) => flag.startsWith("--sim.version="));
   const staysDownBefore =
     hasRelease || treatsExitsAlike

@@ -6,7 +6,6 @@ import {
   findClusterGuard,
   findLastEntry,
   formatImageVersion,
-  hasUnknownRelease,
   type Linted,
   type LintSettings,
   type LndSettings,
@@ -14,6 +13,7 @@ import {
   type RuleId,
   type Unjudged,
 } from "@leaderlab/check-model";
+import { hasUnknownRelease } from "@leaderlab/check-model/release";
 import { latestRelease } from "@leaderlab/lnd-node/release";
 import type { Violation } from "../rules/rule.ts";
 import { runRules } from "../rules/run-rules.ts";

@@ -1,7 +1,6 @@
 import type { LndRelease } from "@leaderlab/lnd-node/release";
 import type { ProcessSpec } from "./launch.ts";
 import { isOfficialImage, parseImageVersion } from "./lnd-image.ts";
-import { oldestMinor } from "./node-release.ts";
 import { isWatchdogPath } from "./watchdog.ts";
 
 /**
@@ -52,7 +51,7 @@ export const isInSomeImages = (program: string) => installedVersions.has(program
 
 /**
  * Returns a phrase such as `no curl since 0.21` if an official image is known to lack a program.
- * `release` takes the place of the one in its tag.
+ * `release` applies if the tag has no version, or a newer one.
  */
 export function describeMissingProgram(
   image: string,
@@ -60,8 +59,7 @@ export function describeMissingProgram(
   release?: LndRelease,
 ): string | undefined {
   const tagged = getOfficialMinorVersion(image);
-  const isOlderThanList = tagged !== undefined && tagged < oldestMinor;
-  const version = tagged === undefined || isOlderThanList ? tagged : (release?.minor ?? tagged);
+  const version = tagged && Math.min(tagged, release?.minor ?? tagged);
   if (version === undefined || programs.has(program)) return undefined;
   const { from, to = Number.POSITIVE_INFINITY } = installedVersions.get(program) ?? {};
   if (from === undefined) return `no ${program}`;

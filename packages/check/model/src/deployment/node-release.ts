@@ -18,7 +18,7 @@ export interface NodeRelease {
 export const previousRelease = getRelease("0.21");
 
 /** The oldest minor version that leaderlab simulates. */
-export const oldestMinor = Math.min(...lndReleases.map(({ minor }) => minor));
+const oldestMinor = Math.min(...lndReleases.map(({ minor }) => minor));
 
 /** The releases to which a finding applies, if it holds for only one of the previous and the latest. */
 export type AffectedReleases = "before 0.22" | "since 0.22";

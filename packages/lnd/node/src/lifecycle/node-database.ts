@@ -10,7 +10,9 @@ import { startupTexts } from "../errors/index.ts";
 import type { HostEnvironment, SimulatedLink } from "../host/host-environment.ts";
 import type { Log } from "../log/log.ts";
 import type { SimulationOverrides } from "../overrides/simulation-overrides.ts";
+import type { ReadyKeyRules } from "../wallet/wallet.ts";
 import { type OpenStoreDeps, openStore } from "./open-store.ts";
+import { getReadyKeyRules } from "./ready-key.ts";
 import { type StartupStep, startupSteps } from "./startup-plan.ts";
 
 /** These errors are shared by all nodes, because capturing stack traces slows simulations down. */
@@ -55,6 +57,11 @@ export class NodeDatabase {
   get abridgesSetup(): boolean {
     const { isSettingUp, hasExternalDatabase } = this.#deps.machine;
     return isSettingUp?.() === true && !(this.isRemote && hasExternalDatabase);
+  }
+
+  /** How the node finds a wallet in this database. */
+  get readyKey(): ReadyKeyRules {
+    return getReadyKeyRules(this.#config, this.#deps.listLeaderReleases);
   }
 
   /** Resolves with the open store. Rejects if the database is closed first. */

@@ -23,7 +23,6 @@ import { createKeyDerivation, type KeyDerivation } from "./key-derivation.ts";
 import { type MacaroonService, openMacaroonService } from "./macaroon-service.ts";
 import { NodeDatabase, type NodeDatabaseDeps } from "./node-database.ts";
 import type { NodeEvent, NodeExit } from "./node-events.ts";
-import { getReadyKeyRules } from "./ready-key.ts";
 import type { Server, ServerHooks } from "./server.ts";
 import { describeShutdown, type ShutdownCause } from "./shutdown-cause.ts";
 import { startElector } from "./start-elector.ts";
@@ -100,7 +99,7 @@ export class NodeLifecycle {
     };
     const { abridgesStartup, acceptsDefaultPassword, isSettingUp: isPasswordPublic } = deps.machine;
     const storesOneAddress = abridgesStartup || this.#database.abridgesSetup;
-    const readyKey = getReadyKeyRules(config, deps);
+    const { readyKey } = this.#database;
     this.loader = new WalletLoader(
       { ...deps, deriveKey, storesOneAddress, isPasswordPublic, acceptsDefaultPassword, readyKey },
       this.#database.store,

@@ -2,7 +2,6 @@ import { isRemoteBackend, type LndConfig } from "../config/lnd-config.ts";
 import type { LndRelease } from "../config/lnd-release.ts";
 import { hasChange } from "../versions/version-changes.ts";
 import type { ReadyKeyRules } from "../wallet/wallet.ts";
-import type { OpenStoreDeps } from "./open-store.ts";
 
 const dropsKey = (release: LndRelease) => hasChange(release, "readyKeyDropped");
 
@@ -20,7 +19,7 @@ export function ignoresReadyKey(
 /** Returns how a node treats the ready key. Mirrors: lnd 0.21 btcwallet.externalWalletExists. */
 export function getReadyKeyRules(
   { release, db, isDatabaseShared }: LndConfig,
-  { listLeaderReleases }: Pick<OpenStoreDeps, "listLeaderReleases">,
+  listLeaderReleases: (() => readonly LndRelease[]) | undefined,
 ): ReadyKeyRules {
   // A lab's shared local database stands for a remote one.
   const isRemote = isRemoteBackend(db.backend) || isDatabaseShared === true;

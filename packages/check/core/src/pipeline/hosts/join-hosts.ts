@@ -47,7 +47,6 @@ export async function joinHosts(
   proxies: readonly HostProxy[],
   hasEtcdCluster: boolean,
   leaderProxies: readonly DeployedProxy[],
-  lndVersion: string | undefined,
 ): Promise<ReadonlyMap<SourceText, JointFacts>> {
   const joined = new Map<SourceText, JointFacts>();
   const leaderPorts = leaderProxies.flatMap(({ listeners = [] }) =>
@@ -61,7 +60,7 @@ export async function joinHosts(
     const reporter = files.find(({ node }) => node.isFile && node.entries.length > 0) ?? files[0];
     return reporter ? joined.set(reporter.source, { ...base, unjudged: [{ message }] }) : joined;
   }
-  const hosts = await resolveHosts(files, lndVersion);
+  const hosts = await resolveHosts(files);
   const repeatedIds = findRepeatedHostIds(hosts.map(({ node }) => node));
   const groups = groupHosts(new Map(hosts.map(({ node, folder }) => [node, folder])));
   // With several clusters, the files do not say which proxy belongs to which.
@@ -127,7 +126,7 @@ function resolveRoute(
   return { ...route, links };
 }
 
-async function resolveHosts(files: readonly HostFile[], lndVersion: string | undefined) {
+async function resolveHosts(files: readonly HostFile[]) {
   const confs = files.filter(({ node }) => node.isFile === true);
   const units = files.filter(({ node }) => node.isFile !== true);
   // Leave out configurations without cluster options, such as a signer's or a watchtower's.
@@ -144,6 +143,7 @@ async function resolveHosts(files: readonly HostFile[], lndVersion: string | und
       unit[0] === undefined ? conf.node : combineUnitAndConf(unit[0], conf, clustered);
     const workload = { kind: "file", name: conf.source.file.slice(root.length) };
     const subject = `file ${workload.name}`;
+    const { lndVersion } = conf.settings;
     const resolved = await resolveNode({ ...declared, subject, workload }, { lndVersion });
     // An id with a specifier such as %H, a variable or a template may differ from host to host.
     const isLiteral = /^[a-z\d][\w.-]*$/i.test(

@@ -1,5 +1,6 @@
 import type { Abandonment } from "@leaderlab/check-facts";
-import { type DeclaredNode, hasUnknownRelease } from "@leaderlab/check-model";
+import type { DeclaredNode } from "@leaderlab/check-model";
+import { hasUnknownRelease } from "@leaderlab/check-model/release";
 import type { CheckRule, RuleMatch } from "../rule.ts";
 import { onReleases } from "./on-releases.ts";
 

@@ -1,4 +1,4 @@
-import type { AffectedReleases } from "@leaderlab/check-model";
+import type { AffectedReleases } from "@leaderlab/check-model/release";
 import type { RuleMatch } from "../rule.ts";
 
 const conditions = {

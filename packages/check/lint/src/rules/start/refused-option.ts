@@ -5,8 +5,8 @@ import {
   type EffectiveConfig,
   formatImageVersion,
   isSamePosition,
-  previousRelease,
 } from "@leaderlab/check-model";
+import { previousRelease } from "@leaderlab/check-model/release";
 import {
   correctFlag,
   explainMissingFlag,
