@@ -1,7 +1,7 @@
 # An etcd, three simulated lnd nodes that compete for leadership, and a proxy to the one that serves:
 #   docker compose up
 #   curl -sk https://localhost:8080/v1/state
-#   docker compose kill lnd-1      another node takes over within 13.5 s
+#   docker compose kill lnd-1      another node takes over within 15.5 s
 #   docker compose start lnd-1
 # Simulated nodes have no peer port. The peers of a real lnd must reach the leader too: see `leaderlab generate haproxy`.
 name: leaderlab
@@ -16,6 +16,7 @@ x-lnd: &lnd
   volumes: ["tls:/tls:ro"]
   # Short timings, for quick failovers in a demo. A leader that loses etcd serves next to its successor for up to a
   # minute, and an etcd outage of 2 s can restart it. `leaderlab timing compose.yaml` shows more.
+  # Data in etcd saves this demo a Postgres. A real node belongs on Postgres, because lnd will deprecate this backend.
   command: >-
     lnd --bitcoin.regtest --noseedbackup --rpclisten=0.0.0.0:10009 --restlisten=0.0.0.0:8080
     --tlscertpath=/tls/tls.cert --tlskeypath=/tls/tls.key

@@ -25,7 +25,8 @@ test("the probes of the examples keep the contract, in every state", async () =>
   // compose.yaml generates its certificate in a service of its own, which check does not run.
   assert.deepEqual(check.output.match(/→ [?✗] .*/g), ["→ ? one certificate"], check.output);
   assert.match(check.output, /→ one certificate/);
-  assert.doesNotMatch(check.output, /ROUTE/);
+  // These demos keep their data in etcd, which ROUTE012 notes.
+  assert.deepEqual(check.output.match(/ROUTE\d+/g), ["ROUTE012"]);
   await using image = leaderlab(["check", "--lint-only", join(root, "Dockerfile")]);
   assert.equal((await image.ended).code, 0, image.output);
   assert.match(image.output, /1 probe/);
