@@ -11,6 +11,7 @@ import {
   defaultTakeover,
   type TimingName,
   timingOf,
+  withSimulatedShutdown,
 } from "@leaderlab/lnd-timing";
 
 const settings = {
@@ -19,7 +20,7 @@ const settings = {
   probe: defaultProbe,
   takeover: defaultTakeover,
 };
-const timings = computeTimings(settings);
+const timings = computeTimings(withSimulatedShutdown(settings));
 const count = process.env["LEADERLAB_THOROUGH"] === "1" ? 12 : 4;
 
 test("partitions at random moments, which the search did not choose, stay within the bounds", async () => {

@@ -67,7 +67,7 @@ test("check finds nothing wrong with the times that timing suggests", async () =
       ["--max-outage=40s"],
       ["--max-outage=5m"],
       ["--max-overlap=10s"],
-      ["--max-outage=100s", "--max-overlap=20s"],
+      ["--max-outage=5m", "--max-overlap=20s"],
       ["--ttl=30"],
       ["--ttl=900", "--healthcheck.leader.interval=1h"],
       ["--healthcheck.leader.attempts=0", "--max-outage=1m"],

@@ -2,6 +2,7 @@ import {
   computeTimings,
   describeLeaseLoss,
   describeOutageHarm,
+  describeShutdown,
   describeTables,
   explainAdviceLimit,
   explainLateNotice,
@@ -11,7 +12,6 @@ import {
   listCosts,
   listGains,
   noticesInTime,
-  partitionedShutdownMs,
   profileAdvice,
   type Suggestion,
   seconds,
@@ -140,16 +140,13 @@ function describeGuards({ settings }: TimedNode): string {
 
 /** Says which database the times are for, and what they assume about it. */
 function describeDatabase({ backend, settings }: TimedNode): string {
-  const limit =
-    settings.shutdownMs === undefined
-      ? timingCaveats.etcd
-      : `The split brain allows for a shutdown of ${seconds(partitionedShutdownMs(settings))}.`;
+  const limit = describeShutdown(settings);
   if (backend === "etcd") return `lnd's data is in etcd. ${limit}`;
   if (backend === "postgres")
-    return `These times are for lnd without the watchdog and the fence. ${timingCaveats.postgres}`;
+    return `These times are for lnd without the watchdog and the fence. ${limit} ${timingCaveats.postgres}`;
   const reason =
     backend === undefined ? "db.backend is not set" : `Nodes cannot share db.backend=${backend}`;
-  return `${reason}, so these times assume that lnd's data is in etcd.\n${limit}`;
+  return `${reason}, so these times assume that lnd's data is in etcd. ${limit}`;
 }
 
 /** Renders the changes that meet the target or, without one, those that lead to the tested profile. */

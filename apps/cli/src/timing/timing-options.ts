@@ -132,12 +132,12 @@ const flags = {
   }),
   takeover: flag({
     placeholder: "DURATION",
-    help: "The longest time from a won election to SERVER_ACTIVE, with a nearby etcd. `leaderlab drill` measures it. --max-outage cannot pass without it. Default: 3s, as for a new node with no channels and no graph.",
+    help: `The longest time from a won election to SERVER_ACTIVE, with a nearby etcd. \`leaderlab drill\` measures it. --max-outage cannot pass without it. Default: ${toDurationFlag(defaultTakeover.maxMs)}, as for a new node with no channels and no graph.`,
     read: duration,
   }),
   shutdown: flag({
     placeholder: "DURATION",
-    help: "The longest time from a partitioned leader's failed check to its exit. Without the watchdog, --max-overlap cannot pass without it. Default and minimum: 65s, or 5s with Postgres.",
+    help: "The longest time from a partitioned leader's failed check to its exit. Without the watchdog, --max-overlap cannot pass without it. Default: 200s, the longest that we measured; minimum: 65s. With Postgres, both are 5s.",
     read: duration,
   }),
   "etcd-latency": etcdLatencyFlag(),

@@ -46,13 +46,13 @@ test("the report has the worst cases for the file's database", () => {
   const [worst = "", probeLag = "", takeover = ""] = report(writeConf("etcd"))
     .replace(/^.*?(?=^Worst)/ms, "")
     .split("\n");
-  assert.match(worst, / 50\.5 s.*crash.* 77\.2 s.*partition/);
-  assert.match(probeLag, / 61\.5 s.* 108\.2 s/);
+  assert.match(worst, / 50\.5 s.*crash.* 212\.2 s.*partition/);
+  assert.match(probeLag, / 61\.5 s.* 243\.2 s/);
   assert.match(takeover, / 5 s.* no graph.*native-sql.md.*--takeover.* 637 .* 8,756 /);
   const postgres = report(writeConf("postgres"));
   assert.match(postgres, /^Worst.* 50\.5 s.*crash.* 25\.1 s.*pause/m);
   assert.match(postgres, /0 s to 17\.2 s +two leaders while/);
-  assert.doesNotMatch(postgres, /database read/);
+  assert.match(postgres, /its shutdown 5 s/);
   assert.match(postgres, /without the watchdog and the fence/);
   assert.match(report("--healthcheck.leader.attempts=0"), /^Worst.*split brain forever/m);
 });
@@ -106,7 +106,7 @@ test("a setting that was not given is listed as a default", () => {
 test("the suggestion for an lnd.conf states its gain, and can be appended to the file", () => {
   const path = writeConf("postgres");
   const text = report(path);
-  assert.match(text, /Gain:.*partition.* 0 s.* 17\.2 s/);
+  assert.match(text, /Gain:.*partition.* 17\.2 s to 0 s/);
   const [, lines = ""] = /set this:\n(.*?)\s+Cost/s.exec(text) ?? [];
   assert.match(
     lines,

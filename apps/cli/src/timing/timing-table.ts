@@ -1,5 +1,12 @@
 import type { SimulatedTimings } from "@leaderlab/experiments";
-import { computeTimings, grantedTtlMs, seconds, type TimingName } from "@leaderlab/lnd-timing";
+import {
+  computeTimings,
+  grantedTtlMs,
+  isSimulationOptimistic,
+  seconds,
+  type TimingName,
+  timingCaveats,
+} from "@leaderlab/lnd-timing";
 import type { Style } from "../terminal/style.ts";
 import type { TimedNode } from "./timed-node.ts";
 
@@ -22,6 +29,8 @@ export function renderTimings(node: TimedNode, simulated: SimulatedTimings, styl
     ].join("\n");
   });
   const table = [style.bold(heading), ...renderDefaults(node), ...rows];
+  if (simulated.seeds > 0 && isSimulationOptimistic(settings))
+    table.push(`The simulated nodes have no channels. ${timingCaveats.simulation}`);
   return `${table.join("\n")}\n`;
 }
 

@@ -30,9 +30,9 @@ export function explainUnjudgeable(node: TimedNode): string | undefined {
 }
 
 /**
- * Compares a node's worst cases with a target. The default takeover and shutdown are those of an
- * empty node, so they can show that a time is too long, but not that it is short enough. A longer
- * takeover only shortens a split brain.
+ * Compares a node's worst cases with a target. The default takeover and shutdown come from our
+ * own small nodes, so they can show that a time is too long, but not that it is short enough. A
+ * longer takeover only shortens a split brain.
  */
 export function judgeTarget(
   { settings, isTakeoverKnown }: TimedNode,

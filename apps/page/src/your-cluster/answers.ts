@@ -1,5 +1,6 @@
 import {
   applyProfile,
+  describeShutdown,
   hasHandover,
   lndStates,
   minWatchdogTtlSeconds,
@@ -151,7 +152,10 @@ function describeHandover(settings: TimingSettings): readonly string[] {
 /** Answers "Can two nodes lead at once, and what prevents that?" with the bounds of `timing`. */
 export function answerSplitBrain(settings: TimingSettings): Answer {
   const { broke, splitBrainMs } = findWorstFault(settings);
-  const caveat = timingCaveats[settings.database ?? "etcd"];
+  const caveat = [
+    describeShutdown(settings),
+    ...(settings.database === "postgres" ? [timingCaveats.postgres] : []),
+  ].join(" ");
   if (splitBrainMs === Number.POSITIVE_INFINITY) {
     return {
       lead: "Yes, forever",

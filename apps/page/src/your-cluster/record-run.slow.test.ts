@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { withSimulatedShutdown } from "@leaderlab/lnd-timing";
 import { buildTimeline } from "../testing/timelines.ts";
 import { exampleForm, readRunLink } from "./cluster-link.ts";
 import { readForm } from "./read-form.ts";
@@ -8,13 +9,15 @@ import { findWorstFault, planWorstRun } from "./worst-run.ts";
 
 for (const changes of [
   { conf: "" },
+  // A partition is worst for real lnd, but a simulated node has shut down by then.
+  { conf: "cluster.leader-session-ttl=180\nhealthcheck.leader.interval=45s" },
   { conf: "db.backend=postgres\ncluster.leader-session-ttl=30", takeover: "600" },
   { conf: "healthcheck.leader.attempts=0" },
 ]) {
-  test(`the worst run comes close to the bound, and the watchdog ends it: ${JSON.stringify(changes)}`, async () => {
+  test(`the worst run comes close to its bound, and the watchdog ends it: ${JSON.stringify(changes)}`, async () => {
     const form = { ...exampleForm, probe: "", ...changes };
     const { settings } = await readForm(form);
-    const boundMs = findWorstFault(settings).splitBrainMs;
+    const boundMs = findWorstFault(withSimulatedShutdown(settings)).splitBrainMs;
     const { harm, guardedHarm } = await recordRun(planWorstRun(form, settings));
     const splitBrainMs = harm.splitBrain.bound === "lower" ? Infinity : harm.splitBrain.ms;
     assert.ok(

@@ -1,9 +1,10 @@
 import {
   computeTimings,
-  longestShutdownMs,
+  simulatedShutdownMs,
   type TimingName,
   type TimingSettings,
   timingOf,
+  withSimulatedShutdown,
 } from "@leaderlab/lnd-timing";
 import type { ClusterForm, RunLink } from "./cluster-link.ts";
 
@@ -26,14 +27,14 @@ export function findWorstFault(settings: TimingSettings) {
     : ({ broke: "freeze", splitBrainMs: pausedMs } as const);
 }
 
-/** Returns the run with the longest split brain. The search aims its first run at the worst moment. */
+/** Returns the simulated run with the longest split brain. The search aims its first run at the worst moment. */
 export function planWorstRun(form: ClusterForm, settings: TimingSettings): RunLink {
   // The sooner the successor serves, the longer both nodes do.
   const takeover = { minMs: settings.takeover.minMs, maxMs: settings.takeover.minMs };
-  const { broke, splitBrainMs } = findWorstFault(settings);
+  const { broke, splitBrainMs } = findWorstFault(withSimulatedShutdown(settings));
   const lengthMs =
     broke === "cut" && Number.isFinite(splitBrainMs)
-      ? upperBoundMs(settings, "detectCut") + longestShutdownMs
+      ? upperBoundMs(settings, "detectCut") + simulatedShutdownMs
       : upperBoundMs({ ...settings, takeover }, "outageAfterCrash");
   return {
     ...form,

@@ -1,4 +1,9 @@
-import { minWatchdogTtlSeconds, profiles, timingCaveats } from "@leaderlab/lnd-timing";
+import {
+  isSimulationOptimistic,
+  minWatchdogTtlSeconds,
+  profiles,
+  timingCaveats,
+} from "@leaderlab/lnd-timing";
 import { program } from "@leaderlab/text";
 import { allowsWatchdog } from "../../src/run-link.ts";
 import { describeChange, safeguardNames, tradeOffs } from "../../src/setting-change.ts";
@@ -60,15 +65,15 @@ export function SafeguardSwitches({ run }: { run: SimulatedRun }) {
 export function ReplayComparison({ run: { comparison, spec } }: { run: SimulatedRun }) {
   if (comparison === undefined) return null;
   const { before, after } = comparison;
-  const { fence, watchdog, database } = spec.scenario;
-  const isUnguardedEtcd = !fence && !watchdog && database !== "postgres";
+  const { fence, watchdog } = spec.scenario;
+  const isUnguardedEtcd = !fence && isSimulationOptimistic(spec.scenario);
   const active = [...before.active, ...after.active];
   const { title, labels, tradeOff } = describeChange(before.settings, after.settings, active);
   return (
     <HarmBars title={title} labels={labels} harms={[before.harm, after.harm]}>
       <p>
         <b>{tradeOff.name}:</b> {tradeOff.gain} <b>Trade-off:</b> {tradeOff.cost}
-        {isUnguardedEtcd && ` ${timingCaveats.etcd}`}
+        {isUnguardedEtcd && ` ${timingCaveats.simulation}`}
         {watchdog && after.harm.splitBrain.ms > 0 && ` ${timingCaveats.watchdog}`}
       </p>
     </HarmBars>

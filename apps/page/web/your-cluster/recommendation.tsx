@@ -1,4 +1,4 @@
-import { safeguardCaveat, type TimingSettings } from "@leaderlab/lnd-timing";
+import { profileCaveat, safeguardCaveat, type TimingSettings } from "@leaderlab/lnd-timing";
 import { recommendOptions } from "../../src/your-cluster/recommend.ts";
 
 /** What to run and what to set, for the settings that the user has entered. */
@@ -16,8 +16,8 @@ export function Recommendation({ settings }: { settings: TimingSettings }) {
         <ProfileOptions title="Without the handover" options={withoutHandover} />
       </dl>
       <p class="quiet">
-        <a href="#lesson=frozen">A lesson</a> shows the fence, and the manual's “Turn your node into
-        a cluster” installs it with the watchdog.
+        {profileCaveat} <a href="#lesson=frozen">A lesson</a> shows the fence, and the manual's
+        “Turn your node into a cluster” installs it with the watchdog.
       </p>
     </section>
   );

@@ -1,3 +1,4 @@
+import { isSimulationOptimistic, type TimingSettings, timingCaveats } from "@leaderlab/lnd-timing";
 import { useMemo } from "preact/hooks";
 import { formatFigure } from "../../src/view/harm.ts";
 import { type RunLink, writeClusterLink } from "../../src/your-cluster/cluster-link.ts";
@@ -22,14 +23,20 @@ export function RecordedRunScreen({ link }: { link: RunLink }) {
   return source ? <RecordingScreen run={source} /> : <LoadingScreen name={name} />;
 }
 
+interface WorstRunProps {
+  readonly link: RunLink;
+  readonly run: RecordedRun;
+  readonly settings: TimingSettings;
+}
+
 /** The worst run, drawn at its worst moment, and what the watchdog makes of it. */
-export function WorstRun({ link, run }: { link: RunLink; run: RecordedRun }) {
+export function WorstRun({ link, run, settings }: WorstRunProps) {
   const player = useMemo(() => openAtWorstMoment(run), [run]);
   const fault = link.broke === "cut" ? "partitioned from etcd" : "frozen";
   const { harm, guardedHarm } = run;
   return (
     <section class="answer" data-part="worst-run">
-      <h2>The worst run</h2>
+      <h2>The worst simulated run</h2>
       <p>
         lnd-1 was {fault} for {link.seconds} s.{" "}
         {!guardedHarm && `Split brain: ${formatFigure(harm.splitBrain)}. `}
@@ -38,6 +45,7 @@ export function WorstRun({ link, run }: { link: RunLink; run: RecordedRun }) {
       {guardedHarm && (
         <HarmBars labels={["your settings", "with the watchdog"]} harms={[harm, guardedHarm]} />
       )}
+      {isSimulationOptimistic(settings) && <p class="quiet">{timingCaveats.simulation}</p>}
       <Diagram player={player} ttlMs={run.ttlMs} selected="" />
     </section>
   );

@@ -92,7 +92,7 @@ export function YourClusterScreen({ hash }: { hash: string }) {
           answer={cluster ? answerSplitBrain(cluster.settings) : pending(previews.splitBrain)}
         />
         {cluster && <LeaseSlider settings={cluster.settings} />}
-        {cluster && worst && <WorstRun {...worst} />}
+        {cluster && worst && <WorstRun {...worst} settings={cluster.settings} />}
         {cluster && (
           <p class="quiet">
             In a terminal, “{program} check” judges your probe, and “{program} timing” calculates

@@ -1,10 +1,29 @@
-/** What the times of `computeTimings` leave out. Show the ones that apply beside every figure. */
+import { seconds } from "./compute-timings.ts";
+import { partitionedShutdownMs, type TimingSettings } from "./timing-settings.ts";
+
+/** What the times of `computeTimings` or of a simulated run leave out. Show the ones that apply beside every figure. */
 export const timingCaveats = {
-  /** For lnd without the watchdog, and with its data in etcd. */
-  etcd: "With channels, a partitioned leader can take minutes longer to exit.",
+  /** For a simulated run without the watchdog, and with the data in etcd. */
+  simulation: "With channels, a real leader can take minutes longer to exit in a partition.",
   postgres: "If Postgres is unreachable, a start or shutdown can hang without a limit.",
   watchdog: "A paused virtual machine can serve for longer when it wakes.",
 } as const;
+
+/** Whether a simulated run of these settings needs `timingCaveats.simulation`. */
+export function isSimulationOptimistic({
+  watchdog,
+  database,
+}: Pick<TimingSettings, "watchdog" | "database">): boolean {
+  return !watchdog && database !== "postgres";
+}
+
+/** Says on which shutdown the length of a split brain without the watchdog rests. */
+export function describeShutdown(settings: TimingSettings): string {
+  const shutdown = seconds(partitionedShutdownMs(settings));
+  return settings.shutdownMs === undefined
+    ? `Without the watchdog, a shutdown has no limit. This assumes ${shutdown}, the longest that we measured.`
+    : `The split brain allows for a shutdown of ${shutdown}.`;
+}
 
 /**
  * Where a node keeps the graph and its history. `key-value-graph` and `key-value-payments` are

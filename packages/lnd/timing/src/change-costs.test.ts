@@ -34,14 +34,14 @@ test("a longer TTL costs downtime, and a shorter one split brain", () => {
   );
   assert.match(
     listCosts(defaults, { ...defaults, ttlSeconds: 60 }).join("|"),
-    /^split brain during a partition can last 8\d.*\|an etcd outage of 21 s .* one of 34 s$/,
+    /^split brain during a partition can last 22\d.*\|an etcd outage of 21 s .* one of 34 s$/,
   );
 });
 
 test("only the worst cases that get shorter are gains", () => {
   assert.deepEqual(listGains(defaults, defaults), []);
   assert.deepEqual(listGains(defaults, { ...defaults, ttlSeconds: 60 }), [
-    "the outage after a crash lasts at most 65.5 s instead of 95.5 s",
+    "the outage after a crash drops from 95.5 s to 65.5 s",
   ]);
 });
 

@@ -63,8 +63,7 @@ export function listGains(before: TimingSettings, after: TimingSettings): readon
   return compareWorstCases(before, after)
     .filter(({ oldMs, newMs }) => newMs < oldMs)
     .map(
-      ({ subject, oldMs, newMs }) =>
-        `${subject} lasts at most ${seconds(newMs)} instead of ${seconds(oldMs)}`,
+      ({ subject, oldMs, newMs }) => `${subject} drops from ${seconds(oldMs)} to ${seconds(newMs)}`,
     );
 }
 

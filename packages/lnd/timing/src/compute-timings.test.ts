@@ -26,12 +26,12 @@ test("keep-alives are sent at a third of the TTL, rounded up to half a second", 
   }
 });
 
-test("with lnd's defaults a crash costs 63 to 96 s, and a partition up to 67 s of split brain", () => {
+test("with lnd's defaults a crash costs 63 to 96 s, and a partition up to 202 s of split brain", () => {
   assert.deepEqual(timing(lndDefaults, "leaseEnd"), [60_000, 90_500]);
   assert.deepEqual(timing(lndDefaults, "outageAfterCrash"), [62_900, 95_500]);
   assert.deepEqual(timing(lndDefaults, "detectCut"), [5000, 65_000]);
   assert.deepEqual(timing(lndDefaults, "detectDeposed"), [0, 60_000]);
-  assert.deepEqual(timing(lndDefaults, "overlapCut"), [0, 67_200]);
+  assert.deepEqual(timing(lndDefaults, "overlapCut"), [0, 202_200]);
 });
 
 test("a distant etcd lengthens a takeover as it does on a real lnd: 32 s at 50 ms, 118 s at 200 ms", () => {
@@ -76,7 +76,7 @@ test("a suggestion meets its target, and changes nothing unnecessarily", () => {
   assert.ok(worstCaseOf(outage.settings).outageMs <= 42_000);
   const changes = ["--cluster.leader-session-ttl=25", "--healthcheck.leader.interval=15s"];
   assert.deepEqual(outage.changes, changes);
-  const both = suggestSettings(lndDefaults, { maxOutageMs: 120_000, maxOverlapMs: 10_000 });
+  const both = suggestSettings(lndDefaults, { maxOutageMs: 330_000, maxOverlapMs: 10_000 });
   assert.equal(both.isMet, true);
   assert.ok(worstCaseOf(both.settings).overlapMs <= 10_000);
   assert.deepEqual(suggestSettings(lndDefaults, { maxOutageMs: 200_000 }).changes, []);
@@ -89,7 +89,7 @@ test("a suggestion says how much split brain remains, unless the target limits i
     "--cluster.leader-session-ttl=180",
     "--healthcheck.leader.interval=45s",
   ]);
-  assert.match(remarks.join(), /without the watchdog, .* split brain for up to 45\.1 s/);
+  assert.match(remarks.join(), /without the watchdog, .* split brain of 127\.2 s/);
   const limited = suggestSettings(conflicting, { maxOverlapMs: 15_000 });
   assert.doesNotMatch(limited.remarks.join(), /still allow/);
 });
@@ -110,4 +110,23 @@ test("an impossible target is refused with the reason, and with what is possible
     const allowed = { ...target, [first ?? ""]: possibleMs };
     assert.equal(suggestSettings(lndDefaults, allowed).isMet, true, remarks[0]);
   }
+});
+
+test("a partition's bound allows for the split brain that real lnd had with a TTL of 180 s", () => {
+  const leaderCheck = { ...lndDefaults.leaderCheck, intervalMs: 45_000 };
+  const tested = { ...lndDefaults, ttlSeconds: 180, leaderCheck };
+  for (const [changes, maxMs] of [
+    [{}, 127_200],
+    [{ shutdownMs: 300_000 }, 227_200],
+    // The user's own measurement replaces ours.
+    [{ shutdownMs: 100_000 }, 27_200],
+    // Real lnd exited after 5 s while it could reach its Postgres.
+    [{ database: "postgres" }, 0],
+    [{ watchdog: true }, 0],
+  ] as const)
+    assert.deepEqual(timing({ ...tested, ...changes }, "overlapCut"), [0, maxMs]);
+});
+
+test("no shutdown is shorter than that of a node without channels", () => {
+  assert.deepEqual(timing({ ...lndDefaults, shutdownMs: 1000 }, "overlapCut"), [0, 67_200]);
 });

@@ -282,15 +282,6 @@ function unguardedOverlaps(settings: TimingSettings) {
   const shutdownMs = partitionedShutdownMs(settings);
   const partitionedMs = Math.max(0, shutdownMs - shutdownMarginMs(settings));
   const successorText = `minus at least ${seconds(successorReadyMs(settings))} until its successor serves`;
-  const timeout = seconds(fixedTimes.databaseTimeoutMs);
-  const databaseText =
-    settings.database === "postgres"
-      ? ""
-      : `on a database read ${timeout}, on clients' calls ${timeout} and `;
-  const shutdownText =
-    shutdownMs === settings.shutdownMs
-      ? `its measured shutdown ${seconds(shutdownMs)}`
-      : `its shutdown, which hangs ${databaseText}on resigning ${seconds(fixedTimes.resignTimeoutMs)}`;
   return {
     paused: {
       maxMs: pausedMs,
@@ -298,7 +289,7 @@ function unguardedOverlaps(settings: TimingSettings) {
     },
     cut: {
       maxMs: partitionedMs,
-      formula: `until the old leader notices (see above) + ${shutdownText}, ${successorText}`,
+      formula: `until the old leader notices (see above) + its shutdown ${seconds(shutdownMs)}, ${successorText}`,
     },
   };
 }

@@ -8,7 +8,9 @@
  */
 
 export {
+  describeShutdown,
   describeTables,
+  isSimulationOptimistic,
   type TableKind,
   type TakeoverCaveat,
   tableCaveats,
@@ -67,6 +69,7 @@ export {
   listProfileOptions,
   type Profile,
   profileAdvice,
+  profileCaveat,
   profiles,
   recommendedProbe,
   recommendedReleases,
@@ -84,14 +87,14 @@ export {
   defaultProbe,
   defaultTakeover,
   fixedTimes,
-  longestShutdownMs,
   maxEtcdLatencyMs,
   type ProbeSettings,
-  partitionedShutdownMs,
   planTakeover,
+  simulatedShutdownMs,
   type TimingSettings,
   takeoverRange,
   takeoverUpTo,
+  withSimulatedShutdown,
 } from "./timing-settings.ts";
 export { getsTraffic, statesWithTraffic } from "./traffic-contract.ts";
 export {

@@ -21,7 +21,7 @@ const guarded: TimingSettings = {
 
 test("each profile has the worst cases that the manual gives for it", () => {
   for (const [settings, expected] of [
-    [unguarded, [185_500, 0, 45_100, 68_000]],
+    [unguarded, [185_500, 127_200, 45_100, 68_000]],
     [{ ...unguarded, database: "postgres" }, [185_500, 0, 45_100, 68_000]],
     [{ ...guarded, handover: false }, [188_500, 0, 500, 68_000]],
     [guarded, [53_500, 0, 500, 17_000]],
@@ -44,7 +44,8 @@ test("a profile also restores the leader check's attempts and timeout", () => {
 test("values are calculated only if the profile misses the target, even with a faster probe", () => {
   for (const [settings, target, ttlSeconds, periodMs, isCalculated] of [
     [{ ...unguarded, ttlSeconds: 30 }, {}, 180, 10_000, false],
-    [unguarded, { maxOverlapMs: 50_000 }, 180, 10_000, false],
+    [unguarded, { maxOverlapMs: 130_000 }, 180, 10_000, false],
+    [unguarded, { maxOverlapMs: 50_000 }, 274, 10_000, true],
     [unguarded, { maxOutageMs: 200_000 }, 90, 10_000, false],
     [guarded, { maxOutageMs: 70_000 }, 45, 10_000, false],
     [applyProfile(guarded), { maxOutageMs: 57_000 }, 45, 1000, false],

@@ -15,7 +15,7 @@ export interface Profile {
 export const profiles = {
   /** For Postgres with the fence, and the watchdog with its handover. Only a lost machine costs a TTL. */
   withHandover: { ttlSeconds: 45, checkSeconds: 20 },
-  /** For every other cluster. A partitioned leader begins to shut down before it is replaced. */
+  /** For every other cluster. A partitioned leader begins to shut down before it is replaced, but may not finish. */
   withoutHandover: { ttlSeconds: 180, checkSeconds: 45 },
 } as const satisfies Record<string, Profile>;
 
@@ -60,10 +60,13 @@ const formatProfile = (profile: Profile) => listProfileOptions(profile).join(" a
 /** The clause that accompanies every recommendation of the watchdog or the fence. */
 export const safeguardCaveat = "the watchdog and the fence have not run in production";
 
+/** The sentence that accompanies the profile without the handover. */
+export const profileCaveat = "Without the watchdog, a long TTL only shortens split brain.";
+
 /** The sentences that recommend each profile. */
 export const profileAdvice = {
   withHandover: `Run lnd on Postgres with the watchdog, its handover and the fence, and set ${formatProfile(profiles.withHandover)}. Note that ${safeguardCaveat}.`,
-  withoutHandover: `Without the handover, set ${formatProfile(profiles.withoutHandover)}.`,
+  withoutHandover: `Without the handover, set ${formatProfile(profiles.withoutHandover)}. ${profileCaveat}`,
 } as const;
 
 /** The whole advice on the TTL and the leader check. */

@@ -40,7 +40,7 @@ test("a tighter outage target shortens the check's interval first, then its atte
 
 test("settings that already meet the target get no changes and no remarks", () => {
   const settings = withCheck();
-  for (const target of [{}, { maxOutageMs: 120_000 }, { maxOverlapMs: 120_000 }]) {
+  for (const target of [{}, { maxOutageMs: 120_000 }, { maxOverlapMs: 210_000 }]) {
     const expected = { settings, isMet: true, changes: [], remarks: [] };
     assert.deepEqual(suggestSettings(settings, target), expected);
   }

@@ -185,7 +185,7 @@ function explainUnmetTarget(
   return [
     `an outage of at most ${seconds(maxOutageMs)} contradicts two leaders for at most ${seconds(maxOverlapMs)}. ` +
       `Allow an outage of ${seconds(outageMs)}, or two leaders for ${seconds(overlapMs)}`,
-    `a leader that is cut off keeps serving while lnd's shutdown waits up to ${seconds(partitionedShutdownMs(current))} for etcd. Only a ` +
+    `a leader that is cut off keeps serving while lnd shuts down, which can take ${seconds(partitionedShutdownMs(current))}. Only a ` +
       "long TTL keeps its successor from serving meanwhile, but it also lengthens the outage after a crash. To get both, " +
       "run lnd under the watchdog",
   ];
@@ -210,7 +210,7 @@ function toSuggestion(
       : [];
   if (changes.length > 0 && maxOverlapMs === undefined && !settings.watchdog) {
     remarks.push(
-      `without the watchdog, these settings still allow split brain for up to ${seconds(worstCaseOf(settings).overlapMs)}`,
+      `without the watchdog, these settings still allow a split brain of ${seconds(worstCaseOf(settings).overlapMs)}`,
     );
   }
   return { settings, isMet: true, changes, remarks: [...listCosts(current, settings), ...remarks] };

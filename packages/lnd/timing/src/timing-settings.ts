@@ -11,8 +11,8 @@ export interface TimingSettings {
   /** The time from winning the election to SERVER_ACTIVE, with automatic unlocking and a nearby etcd. */
   readonly takeover: { readonly minMs: number; readonly maxMs: number };
   /**
-   * The longest measured shutdown of a partitioned leader, in milliseconds. It counts only if it
-   * exceeds that of a node without channels whose Postgres is reachable, which is the default.
+   * The longest shutdown of a partitioned leader, in milliseconds. It is raised to that of a node
+   * without channels. Default: the longest that we measured, 200 s, or 5 s with Postgres.
    */
   readonly shutdownMs?: number;
   /** The round trip between the nodes and etcd, in milliseconds. Default: 0, for a nearby etcd. */
@@ -129,16 +129,30 @@ export const fixedTimes = {
 } as const;
 
 /**
- * The longest shutdown without etcd. Stopping the server waits for a database read, then the
- * shutdown waits for client calls that have just begun to read their macaroon, and then it resigns.
+ * The longest shutdown of a partitioned node without channels, whose data is in etcd. Stopping the
+ * server waits for a database read, then the shutdown waits for client calls that have just begun
+ * to read their macaroon, and then it resigns. No simulated node takes longer.
  */
-export const longestShutdownMs = 2 * fixedTimes.databaseTimeoutMs + fixedTimes.resignTimeoutMs;
+export const simulatedShutdownMs = 2 * fixedTimes.databaseTimeoutMs + fixedTimes.resignTimeoutMs;
 
-/** Returns the longest shutdown without etcd. If the data is in Postgres, only resigning hangs. */
+/**
+ * How long a partitioned leader takes to shut down, by database: without channels, and at most in
+ * our runs of real lnd during payments (docs/evidence.md). With Postgres, only resigning hangs.
+ */
+const shutdowns = {
+  etcd: { minMs: simulatedShutdownMs, measuredMs: 200_000 },
+  postgres: { minMs: fixedTimes.resignTimeoutMs, measuredMs: fixedTimes.resignTimeoutMs },
+} as const;
+
+/** Returns the longest shutdown of a partitioned leader: the user's measurement, or else ours. */
 export function partitionedShutdownMs({
-  database,
-  shutdownMs = 0,
+  database = "etcd",
+  shutdownMs = shutdowns[database].measuredMs,
 }: Pick<TimingSettings, "database" | "shutdownMs">): number {
-  const assumedMs = database === "postgres" ? fixedTimes.resignTimeoutMs : longestShutdownMs;
-  return Math.max(assumedMs, shutdownMs);
+  return Math.max(shutdowns[database].minMs, shutdownMs);
+}
+
+/** Returns the settings with a simulated node's shutdown, so that their bounds are those of a simulated run. */
+export function withSimulatedShutdown(settings: TimingSettings): TimingSettings {
+  return { ...settings, shutdownMs: shutdowns[settings.database ?? "etcd"].minMs };
 }

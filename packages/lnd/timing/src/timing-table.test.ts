@@ -36,8 +36,8 @@ const expected: Record<TimingName, readonly (readonly [number, number])[]> = {
   detectCut:        [[7900, 18_000],   [7900, 18_000],   [7900, 18_000],   [14_194, 27_000]],
   detectProbe:      [[5000, 12_000],   [5000, 12_000],   [5000, 12_000],   [5000, 12_000]],
   overlapPaused:    [[0, 4300],        [0, 12_600],      [0, 500],         [0, 500]],
-  overlapCut:       [[0, 9100],        [0, 2450],        [0, 0],           [0, 0]],
-  overlapSeen:      [[0, 21_100],      [0, 24_600],      [0, 12_500],      [0, 12_500]],
+  overlapCut:       [[0, 144_100],     [0, 2450],        [0, 0],           [0, 0]],
+  overlapSeen:      [[0, 156_100],     [0, 24_600],      [0, 12_500],      [0, 12_500]],
 };
 
 for (const [column, [name, settings]] of Object.entries(columns).entries()) {
@@ -78,11 +78,8 @@ test("a formula shows each of its terms, and leaves out those that are zero", ()
   const getFormula = (settings: TimingSettings, name: TimingName) =>
     timingOf(computeTimings(settings), name).formula;
   assert.match(getFormula(onEtcd, "outageAfterStop"), /^stop 1\.8 s \+ takeover 260\.6 s if/);
-  assert.match(getFormula(onEtcd, "overlapCut"), /hangs on a database read 30 s, .* at least 74 s/);
-  assert.match(
-    getFormula(onPostgres, "overlapCut"),
-    /hangs on resigning 5 s, .* at least 20\.65 s/,
-  );
+  assert.match(getFormula(onEtcd, "overlapCut"), /its shutdown 200 s, .* at least 74 s/);
+  assert.match(getFormula(onPostgres, "overlapCut"), /its shutdown 5 s, .* at least 20\.65 s/);
 });
 
 test("only with the handover does a crash of lnd differ from the loss of its machine", () => {

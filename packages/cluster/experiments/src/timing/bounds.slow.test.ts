@@ -8,6 +8,7 @@ import {
   defaultTakeover,
   type TimingSettings,
   timingOf,
+  withSimulatedShutdown,
 } from "@leaderlab/lnd-timing";
 import { searchTimings, simulatedTimings } from "./simulate-timings.ts";
 
@@ -43,7 +44,7 @@ async function assertTight(settings: TimingSettings, runs: number): Promise<void
     simulatedTimings.map((name) => [name, runs]),
   );
   const problems = distributions.flatMap(({ name, minMs, maxMs }) => {
-    const bound = timingOf(computeTimings(settings), name);
+    const bound = timingOf(computeTimings(withSimulatedShutdown(settings)), name);
     const isWithin = bound.minMs <= minMs && maxMs <= bound.maxMs;
     const isClose = maxMs >= Math.min(0.9 * bound.maxMs, bound.maxMs - resolutionMs);
     const text = `${name}: ${minMs} to ${maxMs} ms, for a bound of ${bound.minMs} to ${bound.maxMs}`;

@@ -10,6 +10,7 @@ import {
   keepAliveMs,
   type TimingSettings,
   timingOf,
+  withSimulatedShutdown,
 } from "@leaderlab/lnd-timing";
 import { scenarioCluster } from "../scenarios/run-scenario.ts";
 import type { Scenario } from "../scenarios/scenario.ts";
@@ -86,7 +87,7 @@ export function timeFault(
 ): FaultTiming {
   const { etcdLatencyMs = 0, leaderCheck } = settings;
   const { intervalMs, attempts } = leaderCheck;
-  const overlapMs = timingOf(computeTimings(settings), "overlapCut").maxMs;
+  const overlapMs = timingOf(computeTimings(withSimulatedShutdown(settings)), "overlapCut").maxMs;
   const periodMs = keepAliveMs(settings);
   const toOffset = (point: CyclePoint, cycleMs: number, afterMs: number, beforeMs: number) => {
     if (point === "after") return Math.min(cycleMs / 4, afterMs);

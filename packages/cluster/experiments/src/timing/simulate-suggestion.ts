@@ -28,7 +28,7 @@ export async function simulateSuggestion(
   );
   const formatRounded = (ms: number) => seconds(Math.round(ms / 100) * 100);
   const simulationRemark =
-    `simulated at the worst moments, no node serves for ${formatRounded(outageAfterCrash)} after a crash. A leader that is ` +
+    `simulated at the worst moments and without channels, no node serves for ${formatRounded(outageAfterCrash)} after a crash. A leader that is ` +
     `cut off from etcd notices after ${formatRounded(detectCut)}, and two nodes serve for ${formatRounded(overlapCut)}; ` +
     `after a pause, for ${formatRounded(overlapPaused)}`;
   const meetsTarget =

@@ -3,11 +3,12 @@ import {
   computeTimings,
   explainBadCheck,
   hasHandover,
-  longestShutdownMs,
+  simulatedShutdownMs,
   type TimingName,
   type TimingSettings,
   takeoverRange,
   timingOf,
+  withSimulatedShutdown,
 } from "@leaderlab/lnd-timing";
 import type { ScenarioStep } from "../scenarios/scenario.ts";
 import { toSpan } from "./incident-steps.ts";
@@ -132,7 +133,7 @@ const commonIncidents = {
     takeover: "minMs",
     steps: (settings) => [
       { inject: { kind: "blackhole", link: "lnd-1:etcd" } },
-      outlast(settings, "detectCut", longestShutdownMs),
+      outlast(settings, "detectCut", simulatedShutdownMs),
     ],
     timings: { detectCut: timeUntilNoticed, overlapCut: splitBrain },
   },
@@ -232,7 +233,7 @@ export function canSimulate(settings: TimingSettings, name: TimingName): boolean
 }
 
 function upperBoundMs(settings: TimingSettings, name: TimingName): number {
-  return timingOf(computeTimings(settings), name).maxMs;
+  return timingOf(computeTimings(withSimulatedShutdown(settings)), name).maxMs;
 }
 
 function distribution(name: SimulatedName, times: readonly number[]): TimingDistribution {

@@ -5,9 +5,9 @@ import {
   defaultTakeover,
   grantedTtlMs,
   keepAliveMs,
-  longestShutdownMs,
   noticeMs,
   planTakeover,
+  simulatedShutdownMs,
   type TimingSettings,
   takeoverRange,
 } from "@leaderlab/lnd-timing";
@@ -337,9 +337,9 @@ export class WorstCaseSearch {
     const settings = this.#settings;
     const ttlMs = grantedTtlMs(settings);
     const checkMs = settings.leaderCheck.attempts > 0 ? noticeMs(settings) : 0;
-    const failoverMs = ttlMs + checkMs + longestShutdownMs + takeoverRange(settings).maxMs;
+    const failoverMs = ttlMs + checkMs + simulatedShutdownMs + takeoverRange(settings).maxMs;
     const recoveryMs = Math.min(stepsLimitMs, 2 * failoverMs);
-    const quietMs = Math.max(ttlMs, longestShutdownMs) + stepMs;
+    const quietMs = Math.max(ttlMs, simulatedShutdownMs) + stepMs;
     const meter = new HarmMeter();
     const limitMs = run.nowMs + 2 * recoveryMs;
     let lastChangeMs = 0;
