@@ -16,7 +16,11 @@ import type { TimedNode } from "../timing/timed-node.ts";
 import { renderAnswer, type Suggestions } from "../timing/timing-answer.ts";
 import { type TimingOptions, timingCommandLine } from "../timing/timing-options.ts";
 import { renderTimings } from "../timing/timing-table.ts";
-import { explainUnjudgeable, judgeTarget } from "../timing/timing-verdict.ts";
+import {
+  explainUnjudgeable,
+  explainUnknownRelease,
+  judgeTarget,
+} from "../timing/timing-verdict.ts";
 
 /** Runs `leaderlab timing`. Exits with 1 if the settings miss a target, and with 2 for bad input or if a pass lacks evidence. */
 export const runTiming = defineCommand(timingCommandLine, async (options, terminal) => {
@@ -80,7 +84,8 @@ async function findSuggestions(
 ): Promise<Suggestions> {
   const hasTarget = Object.keys(target).length > 0;
   const { settings } = node;
-  const obstacle = hasTarget ? explainUnjudgeable(node) : undefined;
+  const obstacle =
+    explainUnknownRelease(node) ?? (hasTarget ? explainUnjudgeable(node) : undefined);
   if (obstacle !== undefined) return { verdict: { exceeded: [], missing: [obstacle] } };
   if (!hasTarget && noticesInTime(settings)) return {};
   const { simulateSuggestion } = await import("@leaderlab/experiments/worst-case");
@@ -116,8 +121,8 @@ async function readDeployments({
   toTimedNode,
 }: TimingOptions): Promise<TimingOptions["nodes"]> {
   if (deployments.length === 0) return [];
-  const { readConfiguredNodes } = await import("@leaderlab/check-core/read-configured-nodes");
-  const nodes = await Promise.all(deployments.map(readConfiguredNodes)).catch((error: unknown) => {
+  const { readDeployment } = await import("../timing/read-deployment.ts");
+  const nodes = await Promise.all(deployments.map(readDeployment)).catch((error: unknown) => {
     if ((error as Error).name !== "SourceError") throw error;
     throw new InputError(
       `${(error as Error).message}; pass the settings as flags instead, such as --ttl 30s`,

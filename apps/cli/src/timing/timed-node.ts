@@ -1,4 +1,5 @@
 import { leaderSettingFlags } from "@leaderlab/lnd-node/leader-settings";
+import type { LndRelease } from "@leaderlab/lnd-node/release";
 import type { TableKind, TimingSettings } from "@leaderlab/lnd-timing";
 
 /** A node whose timings are to be computed. */
@@ -15,6 +16,12 @@ export interface TimedNode {
   /** The value of `db.backend`. Undefined if it is not set. */
   readonly backend: string | undefined;
   readonly tables: TableKind;
+  /** The release by which it is judged. */
+  readonly release: LndRelease;
+  /** Its image's version, if that is newer than every known release. */
+  readonly unknownVersion?: string | undefined;
+  /** Whether a flag or its files show the fence. Its times allow for one in any case. */
+  readonly hasFence: boolean;
   /** Whether `--takeover` was given. */
   readonly isTakeoverKnown: boolean;
   /** The lnd options left at their defaults, plus `probe` if no probe was given. */

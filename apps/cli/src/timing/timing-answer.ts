@@ -1,3 +1,4 @@
+import { explainMissingLeaderCheck } from "@leaderlab/experiments/release-notices";
 import {
   computeTimings,
   describeLeaseLoss,
@@ -45,7 +46,9 @@ export function renderAnswer(
 ): string {
   const [headline, probeLag] = describeWorstCase(node);
   const conflict = `These settings conflict: ${explainLateNotice(node.settings)}.`;
+  const upgrade = explainMissingLeaderCheck(node.release);
   const lines = [
+    ...(upgrade === undefined ? [] : [style.bad(upgrade)]),
     ...describeMissingSettings(node, style),
     ...renderVerdict(suggestions.verdict, style),
     ...renderAdvice(node, suggestions, style, isVerbose),
@@ -128,11 +131,12 @@ function describeTakeover(
 }
 
 /** Says which safeguards the times are for. */
-function describeGuards({ settings }: TimedNode): string {
+function describeGuards({ settings, hasFence }: TimedNode): string {
   const limit = timingCaveats.watchdog;
   if (settings.database === "postgres") {
     const handover = hasHandover(settings) ? ", its handover" : "";
-    return `These times are for lnd with the watchdog${handover} and the fence. ${limit} ${timingCaveats.postgres}`;
+    const doubt = hasFence ? "" : ", but nothing that you passed shows a fence";
+    return `These times are for lnd with the watchdog${handover} and the fence${doubt}. ${limit} ${timingCaveats.postgres}`;
   }
   const handover = settings.handover ? " They leave out the handover, which is unsafe there." : "";
   return `These times are for lnd with the watchdog, and with its data in etcd, which has no fence.${handover} ${limit}`;
@@ -146,7 +150,7 @@ function describeDatabase({ backend, settings }: TimedNode): string {
     return `These times are for lnd without the watchdog and the fence. ${limit} ${timingCaveats.postgres}`;
   const reason =
     backend === undefined ? "db.backend is not set" : `Nodes cannot share db.backend=${backend}`;
-  return `${reason}, so these times assume that lnd's data is in etcd. ${limit}`;
+  return `${reason}, so these times assume data in etcd. ${limit}`;
 }
 
 /** Renders the changes that meet the target or, without one, those that lead to the tested profile. */

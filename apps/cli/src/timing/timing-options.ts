@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import type { ConfiguredNode } from "@leaderlab/check-core/read-configured-nodes";
+import { explainRejectedConf } from "@leaderlab/experiments/release-notices";
 import {
   leaderSettingFlags,
   readConfSettings,
@@ -24,20 +24,11 @@ import {
 } from "@leaderlab/lnd-timing";
 import { InputError, UsageError } from "@leaderlab/options";
 import type { CommandLine, GivenFlags } from "../command-line/command-line.ts";
-import {
-  duration,
-  type FlagValues,
-  flag,
-  integerBetween,
-  oneOf,
-  secondsBetween,
-  toggle,
-  type ValueParser,
-} from "../command-line/flag.ts";
 import { checkOutput } from "../files/check-output.ts";
 import { confAdvice, readConf } from "./read-conf.ts";
-import { etcdLatencyFlag, saveWorstFlag } from "./search-flags.ts";
+import type { DeployedNode } from "./read-deployment.ts";
 import type { TimedNode } from "./timed-node.ts";
+import { type TimingValues, timingFlags } from "./timing-flags.ts";
 
 /** The options of `leaderlab timing`. */
 export interface TimingOptions {
@@ -45,7 +36,7 @@ export interface TimingOptions {
   /** The manifests, charts, compose files and units among the paths. */
   readonly deployments: readonly string[];
   /** Applies the flags to a node that was found in `deployments`. */
-  toTimedNode(node: ConfiguredNode): TimedNode;
+  toTimedNode(node: DeployedNode): TimedNode;
   readonly target: TimingTarget;
   /** The number of runs of each incident. */
   readonly seeds: number;
@@ -55,124 +46,13 @@ export interface TimingOptions {
   readonly isVerbose: boolean;
 }
 
-/** Five runs try every edge of the keep-alive and health check cycles, for each kind of fault. */
-const defaultSeeds = 5;
-const maxSeeds = 100_000;
-const maxCount = 999_999;
-
-/** Converts a TTL to the bare seconds that lnd's own parser reads later. */
-const readTtl: ValueParser<string> = (text, name) =>
-  String(secondsBetween(0, Number.MAX_SAFE_INTEGER)(text, name));
-
-const flags = {
-  "cluster.leader-session-ttl": flag({
-    placeholder: "DURATION",
-    help: "The election's session TTL. lnd's default: 90s.",
-    read: readTtl,
-  }),
-  ttl: flag({
-    placeholder: "DURATION",
-    help: "Short for --cluster.leader-session-ttl.",
-    read: readTtl,
-  }),
-  "healthcheck.leader.interval": flag({
-    placeholder: "DURATION",
-    help: "How often a leader checks its leadership. lnd's default: 1m.",
-    read: validateOnly(duration),
-  }),
-  "healthcheck.leader.attempts": flag({
-    placeholder: "N",
-    help: "How many checks must fail; 0 for no checks. lnd's default: 1.",
-    read: validateOnly(integerBetween(0, maxCount)),
-  }),
-  "healthcheck.leader.timeout": flag({
-    placeholder: "DURATION",
-    help: "Each check's timeout. lnd's default: 5s.",
-    read: validateOnly(duration),
-  }),
-  "healthcheck.leader.backoff": flag({
-    placeholder: "DURATION",
-    help: "The delay between attempts. lnd's default: 5s.",
-    read: validateOnly(duration),
-  }),
-  "db.backend": flag({
-    placeholder: "NAME",
-    help: "etcd or postgres: where lnd keeps its data. Default: the file's, or else etcd.",
-    read: oneOf(["etcd", "postgres"]),
-  }),
-  watchdog: toggle(
-    "lnd runs under the watchdog. A manifest, compose file or unit shows that itself.",
-  ),
-  handover: toggle(
-    "The watchdog also revokes the lease of an lnd that has exited. Implies --watchdog, and Postgres with the fence.",
-  ),
-  "probe.period": flag({
-    placeholder: "DURATION",
-    help: "The readiness probe's or proxy check's period.",
-    initial: toDurationFlag(defaultProbe.periodMs),
-    read: duration,
-  }),
-  "probe.timeout": flag({
-    placeholder: "DURATION",
-    help: "The probe's timeout.",
-    initial: toDurationFlag(defaultProbe.timeoutMs),
-    read: duration,
-  }),
-  "probe.failure-threshold": flag({
-    placeholder: "N",
-    help: "Failures until a node is not ready.",
-    initial: `${defaultProbe.failureThreshold}`,
-    read: integerBetween(1, maxCount),
-  }),
-  "probe.success-threshold": flag({
-    placeholder: "N",
-    help: "Passes until a node is ready.",
-    initial: `${defaultProbe.successThreshold}`,
-    read: integerBetween(1, maxCount),
-  }),
-  takeover: flag({
-    placeholder: "DURATION",
-    help: `The longest time from a won election to SERVER_ACTIVE, with a nearby etcd. \`leaderlab drill\` measures it. --max-outage cannot pass without it. Default: ${toDurationFlag(defaultTakeover.maxMs)}, as for a new node with no channels and no graph.`,
-    read: duration,
-  }),
-  shutdown: flag({
-    placeholder: "DURATION",
-    help: "The longest time from a partitioned leader's failed check to its exit. Without the watchdog, --max-overlap cannot pass without it. Default: 200s, the longest that we measured; minimum: 65s. With Postgres, both are 5s.",
-    read: duration,
-  }),
-  "etcd-latency": etcdLatencyFlag(),
-  "max-outage": flag({
-    placeholder: "DURATION",
-    help: "Fail if the outage can last longer, including the readiness probe's lag, and suggest other settings.",
-    read: duration,
-  }),
-  "max-overlap": flag({
-    placeholder: "DURATION",
-    help: "Fail if a split brain can last longer, and suggest other settings.",
-    read: duration,
-  }),
-  simulate: flag({
-    placeholder: "N",
-    help: "Simulate each kind of failure N times, starting with the timing that is likely to be worst. Any N above 0 implies --verbose. With 0, only the suggested settings are simulated.",
-    initial: `${defaultSeeds}`,
-    read: integerBetween(0, maxSeeds),
-  }),
-  "save-worst": saveWorstFlag(),
-  verbose: toggle("Also show each time's range, formula and simulated values."),
-  json: toggle(
-    "Print a JSON array with one report per node; an unbounded time is null. toleratedOutageMs is the shortest etcd outage that can do harm, and splitBrainOutageMs the shortest that can cause split brain without the watchdog.",
-  ),
-};
-
-type Values = FlagValues<typeof flags>;
-
 /** The command-line definition of `leaderlab timing`. */
-export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
+export const timingCommandLine: CommandLine<typeof timingFlags, TimingOptions> = {
   name: "timing",
   forms: ["[flags] [lnd.conf|MANIFEST ...]"],
   about:
     "Calculates how long a failover and a split brain can last, and recommends the settings that were tested on real lnd. It calculates others only if those miss --max-outage or --max-overlap. It reads your settings from lnd.conf, a manifest, a chart, a compose file or a systemd unit. Flags override files, and missing settings have lnd's defaults.",
-  flags,
+  flags: timingFlags,
   groups: {
     Everyday: ["ttl", "max-outage", "max-overlap", "verbose"],
     "lnd's settings": [
@@ -182,8 +62,9 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
       "healthcheck.leader.timeout",
       "healthcheck.leader.backoff",
       "db.backend",
+      "lnd-version",
     ],
-    Watchdog: ["watchdog", "handover"],
+    Safeguards: ["watchdog", "fence", "handover"],
     "Readiness probe": [
       "probe.period",
       "probe.timeout",
@@ -199,7 +80,7 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
     "--ttl 90s --simulate 200 --json",
   ],
   notes:
-    "Exit code 0: your settings meet the targets; 1: they miss one; 2: a pass lacks evidence, such as --takeover or --shutdown, a file has no settings to judge, or bad input.",
+    "Exit code 0: your settings meet the targets; 1: they miss one; 2: a pass lacks evidence, such as --takeover, --shutdown or --fence, a file has no settings to judge, lnd is newer than leaderlab knows, or bad input.",
   allowPositionals: true,
   read(values, paths, givenFlags) {
     const {
@@ -227,8 +108,9 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
     // Without any path, there is one node, which only the flags configure.
     const files =
       paths.length === 0 ? [undefined] : paths.filter((path) => !deployments.includes(path));
+    const release = values["lnd-version"] ?? latestRelease;
     const nodes = files.map((path) => {
-      const { sessionTtlSeconds, leaderCheck, options } = leaderSettings(path, values);
+      const { sessionTtlSeconds, leaderCheck, options } = leaderSettings(path, values, release);
       const settings: TimingSettings = { ttlSeconds: sessionTtlSeconds, leaderCheck, ...fromFlags };
       const problem = explainBadCheck(settings);
       const isFile = path !== undefined;
@@ -238,10 +120,11 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
         isFile,
         isConf: isFile,
         hasProbe: false,
+        hasFence: false,
         usesNativeSql,
       };
       if (problem === undefined)
-        return completeNode(settings, { ...source, options, release: latestRelease }, values);
+        return completeNode(settings, { ...source, options, release }, values);
       throw new UsageError(problem);
     });
     const { "max-outage": maxOutageMs, "max-overlap": maxOverlapMs } = values;
@@ -274,14 +157,14 @@ function toGuards(hasWatchdog: boolean, hasHandover: boolean) {
 
 /** Combines a deployed node with the command line, whose flags take precedence. */
 function toTimedNode(
-  node: ConfiguredNode,
-  values: Values,
+  node: DeployedNode,
+  values: TimingValues,
   givenFlags: GivenFlags,
   fromFlags: Omit<TimingSettings, "ttlSeconds" | "leaderCheck" | "database">,
 ): TimedNode {
-  const { name, options, usesNativeSql, probe, hasWatchdog, hasHandover } = node;
-  const release = parseLndRelease(node.version ?? "") ?? latestRelease;
-  const pick = (key: keyof typeof defaultProbe, flagName: keyof Values) =>
+  const { name, options, usesNativeSql, probe, hasWatchdog, hasHandover, hasFence } = node;
+  const release = values["lnd-version"] ?? parseLndRelease(node.version ?? "") ?? latestRelease;
+  const pick = (key: keyof typeof defaultProbe, flagName: keyof TimingValues) =>
     probe === undefined || givenFlags.has(flagName) ? fromFlags.probe[key] : probe[key];
   try {
     const { sessionTtlSeconds: ttlSeconds, leaderCheck } = readLeaderSettings(
@@ -300,34 +183,45 @@ function toTimedNode(
     const problem = explainBadCheck(settings);
     if (problem !== undefined) throw new Error(problem);
     const source = { name, isFile: true, isConf: false, hasProbe: probe !== undefined, options };
-    return completeNode(settings, { ...source, usesNativeSql, release }, values);
+    const unknownVersion = values["lnd-version"] === undefined ? node.unknownVersion : undefined;
+    const facts = { usesNativeSql, hasFence, release, unknownVersion };
+    return completeNode(settings, { ...source, ...facts }, values);
   } catch (error) {
     throw new InputError(`${name}: ${(error as Error).message}`);
   }
 }
 
 /** A file or the command line, with the lnd options that the file sets. */
-interface Source extends Pick<TimedNode, "name" | "isConf"> {
+interface Source
+  extends Pick<TimedNode, "name" | "isConf" | "hasFence" | "release" | "unknownVersion"> {
   readonly options: Readonly<Record<string, unknown>>;
   readonly isFile: boolean;
   readonly hasProbe: boolean;
   readonly usesNativeSql: boolean | undefined;
-  readonly release: LndRelease;
 }
 
 const enablesElection = (options: Source["options"]) =>
   !/^(0|f|false)$/i.test(`${options["cluster.enable-leader-election"] ?? false}`);
 
 /** Adds the database to the settings, and notes which of them are defaults. */
-function completeNode(settings: TimingSettings, source: Source, values: Values): TimedNode {
-  const { name, isConf, options, hasProbe } = source;
-  const impliedBackend = values.handover ? "postgres" : undefined;
+function completeNode(settings: TimingSettings, source: Source, values: TimingValues): TimedNode {
+  const { name, isConf, options, hasProbe, release, unknownVersion } = source;
+  const claimsFence = values.fence || values.handover;
+  const impliedBackend = claimsFence ? "postgres" : undefined;
   const backend = values["db.backend"] ?? options["db.backend"]?.toString() ?? impliedBackend;
   if (values.handover && backend !== "postgres") {
     throw new UsageError(
       "--handover is safe only with the fence, which needs db.backend=postgres; pass --watchdog instead",
     );
   }
+  if (values.fence && backend !== "postgres")
+    throw new UsageError(
+      "--fence needs db.backend=postgres, because no other database has a fence",
+    );
+  if (values.fence && !settings.watchdog)
+    throw new UsageError(
+      "--fence needs the watchdog, because the fence alone can close a channel; pass --watchdog too",
+    );
   const given = { ...options, ...leaderFlags(values) };
   const lacksElection = source.isFile && !enablesElection(options);
   const hasDefaultProbe = !hasProbe && isDeepStrictEqual(settings.probe, defaultProbe);
@@ -335,6 +229,9 @@ function completeNode(settings: TimingSettings, source: Source, values: Values):
     name,
     isConf,
     backend,
+    release,
+    unknownVersion,
+    hasFence: backend === "postgres" && (claimsFence || source.hasFence),
     tables: classifyTables({ ...source, backend }),
     isTakeoverKnown: values.takeover !== undefined,
     lacksElection,
@@ -348,7 +245,7 @@ function completeNode(settings: TimingSettings, source: Source, values: Values):
 }
 
 /** Returns the lnd options that the command line sets, directly or through `--handover`. */
-function leaderFlags(values: Values): Record<string, string> {
+function leaderFlags(values: TimingValues): Record<string, string> {
   const given = leaderSettingFlags.flatMap((name) => {
     const value = values[name] ?? (name === "cluster.leader-session-ttl" ? values.ttl : undefined);
     return typeof value === "string" ? [[name, value] as const] : [];
@@ -356,32 +253,17 @@ function leaderFlags(values: Values): Record<string, string> {
   return { ...Object.fromEntries(given), ...(values.handover && handoverOptions) };
 }
 
-function leaderSettings(path: string | undefined, values: Values) {
+function leaderSettings(path: string | undefined, values: TimingValues, release: LndRelease) {
+  const conf = path === undefined ? undefined : { path, text: readConf(path) };
   try {
-    const conf = path === undefined ? undefined : { path, text: readConf(path) };
-    const options = Object.fromEntries(
-      conf === undefined ? [] : readConfSettings(conf, latestRelease),
-    );
-    return { ...readLeaderSettings(conf, leaderFlags(values), latestRelease), options };
+    const options = Object.fromEntries(conf === undefined ? [] : readConfSettings(conf, release));
+    return { ...readLeaderSettings(conf, leaderFlags(values), release), options };
   } catch (error) {
-    if (error instanceof UsageError) throw error;
     const { message } = error as Error;
-    if (path === undefined) throw new UsageError(message);
-    throw new InputError(`${message}; ${confAdvice}`);
+    if (conf === undefined) throw new UsageError(message);
+    const mismatch = explainRejectedConf(conf.text, release);
+    const advice =
+      mismatch === undefined ? confAdvice : `${mismatch}; pass your release with --lnd-version`;
+    throw new InputError(`${message}; ${advice}`);
   }
-}
-
-/**
- * Validates a value but keeps it as text, because lnd's own parser reads it later along with the
- * file.
- */
-function validateOnly(check: ValueParser<unknown>): ValueParser<string> {
-  return (text, name) => {
-    check(text, name);
-    return text;
-  };
-}
-
-function toDurationFlag(ms: number): string {
-  return `${ms / 1000}s`;
 }

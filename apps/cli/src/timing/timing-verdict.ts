@@ -1,8 +1,6 @@
 import {
-  assumesFence,
   seconds,
   shutdownMarginMs,
-  type TimingSettings,
   type TimingTarget,
   watchdogKillRange,
   worstCaseOf,
@@ -15,6 +13,12 @@ export interface TargetVerdict {
   readonly exceeded: readonly string[];
   /** The evidence that a pass lacks. */
   readonly missing: readonly string[];
+}
+
+/** Explains why a node is not judged, if its lnd is newer than every known release. */
+export function explainUnknownRelease({ unknownVersion, release }: TimedNode): string | undefined {
+  if (unknownVersion === undefined) return undefined;
+  return `lnd ${unknownVersion} is newer than any release that leaderlab knows, so the times below are those of ${release.version}. Upgrade leaderlab, or pass --lnd-version ${release.version} to judge by that release.`;
 }
 
 /** Explains why no target can be judged on this node, if its file does not describe a cluster. */
@@ -35,9 +39,10 @@ export function explainUnjudgeable(node: TimedNode): string | undefined {
  * longer takeover only shortens a split brain.
  */
 export function judgeTarget(
-  { settings, isTakeoverKnown }: TimedNode,
+  node: TimedNode,
   { maxOutageMs = Infinity, maxOverlapMs = Infinity }: TimingTarget,
 ): TargetVerdict {
+  const { settings, isTakeoverKnown } = node;
   const { outageMs, overlapMs } = worstCaseOf(settings);
   const exceeded: string[] = [];
   const missing: string[] = [];
@@ -55,21 +60,25 @@ export function judgeTarget(
     const length = Number.isFinite(overlapMs) ? `of ${seconds(overlapMs)}` : "that never ends";
     exceeded.push(`A split brain ${length} exceeds --max-overlap.`);
   } else if (Number.isFinite(maxOverlapMs)) {
-    const reason = explainUnprovenOverlap(settings, maxOverlapMs);
+    const reason = explainUnprovenOverlap(node, maxOverlapMs);
     if (reason !== undefined) missing.push(reason);
   }
   return { exceeded, missing };
 }
 
-/** Names the assumption on which a split brain stays within the limit, if it is known to be too low. */
+/** Names the assumption on which a split brain stays within the limit, if nothing confirms it. */
 function explainUnprovenOverlap(
-  settings: TimingSettings,
+  { settings, hasFence }: TimedNode,
   maxOverlapMs: number,
 ): string | undefined {
   if (settings.watchdog) {
     const { maxMs } = watchdogKillRange(settings);
-    if (assumesFence(settings) || maxMs <= maxOverlapMs) return undefined;
-    return `--max-overlap holds only if no virtual machine is paused, because its lnd can serve for ${seconds(maxMs)} when it wakes. Allow that long, or move the data to Postgres and add the fence.`;
+    if (hasFence || maxMs <= maxOverlapMs) return undefined;
+    const remedy =
+      settings.database === "postgres"
+        ? "pass --fence if you have installed the fence"
+        : "move the data to Postgres and add the fence";
+    return `--max-overlap holds only if no virtual machine is paused, because its lnd can serve for ${seconds(maxMs)} when it wakes. Allow that long, or ${remedy}.`;
   }
   if (settings.shutdownMs !== undefined) return undefined;
   const allowedMs = maxOverlapMs + shutdownMarginMs(settings);

@@ -24,10 +24,17 @@ test("lnd's defaults are explained with their formulas", async () => {
   assert.deepEqual(ending, { code: 0 });
   assert.match(out, /62\.9 s to 95\.5 s +outage after a crash/);
   assert.match(out, /= TTL 90 s \+ etcd's expiry tick 0\.5 s \+ takeover 5 s/);
-  assert.match(out, /0 s to 67\.2 s +two leaders while/);
+  assert.match(out, /0 s to 202\.2 s +two leaders while/);
   assert.match(out, /^Warning: with your current settings, an etcd outage of 34 s or more/m);
   assert.doesNotMatch(out, /conflict/);
   assert.doesNotMatch(out, /simulated|without a key/);
+});
+
+test("the tested settings get the split brain that real lnd had, and a simulation says why it is shorter", async () => {
+  const { out } = await run("--ttl=180s", "--healthcheck.leader.interval=45s", "--simulate=1");
+  assert.match(out, /^Worst case.*split brain for 127\.2 s in a partition/m);
+  assert.match(out, /shutdown has no limit\. This assumes 200 s/);
+  assert.match(out, /simulated nodes have no channels.*minutes longer/);
 });
 
 test("the report begins with the watchdog, and then the tested settings and their cost", async () => {
@@ -149,6 +156,7 @@ test("a probe flag overrides the manifest, even with its default value", () => {
     version: undefined,
     hasWatchdog: false,
     hasHandover: false,
+    hasFence: false,
   };
   const { settings } = toTimedNode({ ...node, probe: { ...probe, initialDelayMs: 0 } });
   assert.deepEqual(settings.probe, { ...probe, periodMs: 10_000 });
