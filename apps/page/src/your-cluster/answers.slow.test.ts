@@ -61,6 +61,13 @@ test("a probe that cannot run in lnd's image fails in every state", async () => 
   }
 });
 
+test("a probe is judged in the image of the chosen release", async () => {
+  const readRule = async (version: string) =>
+    (await readForm({ ...exampleForm, probe: curlProbe, version })).probe?.finding?.rule;
+  assert.equal(await readRule("0.22"), "PROBE004");
+  assert.notEqual(await readRule("0.20"), "PROBE004");
+});
+
 test("no states are shown for a probe that hides the error of its missing program", async () => {
   const probe = await judgeProbe(
     toExec("sh", "curl -sk https://localhost:8080/v1/state; [ $? -ne 7 ]"),
@@ -80,13 +87,14 @@ test("the fix for a missing program uses lncli as it says, and raises no finding
 test("a failover has the bound that `timing` prints, plus the lag of the user's probe", async () => {
   const probe =
     "exec: { command: [sh, -c, lncli state | grep -q SERVER_ACTIVE] }\nperiodSeconds: 30";
-  assert.match(format(await failover({ probe })), /^Up to 93\.5 s .* up to 31 s/);
+  assert.match(format(await failover({ probe })), /^Up to 95\.5 s .* up to 31 s/);
   assert.match(format(await failover({ takeover: "600.2" })), /^Up to 690\.7 s/);
 });
 
 test("the answer on split brain names the worse fault, and the safeguards that apply", async () => {
   for (const [conf, expected] of [
-    ["", /^Yes, for up to 67\.2 s in a partition.*the watchdog/],
+    ["", /^Yes, for up to 202\.2 s in a partition.*the watchdog/],
+    ["cluster.leader-session-ttl=180\nhealthcheck.leader.interval=45s", /127\.2 s in a partition/],
     ["db.backend=postgres", /^Yes, for up to 60\.1 s after a freeze.*watchdog/],
     ["cluster.leader-session-ttl=9", /watchdog.* up to 0\.5 s/],
     ["healthcheck.leader.attempts=0", /^Yes, forever.*\| Set healthcheck\.leader\.attempts=1\. /],
@@ -97,7 +105,7 @@ test("the answer on split brain names the worse fault, and the safeguards that a
 
 test("another lease has the downtime and the safe etcd outage that `timing` prints for it", async () => {
   assert.deepEqual(weighLease(await read({}), 30), {
-    harm: { downtime: { ms: 33_500, bound: "upper" }, splitBrain: { ms: 107_200, bound: "upper" } },
+    harm: { downtime: { ms: 35_500, bound: "upper" }, splitBrain: { ms: 242_200, bound: "upper" } },
     safeOutageMs: 12_000,
   });
 });
@@ -116,7 +124,7 @@ test("on Postgres, the answers add the times that `timing --handover` prints", a
   const settings = await read({ conf: "db.backend=postgres\ncluster.leader-session-ttl=45" });
   assert.match(
     format(answerFailover(settings, "key-value")),
-    /handover.* 3\.5 s, and a lost machine 51\.5 s\./,
+    /handover.* 5\.5 s, and a lost machine 53\.5 s\./,
   );
   assert.match(
     format(answerSplitBrain(settings)),
@@ -127,7 +135,7 @@ test("on Postgres, the answers add the times that `timing --handover` prints", a
 
 test("a split brain's length comes with the caveat for its database", async () => {
   const caveat = async (conf: string) => answerSplitBrain(await read({ conf })).caveat ?? "";
-  assert.match(await caveat("cluster.leader-session-ttl=180"), /channels, a partitioned leader/);
+  assert.match(await caveat("cluster.leader-session-ttl=180"), /no limit\. This assumes 200 s/);
   assert.match(await caveat("db.backend=postgres"), /Postgres is unreachable/);
 });
 

@@ -1,4 +1,5 @@
-import { recommendedProbe } from "@leaderlab/lnd-timing";
+import { latestRelease } from "@leaderlab/lnd-node/release";
+import { defaultTakeover, recommendedProbe } from "@leaderlab/lnd-timing";
 
 /**
  * The fields of "Your cluster" with their initial values, whose timings are lnd's defaults. The keys
@@ -22,7 +23,8 @@ export const exampleForm = {
   ].join("\n"),
   probe: recommendedProbe.command as string,
   latency: "0",
-  takeover: "3",
+  takeover: String(defaultTakeover.maxMs / 1000),
+  version: latestRelease.version,
 };
 
 export type ClusterForm = Readonly<typeof exampleForm>;

@@ -6,6 +6,7 @@ import {
   outcomeOf,
   type StateVerdict,
 } from "@leaderlab/check-model";
+import { type LndRelease, latestRelease } from "@leaderlab/lnd-node/release";
 import type { ProbeSettings } from "@leaderlab/lnd-timing";
 import { program } from "@leaderlab/text";
 import { parse, stringify } from "yaml";
@@ -43,23 +44,29 @@ const ports = Object.entries({
 }).flatMap(([port, names]) => names.map((name) => ({ name, containerPort: Number(port) })));
 
 /** The last verdict, because the answers and each run need the same one. */
-let last: { readonly text: string; readonly verdict: ProbeVerdict } | undefined;
+let last:
+  | { readonly text: string; readonly release: LndRelease; readonly verdict: ProbeVerdict }
+  | undefined;
 
 /**
  * Judges a shell command as `check --command` does, or a `readinessProbe` block as `check` does in
- * a chart's values. Returns undefined for a blank text. Rejects with a message for the user.
+ * a chart's values, with the release's image. Returns undefined for a blank text. Rejects with a message for the user.
  */
-export async function judgeProbe(text: string): Promise<ProbeVerdict | undefined> {
+export async function judgeProbe(
+  text: string,
+  release = latestRelease,
+): Promise<ProbeVerdict | undefined> {
   if (text.trim() === "") return undefined;
-  if (last?.text !== text) last = { text, verdict: await check(text) };
+  if (last?.text !== text || last.release !== release)
+    last = { text, release, verdict: await check(text, release) };
   return last.verdict;
 }
 
-async function check(text: string): Promise<ProbeVerdict> {
+async function check(text: string, release: LndRelease): Promise<ProbeVerdict> {
   const { checkProbe } = await import("@leaderlab/check-core/check-probe");
   const isYaml = yamlPattern.test(text);
   const report: CheckReport = await checkProbe(
-    isYaml ? { values: toValues(text) } : { command: text.trim() },
+    isYaml ? { values: toValues(text, release) } : { command: text.trim() },
   );
   const [mostSevere] = ["error", "warning", "note"].flatMap((severity) =>
     report.findings.filter((item) => item.severity === severity),
@@ -76,7 +83,7 @@ async function check(text: string): Promise<ProbeVerdict> {
 }
 
 /** Puts a pasted probe, with or without its `readinessProbe` key, into an lnd container. */
-function toValues(text: string): string {
+function toValues(text: string, { version }: LndRelease): string {
   let document: Record<string, unknown>;
   try {
     document = Object(parse(text, { logLevel: "error" }));
@@ -93,5 +100,6 @@ function toValues(text: string): string {
       `Paste only the readinessProbe block, with one of exec, httpGet, tcpSocket and grpc. For a whole manifest, run “${program} check”.`,
     );
   }
-  return stringify({ name: "lnd", image: "lightninglabs/lnd", ports, readinessProbe: probe });
+  const image = `lightninglabs/lnd:v${version}-beta`;
+  return stringify({ name: "lnd", image, ports, readinessProbe: probe });
 }

@@ -68,3 +68,20 @@ test("YAML that is not one readiness probe is refused, and never run as a comman
   }
   assert.match((await refuse({ probe: "exec: { command: [" })).message, /isn't valid YAML/);
 });
+
+test("lnd.conf is read as the chosen release reads it", async () => {
+  for (const conf of ["[watchonlynode]", "db.use-native-sql-wallet=true"]) {
+    await read({ conf });
+    const { message } = await refuse({ conf, version: "0.21" });
+    assert.match(message, /lnd 0\.21\.8 rejects this file, but 0\.22\.0 accepts it/);
+  }
+  const conf = "db.backend=postgres\ndb.use-native-sql=true";
+  assert.equal((await read({ conf, version: "v0.19.1-beta" })).tables, "key-value-graph");
+  const { notes, settings } = await read({ conf: "", version: "0.18.2" });
+  assert.match(notes.join(), /^lnd 0\.18\.2 has no leader check/);
+  assert.equal(settings.leaderCheck.attempts, 0);
+});
+
+test("a release that is not known is not judged", async () => {
+  assert.equal((await refuse({ version: "0.99.0" })).field, "version");
+});

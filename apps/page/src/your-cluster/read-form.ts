@@ -1,5 +1,14 @@
+import {
+  explainMissingLeaderCheck,
+  explainRejectedConf,
+} from "@leaderlab/experiments/release-notices";
 import { readLeaderSettings } from "@leaderlab/lnd-node";
-import { classifyTables, latestRelease } from "@leaderlab/lnd-node/release";
+import {
+  classifyTables,
+  type LndRelease,
+  parseLndRelease,
+  versionChoices,
+} from "@leaderlab/lnd-node/release";
 import {
   defaultProbe,
   explainBadCheck,
@@ -54,11 +63,14 @@ export async function readForm(form: ClusterForm): Promise<ReviewedCluster> {
       throw new FieldError(field, "This is longer than 200 kB.");
   }
   const etcdLatencyMs = readInteger("latency", form.latency, 0, maxEtcdLatencyMs);
-  const election = readElection(form.conf, etcdLatencyMs);
+  const release = parseLndRelease(form.version.trim());
+  if (release === undefined)
+    throw new FieldError("version", `Enter ${versionChoices}. This page can't judge any other.`);
+  const election = readElection(form.conf, etcdLatencyMs, release);
   const takeover = takeoverUpTo(readTakeoverMs(form.takeover));
   const options = new Map(readConfLines(form.conf).lines.map(({ name, value }) => [name, value]));
   const database = options.get("db.backend") === "postgres" ? "postgres" : "etcd";
-  const probe = await judgeProbe(form.probe).catch((error: Error) => {
+  const probe = await judgeProbe(form.probe, release).catch((error: Error) => {
     throw new FieldError("probe", error.message);
   });
   return {
@@ -70,9 +82,9 @@ export async function readForm(form: ClusterForm): Promise<ReviewedCluster> {
       probe: probe?.timings ?? defaultProbe,
     },
     probe,
-    notes: listAssumptions(options),
+    notes: [explainMissingLeaderCheck(release) ?? [], listAssumptions(options)].flat(),
     tables: classifyTables({
-      release: latestRelease,
+      release,
       backend: options.get("db.backend"),
       usesNativeSql: isOn(options.get("db.use-native-sql")),
     }),
@@ -92,8 +104,8 @@ function readTakeoverMs(text: string): number {
   throw new FieldError("takeover", "Enter a number from 0.1 to 3600.");
 }
 
-function readElection(text: string, etcdLatencyMs: number) {
-  const { sessionTtlSeconds: ttlSeconds, leaderCheck } = parseConf(text);
+function readElection(text: string, etcdLatencyMs: number, release: LndRelease) {
+  const { sessionTtlSeconds: ttlSeconds, leaderCheck } = parseConf(text, release);
   const problem = explainBadCheck({ leaderCheck, etcdLatencyMs });
   if (problem !== undefined) throw new FieldError("conf", `${problem}.`);
   const ranges = [
@@ -111,11 +123,12 @@ function readElection(text: string, etcdLatencyMs: number) {
   return { ttlSeconds, leaderCheck };
 }
 
-function parseConf(text: string) {
+function parseConf(text: string, release: LndRelease) {
   try {
-    return readLeaderSettings({ path: "lnd.conf", text }, {}, latestRelease);
+    return readLeaderSettings({ path: "lnd.conf", text }, {}, release);
   } catch (error) {
-    const { message } = error as Error;
+    const mismatch = explainRejectedConf(text, release);
+    const message = [(error as Error).message, mismatch ?? []].flat().join("; ");
     const [, line, reason] = /lnd\.conf:(\d+): (.*)/s.exec(message) ?? [];
     if (line === undefined) throw new FieldError("conf", message);
     throw new FieldError("conf", `lnd rejects line ${line}: ${reason}`, Number(line));

@@ -29,14 +29,15 @@ export function SettingsForm({ onSubmit, ...form }: SettingsFormProps) {
         label="Readiness probe (a command, or Kubernetes YAML)"
         rows={5}
       />
+      <Field {...form} name="version" label="Release of lnd" />
       <Field {...form} name="latency" label="Round trip to etcd (ms)" />
       <Field {...form} name="takeover" label="Takeover (seconds)" />
       <button type="submit" class="main wide">
         Simulate your cluster <kbd>Enter</kbd>
       </button>
       <p class="quiet">
-        The takeover lasts from winning the election to serving: 3 s on a test network, and up to
-        minutes with mainnet’s graph or many payments. “{program} drill” measures it on a staging
+        The takeover lasts from winning the election to serving: 3 to 5 s on a test network, and up
+        to minutes with mainnet’s graph or many payments. “{program} drill” measures it on a staging
         cluster.{" "}
         {hasManual && (
           <a href="manual/guides/native-sql.html#how-long-a-takeover-lasts">
