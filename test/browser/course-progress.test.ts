@@ -41,7 +41,7 @@ type Open = (hash: string, guesses?: readonly (boolean | null)[]) => Promise<Pag
 function testSavedProgress(open: Open): void {
   test("the lesson behind the first screen is saved once it is solved, and outlasts a reload", async () => {
     const page = await open("");
-    await button(page, "About 45 seconds").click();
+    await button(page, "About 43 seconds").click();
     await announced(page, "You were right.");
     await button(page, "Why?").click();
     const verdict = await skipToAnswer(page);

@@ -60,21 +60,21 @@ describeInLooks("learning on the page", (look) => {
         .getByRole("heading", { name: "Both think they're the leader. For how long?" })
         .waitFor();
       await inEveryLook(page, async (name) =>
-        assert.ok(await isOnScreen(button(page, "About 45 seconds")), name),
+        assert.ok(await isOnScreen(button(page, "About 43 seconds")), name),
       );
-      await button(page, "About 10 seconds").click();
+      await button(page, "About 8 seconds").click();
       await page.getByRole("progressbar", { name: "Loading" }).waitFor();
       release();
-      await announced(page, "For 43 seconds. You guessed 10.");
+      await announced(page, "For 43 seconds. You guessed 8.");
       await inEveryLook(page);
       await button(page, "Why?").click();
-      assert.match(await skipToAnswer(page), /You guessed 10 s\. It took 43\.\d s/);
+      assert.match(await skipToAnswer(page), /You guessed 8 s\. It took 43\.\d s/);
       assert.match(page.url(), /#lesson=two-leaders$/);
       assert.equal(await readProgress(page), "{}", "the guess is not scored");
 
       await page.goBack();
       await page.emulateMedia({ reducedMotion: "no-preference" });
-      await button(page, "About 45 seconds").click();
+      await button(page, "About 43 seconds").click();
       await announced(page, "You were right.");
       await page.keyboard.press("n");
       assert.match(await skipToAnswer(page), /Right: it took/);
@@ -115,7 +115,7 @@ describeInLooks("learning on the page", (look) => {
     "a fix after the landing page's question uses custom settings, keeps the explanation and costs no point",
     async () => {
       const page = await site.visitAfresh("");
-      await button(page, "About 45 seconds").click();
+      await button(page, "About 43 seconds").click();
       await announced(page, "You were right.");
       await button(page, "Why?").click();
       await skipToAnswer(page);

@@ -3,7 +3,8 @@ import type { QuestionPrompt, QuestionRun } from "./prompt.ts";
 /** The question in index.html. Its lesson asks another, because readers then know this answer. */
 export const openingPrompt: QuestionPrompt = {
   ask: "Both think they're the leader. For how long?",
-  choices: [500, 10_000, 45_000],
+  // After 8 s, lnd-1 has only noticed. A round number there would give the answer away.
+  choices: [500, 8000, 43_000],
   time: { closeMs: 10_000 },
 };
 

@@ -1,4 +1,6 @@
 import type { ComponentChildren } from "preact";
+import { openingPrompt } from "../../src/lessons/opening-prompt.ts";
+import { choiceLabel } from "../../src/lessons/prompt.ts";
 import { LoadingBar } from "../screens/loading-bar.tsx";
 import { Button } from "../ui/button.tsx";
 import { classes } from "../ui/classes.ts";
@@ -12,7 +14,7 @@ interface LandingProps {
   readonly result?: { readonly answer: string; readonly verdict: string } | undefined;
 }
 
-const guesses = ["Under a second", "About 10 seconds", "About 45 seconds"];
+const guesses = openingPrompt.choices.map(choiceLabel);
 /** Lets the benchmark read when the question was painted. */
 const paintTiming = { elementtiming: "first-question" };
 
