@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startCluster } from "@leaderlab/cluster-core";
+import { profiles } from "@leaderlab/lnd-timing";
 import { namedScenario } from "./named-scenarios.ts";
 import { readScenario } from "./read-scenario.ts";
 import { runScenario, scenarioCluster } from "./run-scenario.ts";
@@ -60,4 +61,30 @@ test("a scenario with the handover needs the watchdog and the fence", () => {
     () => readScenario(text, "a.yaml"),
     /handover.*set `watchdog: true` and `fence: true`/,
   );
+});
+
+test("with the recommended settings, a successor keeps its lease through a takeover that outlasts the TTL", async () => {
+  const { ttlSeconds, checkSeconds } = profiles.withHandover;
+  const serving = { kind: "state", node: "lnd-2", state: "SERVER_ACTIVE" };
+  await run({
+    nodes: 2,
+    database: "postgres",
+    fence: true,
+    handover: true,
+    startsNodes: true,
+    ttl: `${ttlSeconds}s`,
+    healthCheck: { interval: `${checkSeconds}s` },
+    steps: [
+      { await: { kind: "state", state: "SERVER_ACTIVE" } },
+      { inject: { kind: "latency", link: "lnd-2:postgres", latencyMs: 10 } },
+      { kill: "lnd-1" },
+      { await: serving },
+      { after: `${ttlSeconds}s` },
+    ],
+    expect: [
+      { event: serving, since: { kind: "killed" }, within: [`${ttlSeconds}s`, "70s"] },
+      { never: { kind: "leaseExpired", node: "lnd-2" } },
+      { never: { kind: "killed", node: "lnd-2" } },
+    ],
+  });
 });
