@@ -25,6 +25,11 @@ export function WhatToDeploy({ course }: { course: Course }) {
           ))}
         </ol>
         <p>
+          <strong>A real cluster belongs on Postgres.</strong> Most lessons keep the data in etcd,
+          as lnd's guide does. But lnd will deprecate that, and no tool moves data out of etcd. The
+          election stays there.
+        </p>
+        <p>
           <strong>One part is up to your app:</strong> it must retry a payment with the same
           invoice, so that it never pays twice.
         </p>
