@@ -168,7 +168,7 @@ test("the example of scripted etcd clients passes", async () => {
 });
 
 test("timing prints what docs/guides/timing.md shows for its lnd.conf", async () => {
-  const limits = "--max-outage 2m --max-overlap 15s";
+  const limits = "--max-outage 5m --max-overlap 1m";
   const path = join(root, "examples/scenarios/lnd.conf");
   for (const [command, flags] of [
     ["timing lnd.conf\n", []],

@@ -41,7 +41,7 @@ describeInLooks("Your cluster", (look) => {
     assert.match(page.url(), /conf=cluster\.enable.*ttl%3D30&probe=/);
     assert.match(
       await textOf("[data-part=answer] .sentence"),
-      /^No\. .*it passes in RPC_ACTIVE.*\|Up to 33\.5 s after a crash.*\|Yes, for up to 107\.2 s in a partition/,
+      /^No\. .*it passes in RPC_ACTIVE.*\|Up to 35\.5 s after a crash.*\|Yes, for up to 242\.2 s in a partition/,
     );
     assert.equal(await textOf(".probe-states .bad"), "RPC_ACTIVE passes, wrongly");
     assert.match(
@@ -55,7 +55,7 @@ describeInLooks("Your cluster", (look) => {
     await page.getByText("These settings conflict").waitFor({ state: "detached" });
     assert.match(
       await textOf("[data-part=lease] .harm-figures, [data-part=safe-outage]"),
-      /33\.5 s → up to 93\.5 s\|.*107\.2 s → up to 67\.2 s\|With a 90 s lease.* 34 s .*your 30 s lease, that limit is 12 s\.$/,
+      /35\.5 s → up to 95\.5 s\|.*242\.2 s → up to 202\.2 s\|With a 90 s lease.* 34 s .*your 30 s lease, that limit is 12 s\.$/,
     );
 
     const outdated = page.getByText("These answers are out of date");

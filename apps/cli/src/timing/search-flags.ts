@@ -7,7 +7,7 @@ import { anyString, duration, flag } from "../command-line/flag.ts";
 export function etcdLatencyFlag(condition = "") {
   return flag({
     placeholder: "DURATION",
-    help: `${condition}The nodes' round trip to etcd, up to ${maxEtcdLatencyMs}ms. A takeover makes over 500 sequential calls. Default: a nearby etcd.`,
+    help: `${condition}The nodes' round trip to etcd, up to ${maxEtcdLatencyMs}ms. With the data in etcd, a takeover makes up to 2,600 sequential calls. Default: a nearby etcd.`,
     read(text, name) {
       const ms = duration(text, name);
       if (ms <= maxEtcdLatencyMs) return ms;
