@@ -103,7 +103,7 @@ test("the command at the end of the course generates a sound cluster with the se
   assert.deepEqual((await checkStrictly({ "lnd.yaml": manifest })).lines, []);
 });
 
-test("fix writes the profile, under the right headings, and nothing else is then advised", async () => {
+test("fix writes the profile, under the right headings, and only the split brain that needs the watchdog remains", async () => {
   const start =
     "[db]\ndb.backend=etcd\n[etcd]\ndb.etcd.host=etcd:2379\n[cluster]\ncluster.enable-leader-election=true\ncluster.id=a\n";
   for (const settings of [
@@ -117,8 +117,8 @@ test("fix writes the profile, under the right headings, and nothing else is then
       assert.ok(conf.includes(option), conf);
     const { reports } = await checkStrictly({ "lnd.conf": conf });
     assert.deepEqual(
-      reports.flatMap(({ findings }) => findings),
-      [],
+      reports.flatMap(({ findings }) => findings.map(({ rule }) => rule)),
+      ["TIME004"],
     );
     await assertSettingsAgree("lnd.conf", conf);
   }

@@ -3,7 +3,7 @@ import { composeCluster } from "../../testing/advice/deployments.ts";
 import { testAdvice } from "../../testing/advice/test-advice.ts";
 
 testAdvice("TIME001", [
-  { ...conf("cluster.leader-session-ttl=30"), follow: "fix" },
+  { ...conf("db.backend=postgres", "cluster.leader-session-ttl=30"), follow: "fix" },
   { ...withFlag(composeCluster(healthy), "--cluster.leader-session-ttl=30"), follow: "fix" },
   {
     variant: "an old image",

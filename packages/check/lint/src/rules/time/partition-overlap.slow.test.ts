@@ -5,8 +5,8 @@ testAdvice("TIME004", [
   {
     ...conf("cluster.leader-session-ttl=180"),
     follow: {
-      says: ["healthcheck.leader.interval=45s"],
-      edit: [["=180", "=180\nhealthcheck.leader.interval=45s"]],
+      says: ["Postgres", "healthcheck.leader.interval=45s"],
+      edit: [["=180", "=180\ndb.backend=postgres\nhealthcheck.leader.interval=45s"]],
     },
   },
 ]);

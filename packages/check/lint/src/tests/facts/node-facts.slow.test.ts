@@ -11,17 +11,17 @@ async function findRule(rule: string, lines: readonly string[], etcdLatencyMs = 
 
 const readSeconds = (message = "") => Number(/for ([\d.]+) s$/.exec(message)?.[1]);
 
-test("lnd's defaults get a note with the worst split brain of `timing`, and advice that removes it at a cost", async () => {
+test("lnd's defaults get a note with the worst split brain of `timing`, and advice that shortens it at a cost", async () => {
   const { message, advice = "" } = (await findRule("TIME004", [])) ?? assert.fail();
-  assert.equal(readSeconds(message), 67.2);
+  assert.equal(readSeconds(message), 202.2);
   assert.match(advice, /The cost .*the outage after a crash can last/);
   const [, ...lines] = /Without the handover, set (\S+) and (\S+)\./.exec(advice) ?? assert.fail();
-  assert.equal(await findRule("TIME004", lines), undefined);
+  assert.equal(readSeconds((await findRule("TIME004", lines))?.message), 127.2);
 });
 
 test("a distant etcd delays the successor, and can fail every check", async () => {
   const { message } = (await findRule("TIME004", [], 50)) ?? assert.fail();
-  assert.ok(readSeconds(message) > 36 && readSeconds(message) < 42, message);
+  assert.ok(readSeconds(message) > 171 && readSeconds(message) < 177, message);
   const lines = ["healthcheck.leader.timeout=100ms"];
   assert.equal(await findRule("TIME001", lines), undefined);
   assert.match((await findRule("TIME001", lines, 200))?.message ?? "", /at least 210ms/);
