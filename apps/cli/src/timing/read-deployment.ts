@@ -33,7 +33,7 @@ export async function readDeployment(path: string): Promise<readonly DeployedNod
     );
   };
   const hasNodes = ({ file }: SourceText) => nodes.some(({ name }) => name.startsWith(`${file}: `));
-  const images = new Map(sources.filter(hasNodes).flatMap(listImages));
+  const images = new Map<string, string | undefined>(sources.filter(hasNodes).flatMap(listImages));
   return nodes.map((node) => ({
     ...node,
     hasFence,
