@@ -221,6 +221,7 @@ async function checkEnding(page: Page): Promise<void> {
     deployment.command,
     "the watchdog and the fence have not run in production",
     "Should you run a cluster? Probably not.",
+    "A real cluster belongs on Postgres.",
     "Postgres crashes or restarts",
     "You predicted 4 of 6",
   ])
