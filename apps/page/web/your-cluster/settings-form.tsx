@@ -79,7 +79,7 @@ function Field({ name, label, rows, bind, refusal }: FieldProps) {
   };
   return (
     <>
-      <label ref={element} for={props.id} class={classes(!rows && "half")}>
+      <label ref={element} for={props.id} class={classes(!rows && "narrow")}>
         {label}
         {rows ? (
           <textarea {...props} rows={rows} spellcheck={false} autocapitalize="off" />
