@@ -8,7 +8,7 @@ export const mainDifferences: Differences = {
   "Split brain":
     "In the lab, an old leader's [late write](reference/payments.md#split-brain) force closes the channel at once, and the nodes run on. Real lnd can also panic, fail to restart, or show no harm until its next restart, and its open transaction can block the failover. [Install the watchdog and the fence](split-brain.md#what-prevents-it).",
   "Shutdown without etcd":
-    "A simulated leader exits within 65 s of its failed leader check, as a real one without channels does. With a channel and its data in etcd, lnd was [active for minutes](evidence.md#a-partitioned-leader), so split brain can outlast the worst case that `timing` reports. Don't rely on the TTL alone: run [the watchdog](reference/watchdog.md).",
+    "A simulated leader exits within 65 s of its failed leader check, as a real one without channels does. With a channel and its data in etcd, lnd was [active for minutes](evidence.md#a-partitioned-leader), so a real split brain can outlast a simulated one. `timing` allows for that. Don't rely on the TTL alone: run [the watchdog](reference/watchdog.md).",
   "Peers after a failover":
     "A successor gets all peers at once, or within 2 s with `--lag`. A real peer that accepts no inbound connections keeps dialling the dead leader's address. A peer that opened the connection [stays with a frozen leader](split-brain.md#which-node-a-peer-keeps) until a ping times out. In our runs, such a peer never left an old leader that kept running, so the successor's streams missed its payments. [Route the peer port to the leader](guides/one-node-to-cluster.md#the-peer-port), and drill with a channel.",
   "Interrupted payments":
