@@ -19,6 +19,18 @@ export const lndSql = {
   write: "INSERT INTO channeldb_kv (value) VALUES (1); INSERT INTO invoices DEFAULT VALUES",
 };
 
+/** Statements like those of lnd's SQL wallet, and the parameters of the sessions that send them. */
+export const walletSql = {
+  parameters: "&options=-csearch_path%3Dbtcwallet%2C%5C%20pg_temp",
+  create: `CREATE SCHEMA btcwallet;
+    CREATE TABLE btcwallet.wallets (id bigserial);
+    CREATE SEQUENCE confirmed_order;
+    CREATE VIEW outputs AS TABLE wallets;
+    CREATE FUNCTION assert_immutable() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END';
+    CREATE TRIGGER immutable BEFORE INSERT ON wallets FOR EACH ROW EXECUTE FUNCTION assert_immutable()`,
+  write: "INSERT INTO wallets DEFAULT VALUES; SELECT nextval('confirmed_order'); TABLE outputs",
+};
+
 /** Matches Postgres's "permission denied". */
 export const denied = { code: "42501" };
 

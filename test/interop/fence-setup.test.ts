@@ -16,16 +16,17 @@ import { needs, parts } from "../harness/required-part.ts";
 
 const { open, write } = lndSql;
 const options = { ...needs(parts.postgres), timeout: 240_000, concurrency: 3 };
-const version1 = readFileSync(new URL("../data/fence-1.sql", import.meta.url), "utf8");
+const readVersion = (version: number) =>
+  readFileSync(new URL(`../data/fence-${version}.sql`, import.meta.url), "utf8");
 const letCreate =
   "GRANT CREATE ON DATABASE postgres TO lnd_1; GRANT CREATE ON SCHEMA public TO lnd_1";
 const toStatement = (remedy = "") => /^Run: (.*)/.exec(remedy)?.[1] ?? assert.fail(remedy);
 
 describe("the preconditions", options, () => {
-  test("add_node refuses whatever the status reports, with the same remedy", async (t) => {
+  test("add_node refuses a login that cannot be fenced, with the remedy in the status", async (t) => {
     const { admin, run, readStatus, addNode } = await startFencedPostgres(t);
     for (const login of ["lnd_3", "lnd_2", "lnd_1"]) await run(login, open);
-    await admin.query("CREATE TABLE notes (); GRANT ALL ON notes TO PUBLIC; CREATE ROLE dba");
+    await admin.query("CREATE TABLE notes (); GRANT SELECT ON notes TO PUBLIC; CREATE ROLE dba");
     assert.deepEqual(await readStatus(), { holders: ["lnd_1"], problems: [] });
     for (const [sql, expected] of [
       ["DROP EVENT TRIGGER lnd_fence", /event trigger is missing/],
@@ -132,18 +133,21 @@ describe("a fence in use", options, () => {
     assert.deepEqual(rows, [{ login: "lnd_2" }]);
   });
 
-  for (const [name, sql] of Object.entries({
+  const databases = Object.entries({
     "a plain database": "",
     "a database that a node owns": `ALTER DATABASE postgres OWNER TO lnd_1;
       REVOKE CONNECT ON DATABASE postgres FROM PUBLIC; GRANT CONNECT ON DATABASE postgres TO lnd_2`,
     "a database with a search_path":
       "CREATE SCHEMA lnd AUTHORIZATION lnd_1; ALTER DATABASE postgres SET search_path = lnd, public",
-  })) {
-    test(`is upgraded from version 1 under a running leader, in ${name}`, async (t) => {
+  });
+  const upgrades = [1, 2].flatMap((from) => databases.map((one) => [from, ...one] as const));
+  for (const [from, name, sql] of upgrades) {
+    test(`is upgraded from version ${from} under a running leader, in ${name}`, async (t) => {
       const { admin, run, connect, install, readStatus } = await startPostgresForFence(t);
       await admin.query(sql);
-      await install(["lnd_1", "lnd_2", "lnd_3"], version1);
+      await install(["lnd_1", "lnd_2", "lnd_3"], readVersion(1));
       for (const login of ["lnd_1", "lnd_2"]) await run(login, open);
+      if (from > 1) await install([], readVersion(from));
       await admin.query(`DROP OWNED BY lnd_3; DROP ROLE lnd_3;
         CREATE VIEW alerts AS SELECT login, holds_fence, last_takeover, problem FROM lnd_fence.status`);
       const [leader, backup] = [await connect("lnd_2"), await connect("lab")];
@@ -185,7 +189,7 @@ describe("a fence in use", options, () => {
     await admin.query("DROP EVENT TRIGGER lnd_fence");
     await install([]);
     await run("lnd_2", open);
-    await admin.query("CREATE OR REPLACE FUNCTION lnd_fence.version() RETURNS int RETURN 3");
-    await assert.rejects(admin.query(fenceSql), /version 3 is installed/);
+    await admin.query("CREATE OR REPLACE FUNCTION lnd_fence.version() RETURNS int RETURN 4");
+    await assert.rejects(admin.query(fenceSql), /version 4 is installed/);
   });
 });

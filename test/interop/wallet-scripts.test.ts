@@ -7,15 +7,17 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, type TestContext, test } from "node:test";
 import { runToEnd, TestProcess } from "../harness/child-process.ts";
-import { startFencedPostgres } from "../harness/fenced-postgres.ts";
+import { startFencedPostgres, walletSql } from "../harness/fenced-postgres.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { pathWithEtcdctl } from "../real-cluster/guarded-process.ts";
 import { root } from "../tidy/source-files.ts";
 import { setUpGuardedNodes } from "./guarded-nodes.ts";
 
 const standIns = {
-  lnd: `echo "$* native=$(echo "$*" | cat - ~/.lnd/lnd.conf | grep -c native-sql)" >> ~/starts
+  lnd: `[ "$1" = --version ] && exec echo "lnd version $(cat ~/release)-beta commit="
+    echo "$* native=$(echo "$*" | cat - ~/.lnd/lnd.conf | grep -cE 'native-sql($|[ =])')" >> ~/starts
     if [ -f ~/is-native ] && tail -n 1 ~/starts | grep -q native=0; then echo invoices bucket tombstoned; exit 1; fi
+    echo the last line of the log
     trap 'rm ~/running; kill $!' TERM; sleep 600 & touch ~/running; wait`,
   lncli: `[ -f ~/running ] || exit 1
     if [ "$1" = create ]; then touch ~/is-native; [ ! -s ~/abort ] && echo SERVER_ACTIVE > ~/state
@@ -44,6 +46,7 @@ async function setUpPod(t: TestContext, etcdUser = "") {
   for (const [name, text] of Object.entries(standIns))
     writeFileSync(join(tools, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
   write("state", "NON_EXISTING");
+  write("release", "0.22.0");
   const env = {
     PATH: [tools, dirname(parts.postgres.program), pathWithEtcdctl].join(":"),
     HOME: folder,
@@ -120,6 +123,23 @@ describe("a pod", options, () => {
     assert.equal(read(".lnd/lnd.conf"), "");
   });
 
+  test("finds lnd's SQL wallet, and turns its option on", async (t) => {
+    const { postgres, readVerdict, read } = await setUpPod(t);
+    await postgres.run("lnd_1", "CREATE SCHEMA IF NOT EXISTS public");
+    await postgres.run("lnd_1", walletSql.create, walletSql.parameters);
+    assert.match(await readVerdict(), /no wallet yet/);
+    await postgres.run("lnd_1", walletSql.write, walletSql.parameters);
+    assert.equal(await readVerdict(), "wallet: found");
+    assert.equal(read(".lnd/lnd.conf"), "\n[db]\ndb.use-native-sql-wallet=true\n");
+  });
+
+  test("does not start lnd with the SQL wallet's option on a key-value wallet", async (t) => {
+    const { postgres, readVerdict, fenced } = await setUpPod(t);
+    await postgres.run("lnd_1", keyValueWallet);
+    const verdict = await readVerdict([...fenced, "--db.use-native-sql-wallet"]);
+    assert.match(verdict, /db.use-native-sql-wallet cannot open this key-value wallet/);
+  });
+
   test("offers no second wallet to a cluster that has had one", async (t) => {
     const { postgres, etcdctl, readVerdict, createInPod, read, fenced, unfenced } =
       await setUpPod(t);
@@ -147,9 +167,38 @@ describe("create-wallet.sh", options, () => {
     const { createOnHost, read, write } = await setUpPod(t);
     write(".lnd/lnd.conf", "");
     write("abort", "yes");
-    assert.deepEqual([(await createOnHost()).code, read(".lnd/lnd.conf")], [1, ""]);
+    const { code, output } = await createOnHost();
+    assert.deepEqual([code, read(".lnd/lnd.conf")], [1, ""]);
+    assert.match(output, /the last line of the log/);
     write("abort", "");
     assert.deepEqual([(await createOnHost()).code, read(".lnd/lnd.conf")], [0, `\n${nativeSql}`]);
+  });
+
+  test("puts a wallet into etcd only on a test network", async (t) => {
+    const { createOnHost, read, write, unfenced } = await setUpPod(t);
+    for (const [conf, ...flags] of [
+      ["bitcoin.mainnet=true"],
+      ["", "--bitcoin.mainnet"],
+      ["bitcoin.signet=1\nbitcoin.signet=false\nBitcoin.MainNet=1"],
+    ]) {
+      write(".lnd/lnd.conf", `[Bitcoin]\n${conf}\n`);
+      const { code, output } = await createOnHost([...unfenced, ...flags]);
+      assert.match(output, /will deprecate.* db.backend=postgres/);
+      assert.deepEqual([code, read("starts")], [1, ""]);
+    }
+    write(".lnd/lnd.conf", "");
+    assert.equal((await createOnHost([...unfenced, "--bitcoin.signet"])).code, 0);
+  });
+
+  test("refuses an lnd that could overlook a newer wallet", async (t) => {
+    const { createOnHost, read, write } = await setUpPod(t);
+    write(".lnd/lnd.conf", "");
+    for (const release of ["0.21.8", "unknown"]) {
+      write("release", release);
+      const { code, output } = await createOnHost();
+      assert.match(output, /needs lnd 0.22 or newer/);
+      assert.deepEqual([code, read("starts")], [1, ""]);
+    }
   });
 
   test("does not take an etcd that it may not read for an empty one", async (t) => {
