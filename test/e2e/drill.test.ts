@@ -8,6 +8,7 @@ import { test } from "node:test";
 import { parseAllDocuments } from "yaml";
 import { missingFields, readStored } from "../compatibility/older-versions.ts";
 import { TestProcess } from "../harness/child-process.ts";
+import { startPostgresForFence } from "../harness/fenced-postgres.ts";
 import { freePort } from "../harness/free-port.ts";
 import { keyPair } from "../harness/key-pair.ts";
 import { leaderlab, leaderlabBin } from "../harness/leaderlab.ts";
@@ -134,6 +135,24 @@ for (const [upFlags, exitCode, line] of [
     assert.equal(code, exitCode, output);
   });
 }
+
+test("with --postgres, a table outside a real fence fails the drill", {
+  ...withHaproxy,
+  ...needs(parts.haproxy, parts.postgres),
+}, async (t) => {
+  const { admin, install, toDsn } = await startPostgresForFence(t);
+  await install(["lnd_1", "lnd_2"]);
+  const logins = ["lnd_1", "lnd_2"].map((login) => `--postgres=${toDsn(login)}`);
+  const { args } = await deploy(t, "SERVER_ACTIVE", logins);
+  const drill = () => run([...args, `--postgres=${toDsn("lnd_3")}`]);
+  const clean = await drill();
+  assert.match(clean.output, /^✓ the fence's status has no problem/m);
+  assert.equal(clean.code, 0, clean.output);
+  await admin.query("CREATE SCHEMA future AUTHORIZATION lnd_2");
+  const { code, output } = await drill();
+  assert.match(output, /^✗ the fence has a problem with lnd_2: it owns the schema future/m);
+  assert.equal(code, 1, output);
+});
 
 test("leaders that their watchdog kills in a partition pass the drill", withHaproxy, async (t) => {
   const { args, control, dir } = await deploy(t, "SERVER_ACTIVE", ["--watchdog", "--ttl=10"]);

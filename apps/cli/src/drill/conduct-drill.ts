@@ -2,6 +2,7 @@ import { formatSeconds } from "@leaderlab/clock";
 import { createEndpoint, type Deployment, runDrill } from "@leaderlab/drill";
 import { writeOutput } from "@leaderlab/files";
 import { requireAddress } from "@leaderlab/leader-proxy";
+import { readFenceStatus } from "@leaderlab/lnd-node/postgres-databases";
 import { InputError } from "@leaderlab/options";
 import { wrapText } from "@leaderlab/text";
 import { getStderrColumns } from "../terminal/stderr-columns.ts";
@@ -87,7 +88,7 @@ function createDeployment(
   terminal: Terminal,
   signal: AbortSignal,
 ): Deployment {
-  const { rest, grpc, certPath, stop, restore } = options;
+  const { rest, grpc, certPath, postgres, stop, restore } = options;
   const ca = certPath === undefined ? undefined : readCertificates(certPath);
   const macaroon = readMacaroon(options.macaroonPath);
   const clients = [
@@ -112,6 +113,7 @@ function createDeployment(
     })),
     stop: stop === undefined ? undefined : toShellCommand(stop, terminal, signal),
     restore: restore === undefined ? undefined : toShellCommand(restore, terminal, signal),
+    readFence: postgres === undefined ? undefined : () => readFenceStatus(postgres, terminal.clock),
   };
 }
 

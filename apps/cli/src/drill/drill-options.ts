@@ -22,6 +22,8 @@ export interface DrillCommandOptions {
   readonly nodes: readonly Backend[];
   readonly certPath: string | undefined;
   readonly macaroonPath: string;
+  /** The DSN with which to read the fence's status. */
+  readonly postgres: string | undefined;
   readonly stop: string | undefined;
   readonly restore: string | undefined;
   readonly timeoutMs: number;
@@ -56,6 +58,11 @@ const flags = {
   macaroon: flag({
     placeholder: "FILE",
     help: "lnd's readonly.macaroon, sent only to servers with a verified certificate.",
+    read: anyString,
+  }),
+  postgres: flag({
+    placeholder: "DSN",
+    help: "lnd's database, with any login. A problem in the fence's status then fails the drill. Put the password into PGPASSWORD or ~/.pgpass, because the process list shows a DSN.",
     read: anyString,
   }),
   stop: flag({
@@ -97,7 +104,7 @@ export const drillCommandLine: CommandLine<typeof flags, DrillCommandOptions> = 
     "Proves that your running lnd cluster fails over. It stops the leader with your command until every node has taken over once, and checks what clients see and that channels recover. It only reads from lnd, and stops nothing on mainnet, on bolt or sqlite, or if something is already wrong.",
   flags,
   groups: {
-    "Your cluster": ["url", "grpc", "node", "macaroon", "cert"],
+    "Your cluster": ["url", "grpc", "node", "macaroon", "cert", "postgres"],
     Failover: ["stop", "restore", "timeout", "yes"],
   },
   examples: [
@@ -123,6 +130,7 @@ export const drillCommandLine: CommandLine<typeof flags, DrillCommandOptions> = 
       nodes: parseBackends(values.node),
       certPath: cert,
       macaroonPath: macaroon,
+      postgres: values.postgres,
       stop,
       restore,
       timeoutMs: values.timeout * 1000,

@@ -1,5 +1,5 @@
 /** The likely cause of each observation that ends a drill, and the step that repairs it. */
-import { grantedTtlMs, parseElectionOptions, safeguardCaveat } from "@leaderlab/lnd-timing";
+import { grantedTtlMs, parseElectionOptions } from "@leaderlab/lnd-timing";
 import type { Monitor, Sample } from "./monitor.ts";
 
 export const causes = {
@@ -65,9 +65,15 @@ export const causes = {
     repair:
       "Stop it now, because an outdated channel state can lose funds. Give every node the same db.etcd or db.postgres settings.",
   },
+  olderRelease: {
+    likelyCause:
+      "An upgrade has missed a node. An older release can serve on a newer one's database, and misread it.",
+    repair:
+      "Install the newer release on that node, and restart it. See docs/guides/upgrade-a-cluster.md#if-an-older-node-is-elected.",
+  },
   localDatabase: {
     likelyCause: "Nodes cannot share such a database, so a standby would start with other data.",
-    repair: "Use db.backend=etcd or postgres on every node.",
+    repair: "Use db.backend=postgres on every node.",
   },
   standbyGetsTraffic: {
     likelyCause:
@@ -127,7 +133,7 @@ export const causes = {
   unfenceable: {
     likelyCause:
       "Its data is in etcd, which cannot be fenced. A watchdog stops a partitioned leader in time, but is frozen with its host and acts only after lnd has woken too.",
-    repair: `Restart the leader and check its channels, because the replaced node may have overwritten one. Run lnd under the watchdog, and never wake a frozen node. To close the gap, move the data to Postgres and add the fence, as docs/guides/one-node-to-cluster.md describes. Note that ${safeguardCaveat}.`,
+    repair: `Restart the leader and check its channels, because the replaced node may have overwritten one. Run lnd under the watchdog, and never wake a frozen node. Only a new node on Postgres can have the fence, because no tool moves data out of etcd.`,
   },
   inactiveChannel: {
     likelyCause:

@@ -27,7 +27,7 @@ function deploy(getError: (node: FakeNode) => string | undefined): FakeDeploymen
 }
 
 const listFenceGaps = ({ notTested }: { notTested: readonly string[] }) =>
-  notTested.filter((text) => text.includes("fence"));
+  notTested.filter((text) => text.includes("fence") && !text.includes("--postgres"));
 
 test("a cluster whose database refuses every woken leader is fenced", async () => {
   const report = await deploy(() => denied).drill();

@@ -5,6 +5,7 @@ import { type Endpoint, isMacaroonError } from "./endpoints/endpoint.ts";
 import { DrillEnd, fail } from "./model.ts";
 import { describeError, Monitor } from "./monitor.ts";
 import type { Observer } from "./observer.ts";
+import { checkSameLine, parseRelease } from "./releases.ts";
 import type { Steadiness } from "./steady-state.ts";
 import { findLostData, readWalletData, type WalletData } from "./wallet-data.ts";
 
@@ -12,6 +13,7 @@ import { findLostData, readWalletData, type WalletData } from "./wallet-data.ts"
 interface Identity {
   readonly publicKey: string | undefined;
   readonly network: string | undefined;
+  readonly release: string | undefined;
   /** Undefined if GetDebugInfo failed, for the reason in `configError`. */
   readonly config: Readonly<Record<string, string>> | undefined;
   readonly configError?: string;
@@ -89,12 +91,13 @@ function checkCertificates({ nodes, clients }: Observer, leader: Monitor): void 
 }
 
 async function identify(observer: Observer, endpoint: Endpoint): Promise<Identity> {
-  const { identity_pubkey, chains } = await observer.read(endpoint, "GetInfo", {});
+  const { identity_pubkey, chains, version } = await observer.read(endpoint, "GetInfo", {});
   const debugInfo = await observer.read(endpoint, "GetDebugInfo", {}).then(
     ({ config }) => ({ config }),
     (error) => ({ config: undefined, configError: describeError(error) }),
   );
-  return { publicKey: identity_pubkey, network: chains?.[0]?.network, ...debugInfo };
+  const network = chains?.[0]?.network;
+  return { publicKey: identity_pubkey, network, release: parseRelease(version), ...debugInfo };
 }
 
 /** Reads the leader's identity and data, and compares them with those of the previous leader. */
@@ -104,6 +107,9 @@ async function readLeader(observer: Observer, { name, endpoint }: Monitor, previ
     const identity = await identify(observer, endpoint);
     if (previous !== undefined && identity.publicKey !== previous.publicKey)
       throw differs(`has a different public key from ${previous.leader.name}`);
+    // An older release can fail to list the data, so this comes first.
+    if (previous !== undefined)
+      checkSameLine({ name, ...identity }, { name: previous.leader.name, ...previous });
     const lost = previous && (await findLostData(observer, endpoint, previous.data));
     if (lost) throw differs(`lacks what ${previous.leader.name} had stored: ${lost}`);
     const data = await readWalletData(observer, endpoint, identity.config);

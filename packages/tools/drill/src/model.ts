@@ -14,6 +14,20 @@ export interface Deployment {
   readonly nodes: readonly DrillNode[];
   readonly stop?: Command | undefined;
   readonly restore?: Command | undefined;
+  /** Reads the fence's status from lnd's database. Resolves to undefined if there is no fence. */
+  readonly readFence?: (() => Promise<FenceStatus | undefined>) | undefined;
+}
+
+/** The installed version of `fence.sql`, and the rows of `lnd_fence.status`. */
+export interface FenceStatus {
+  readonly version: number;
+  readonly logins: readonly {
+    /** Undefined in the only row of a fence without nodes. */
+    readonly login: string | undefined;
+    readonly holdsFence: boolean;
+    readonly problem: string | undefined;
+    readonly remedy: string | undefined;
+  }[];
 }
 
 /**

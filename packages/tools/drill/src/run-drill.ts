@@ -2,6 +2,7 @@ import { formatSeconds } from "@leaderlab/clock";
 import { judgeInactiveChannels } from "./channels.ts";
 import { listSplitBrains } from "./failover.ts";
 import { summarizeFence } from "./fence.ts";
+import { FenceStatusCheck } from "./fence-status.ts";
 import { isInterrupted, listTerms } from "./history.ts";
 import { type Inspection, inspect } from "./inspect.ts";
 import { judgeLeaderCheck } from "./leader-check.ts";
@@ -16,6 +17,7 @@ import {
 } from "./model.ts";
 import { listNames } from "./monitor.ts";
 import { Observer } from "./observer.ts";
+import { judgePatches } from "./releases.ts";
 import { Round } from "./round.ts";
 import { awaitSteady } from "./steady-state.ts";
 
@@ -75,6 +77,8 @@ async function failOverEveryNode(observer: Observer, rounds: Round[]): Promise<v
   options.onFinding({ check: "nodes", status: "pass", message: describeStart(observer, first) });
   const reportWarnings = createWarningReporter(observer);
   reportWarnings(first);
+  const fenceStatus = new FenceStatusCheck(observer);
+  await fenceStatus.inspect(first);
   checkMayStop(observer, first);
   let inspection = await confirm(observer, first);
   reportWarnings(inspection);
@@ -88,9 +92,11 @@ async function failOverEveryNode(observer: Observer, rounds: Round[]): Promise<v
     if (reportSplitBrains(observer, round)) return;
     observer.forgetOld();
     reportWarnings(inspection);
+    await fenceStatus.inspect(inspection);
     inspections.push(inspection);
   }
   reportSameness(observer, inspections, rounds);
+  fenceStatus.finish();
 }
 
 /** Inspects a deployment before the first stop, when it gets no time to settle. */
@@ -187,6 +193,8 @@ function reportSameness(
     const message = "the nodes have different certificates, so every client must trust them all";
     options.onFinding(warn("certificate", message));
   }
+  const patches = judgePatches(inspections);
+  if (patches !== undefined) options.onFinding(patches);
   const keys = new Set(inspections.flatMap(({ config = {} }) => Object.keys(config)));
   const differs = (key: string) => new Set(inspections.map(({ config }) => config?.[key])).size > 1;
   const different = [...keys].filter((key) => differs(key) && !perNodeSettings.test(key));

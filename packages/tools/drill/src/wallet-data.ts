@@ -88,7 +88,7 @@ export async function findLostData(
     const missing = expected.filter(({ hash }) => !states.has(hash));
     if (missing.length > 0) return pluralize(missing.length, name);
     const reverted = expected.filter(({ hash, state }) =>
-      state === "ACCEPTED"
+      state === "ACCEPTED" || state === "PENDING_SETTLE"
         ? states.get(hash) === "OPEN"
         : state !== "OPEN" && states.get(hash) !== state,
     );

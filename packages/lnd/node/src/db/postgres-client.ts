@@ -12,8 +12,8 @@ import { getTlsOptions } from "./postgres-tls.ts";
 const tablesLock = 0x6c6e_646b;
 
 export interface RealConnection extends PostgresConnection {
-  /** Asks the server which database this session uses. A pooler may know it by another name. */
-  queryDatabaseName(): Promise<string | undefined>;
+  /** Runs a query that is not one of lnd's statements, and returns its rows. */
+  query<Row extends object>(sql: string): Promise<Row[]>;
   /** Rejects with a `ForeignDataError` if a real lnd has used this database. */
   refuseRealTables(): Promise<void>;
 }
@@ -67,10 +67,7 @@ export async function connectPostgres(
       const { rows = [] } = await client.query<KeyValue>(toSql(statement));
       return rows;
     },
-    async queryDatabaseName() {
-      const { rows } = await client.query<{ name: string }>("SELECT current_database() AS name");
-      return rows[0]?.name;
-    },
+    query: async (sql) => (await client.query(sql)).rows,
     refuseRealTables: () => refuseRealTables(client, dsn),
     close,
   };

@@ -22,9 +22,38 @@ export async function listPostgresDatabases(
   const written = parsed.map(([login]) => login?.database ?? "");
   if (new Set(written).size <= 1) return written.slice(0, 1);
   const queryName = (logins: readonly PostgresDsn[]) =>
-    ask(logins, clock, (connection) => connection.queryDatabaseName()).catch(() => undefined);
+    ask(logins, clock, queryDatabaseName).catch(() => undefined);
   const answers = await Promise.all(parsed.map(queryName));
   return [...new Set(written.map((name, index) => answers[index] ?? name))];
+}
+
+async function queryDatabaseName({ query }: RealConnection): Promise<string | undefined> {
+  return (await query<{ name: string }>("SELECT current_database() AS name"))[0]?.name;
+}
+
+/** A row of `lnd_fence.status`. */
+type FenceRow = Record<"login" | "problem" | "remedy", string | null> & { holds_fence: boolean };
+
+/** Reads the version and the status of `examples/cluster/fence.sql`. Resolves to undefined if it is not installed. */
+export async function readFenceStatus(dsn: string, clock: Clock) {
+  return ask(parsePostgresDsn(dsn, createPostgresEnvironment()), clock, async ({ query }) => {
+    const functions = await query<{ name: string }>(
+      "SELECT proname AS name FROM pg_proc WHERE pronamespace = to_regnamespace('lnd_fence')",
+    );
+    if (functions.length === 0) return undefined;
+    // Version 1 has no such function, and only its owner may read its status.
+    if (!functions.some(({ name }) => name === "version")) return { version: 1, logins: [] };
+    const rows = await query<FenceRow & { version: number }>(
+      "SELECT lnd_fence.version(), * FROM lnd_fence.status",
+    );
+    const logins = rows.map(({ login, holds_fence, problem, remedy }) => ({
+      login: login ?? undefined,
+      holdsFence: holds_fence,
+      problem: problem ?? undefined,
+      remedy: remedy ?? undefined,
+    }));
+    return { version: Math.min(...rows.map(({ version }) => version)), logins };
+  });
 }
 
 /**

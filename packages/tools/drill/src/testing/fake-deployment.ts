@@ -1,7 +1,7 @@
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import { electionOptions, type LndState } from "@leaderlab/lnd-timing";
 import { CallError, type Endpoint } from "../endpoints/endpoint.ts";
-import type { Command, DrillOptions, DrillReport } from "../model.ts";
+import type { Command, Deployment, DrillOptions, DrillReport } from "../model.ts";
 import { runDrill } from "../run-drill.ts";
 
 const timeoutMs = 60_000;
@@ -22,6 +22,7 @@ export class FakeNode {
   certificate = "shared";
   publicKey = "key";
   network = "regtest";
+  version = "0.22.0-beta commit=v0.22.0-beta";
   config: Record<string, string> | undefined = { "db.backend": "etcd" };
   invoices = [{ add_index: 1, r_hash: Buffer.from("first"), state: "SETTLED" }];
   /** The indexes of the payments that have succeeded. */
@@ -60,6 +61,7 @@ export class FakeDeployment {
   route = (_protocol: string) => this.nodes.find(({ state }) => state === "SERVER_ACTIVE");
   stop: ((node: FakeNode) => unknown) | undefined = (node) => this.kill(node);
   restore: ((node: FakeNode) => void) | undefined;
+  readFence: Deployment["readFence"];
   /** The leader, and then the standbys. */
   #queue: FakeNode[];
 
@@ -120,6 +122,7 @@ export class FakeDeployment {
       })),
       stop: this.stop && this.#toCommand("stop", this.stop),
       restore: this.restore && this.#toCommand("restore", this.restore),
+      readFence: this.readFence,
     };
     const { signal } = this.abortController;
     const hooks = { onFinding() {}, onProgress() {} };
@@ -177,7 +180,7 @@ export class FakeDeployment {
         if (ready !== undefined) await ready.then(() => connect(signal));
         if (node.killCount !== killCount) throw new Error("ECONNRESET");
         await node.onRead?.();
-        const { name, publicKey, network, config, invoices } = node;
+        const { name, publicKey, network, version, config, invoices } = node;
         if (!node.acceptsMacaroon) throw new CallError("verification failed: signature mismatch");
         if (this.denied.includes(method)) throw new CallError("permission denied");
         if (method === "GetDebugInfo" && config === undefined)
@@ -190,6 +193,7 @@ export class FakeDeployment {
         return {
           identity_pubkey: publicKey,
           chains: [{ network }],
+          version,
           num_active_channels: channels.filter(([, active]) => active).length,
           num_inactive_channels: channels.filter(([, active]) => !active).length,
           channels: channels.map(([channel_point, active]) => ({ channel_point, active })),
