@@ -10,6 +10,10 @@ export const fenceSql = readFileSync(
   "utf8",
 );
 
+/** Reads a version of the fence that an earlier release shipped. */
+export const readEarlierFence = (version: number) =>
+  readFileSync(new URL(`../data/fence-${version}.sql`, import.meta.url), "utf8");
+
 /** Statements like lnd's. It names a schema only to create its key-value tables. */
 export const lndSql = {
   open: `CREATE SCHEMA IF NOT EXISTS public;

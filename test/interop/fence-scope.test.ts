@@ -1,11 +1,11 @@
 /** Tests on a real Postgres that examples/cluster/fence.sql covers lnd's SQL wallet, and reports what it does not cover. */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { describe, test } from "node:test";
 import {
   denied,
   fenceSql,
   lndSql,
+  readEarlierFence,
   startFencedPostgres,
   startPostgresForFence,
   walletSql,
@@ -75,8 +75,7 @@ describe("lnd's SQL wallet", options, () => {
       );
       await run("lnd_1", open);
       await run("lnd_1", walletSql.create, walletSql.parameters);
-      const old = readFileSync(new URL(`../data/fence-${version}.sql`, import.meta.url), "utf8");
-      await install(["lnd_1", "lnd_2"], old);
+      await install(["lnd_1", "lnd_2"], readEarlierFence(version));
       await run("lnd_2", open);
       await install([]);
       if (version === 2) assert.match((await readStatus()).problems.join(), /exactly one node/);
@@ -109,7 +108,7 @@ describe("whatever a takeover would leave with a node", options, () => {
       ["ALTER SEQUENCE app.ids OWNER TO lnd_1", "owns the sequence app.ids"],
       ["SET ROLE lnd_1; SELECT lo_create(7); RESET ROLE", "owns the large object 7"],
       [
-        "CREATE COLLATION sorted FROM \"C\"; ALTER COLLATION sorted OWNER TO lnd_1",
+        'CREATE COLLATION sorted FROM "C"; ALTER COLLATION sorted OWNER TO lnd_1',
         "owns the collation public.sorted",
       ],
       ["GRANT INSERT ON app.notes TO lnd_1", "can write to app.notes"],

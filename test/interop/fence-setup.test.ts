@@ -1,6 +1,5 @@
 /** Installs, upgrades and changes examples/cluster/fence.sql on real databases that are in use. */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, test } from "node:test";
 import type { DatabaseError } from "pg";
@@ -9,6 +8,7 @@ import {
   denied,
   fenceSql,
   lndSql,
+  readEarlierFence,
   startFencedPostgres,
   startPostgresForFence,
 } from "../harness/fenced-postgres.ts";
@@ -16,8 +16,6 @@ import { needs, parts } from "../harness/required-part.ts";
 
 const { open, write } = lndSql;
 const options = { ...needs(parts.postgres), timeout: 240_000, concurrency: 3 };
-const readVersion = (version: number) =>
-  readFileSync(new URL(`../data/fence-${version}.sql`, import.meta.url), "utf8");
 const letCreate =
   "GRANT CREATE ON DATABASE postgres TO lnd_1; GRANT CREATE ON SCHEMA public TO lnd_1";
 const toStatement = (remedy = "") => /^Run: (.*)/.exec(remedy)?.[1] ?? assert.fail(remedy);
@@ -145,9 +143,9 @@ describe("a fence in use", options, () => {
     test(`is upgraded from version ${from} under a running leader, in ${name}`, async (t) => {
       const { admin, run, connect, install, readStatus } = await startPostgresForFence(t);
       await admin.query(sql);
-      await install(["lnd_1", "lnd_2", "lnd_3"], readVersion(1));
+      await install(["lnd_1", "lnd_2", "lnd_3"], readEarlierFence(1));
       for (const login of ["lnd_1", "lnd_2"]) await run(login, open);
-      if (from > 1) await install([], readVersion(from));
+      if (from > 1) await install([], readEarlierFence(from));
       await admin.query(`DROP OWNED BY lnd_3; DROP ROLE lnd_3;
         CREATE VIEW alerts AS SELECT login, holds_fence, last_takeover, problem FROM lnd_fence.status`);
       const [leader, backup] = [await connect("lnd_2"), await connect("lab")];

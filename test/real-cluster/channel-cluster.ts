@@ -3,7 +3,7 @@ import { poll } from "@leaderlab/clock";
 import { freePort } from "../harness/free-port.ts";
 import { awaitSync, type Chain, initialBlocks, openChannel, startChain } from "./chain.ts";
 import { type ClusterDatabase, startClusterDatabase } from "./cluster-database.ts";
-import type { Environment } from "./environment.ts";
+import { type Environment, listStoreFlags } from "./environment.ts";
 import { LdkPeer } from "./ldk-peer.ts";
 import type { Wallet } from "./lnd-client.ts";
 import { LndPeer } from "./lnd-peer.ts";
@@ -62,7 +62,7 @@ export class ChannelCluster {
     const createNode = (index: 0 | 1) => {
       const { lndFlags } = chains?.backends[index] ?? chain;
       const flags = [...lndFlags, `--db.postgres.dsn=${database.nodes[index]}`];
-      if (setup.tables === "native-sql") flags.push("--db.use-native-sql");
+      flags.push(...listStoreFlags(setup));
       if (setup.snapshot) flags.push(...commonSettings);
       if (forwards) flags.push("--wtclient.active");
       const member = etcd.members[index];

@@ -1,3 +1,4 @@
+import { fenceSql, readEarlierFence } from "../harness/fenced-postgres.ts";
 import { startRealPostgres } from "../harness/real-postgres.ts";
 import { DelayingRelay, measureRoundTrip } from "./delaying-relay.ts";
 import type { Environment } from "./environment.ts";
@@ -8,9 +9,11 @@ export type ClusterDatabase = Awaited<ReturnType<typeof startClusterDatabase>>;
 
 /** Starts a Postgres with a fenced database, which is empty or has the tables of the setup's snapshot. */
 export async function startClusterDatabase({ folder, defer, setup }: Environment) {
-  const { snapshot, tables, latencyMs = 0 } = setup;
+  const { snapshot, tables, earlierLnd, latencyMs = 0 } = setup;
   const server = defer(await startRealPostgres(folder));
-  const { admin, nodes } = await createFencedDatabase(server.dsn, "lnd");
+  // A cluster that is about to be upgraded has the fence of leaderlab 1.0.0.
+  const fence = earlierLnd ? readEarlierFence(2) : fenceSql;
+  const { admin, nodes } = await createFencedDatabase(server.dsn, "lnd", fence);
   if (snapshot) await restoreDatabase(nodes[0] ?? "", snapshot, tables);
   const relay = latencyMs > 0 ? defer(await DelayingRelay.start(admin)) : undefined;
   const reroute = (dsn: string) => relay?.reroute(dsn) ?? dsn;

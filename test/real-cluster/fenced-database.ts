@@ -15,10 +15,10 @@ export async function query(dsn: string, ...statements: readonly string[]) {
 }
 
 /** Creates a database with the fence and two logins. Returns the DSN of the superuser and each node. */
-export async function createFencedDatabase(serverDsn: string, name: string) {
+export async function createFencedDatabase(serverDsn: string, name: string, sql = fenceSql) {
   const logins = [`${name}_1`, `${name}_2`];
   await query(serverDsn, `CREATE DATABASE ${name}`, ...logins.map((one) => `CREATE USER ${one}`));
   const admin = serverDsn.replace("/postgres?", `/${name}?`);
-  await query(admin, fenceSql, ...logins.map((one) => `SELECT lnd_fence.add_node('${one}')`));
+  await query(admin, sql, ...logins.map((one) => `SELECT lnd_fence.add_node('${one}')`));
   return { admin, nodes: logins.map((one) => admin.replace("lab@", `${one}@`)) };
 }

@@ -1,6 +1,7 @@
 import type { ChannelCluster } from "./channel-cluster.ts";
 import type { EtcdCluster } from "./etcd-cluster.ts";
 import type { RealLnd } from "./real-lnd.ts";
+import { holdReleasedInvoice } from "./released-invoice.ts";
 
 export interface LdkIncident {
   /** Whether the cluster forwards the payments, and has a watchtower. */
@@ -13,6 +14,8 @@ export interface LdkIncident {
   precede?(cluster: ChannelCluster, etcd: EtcdCluster): Promise<void>;
   /** Makes the leader lose its leadership. */
   inject(leader: RealLnd, etcd: EtcdCluster): unknown;
+  /** Runs at the start of each round, and returns the function that adds its findings at the end. */
+  observe?(cluster: ChannelCluster): Promise<() => Promise<object>>;
 }
 
 const revoke = async (node: RealLnd, etcd: EtcdCluster) =>
@@ -24,6 +27,10 @@ const signalLnd = (node: RealLnd, signal: NodeJS.Signals) =>
 /** Faults to inject while payments pass between the leader and an LDK peer. */
 export const ldkIncidents: Readonly<Record<string, LdkIncident>> = {
   "ldk-crashed": { inject: (leader) => signalLnd(leader, "SIGKILL") },
+  "ldk-crashed-after-release": {
+    observe: holdReleasedInvoice,
+    inject: (leader) => signalLnd(leader, "SIGKILL"),
+  },
   "ldk-stopped": { inject: stop },
   "ldk-rolling-restart": {
     async precede({ standby }) {

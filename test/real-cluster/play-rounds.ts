@@ -5,6 +5,7 @@ import type { EtcdCluster } from "./etcd-cluster.ts";
 import { watchdogScript } from "./guarded-process.ts";
 import type { LdkIncident } from "./ldk-incidents.ts";
 import type { Json } from "./request-json.ts";
+import { compareBooks, readBooks } from "./upgrades/books.ts";
 import { clock, startStopwatch } from "./wait-for.ts";
 
 /** In every third round, the leader is the control. */
@@ -39,10 +40,14 @@ export async function playRounds(
   for (let index = 0; index < count; index++) {
     if (!cluster.hasChannel) await cluster.openChannel();
     const { script } = cluster.leader.process;
-    const failover = await playRound(incident, cluster, etcd);
+    const readOwnBooks = async () => readBooks(cluster.leader, await cluster.ldk.readKey());
+    const books = forwards ? undefined : await readOwnBooks();
+    const finish = await incident.observe?.(cluster);
+    const failover = { ...(await playRound(incident, cluster, etcd)), ...(await finish?.()) };
     const totals = await countLosses(cluster);
+    const records = books && compareBooks(books, await readOwnBooks());
     const losses = Object.entries(totals).map(([name, sum]) => [name, sum - (before[name] ?? 0)]);
-    const round = { ...failover, ...Object.fromEntries(losses) };
+    const round = { ...failover, ...Object.fromEntries(losses), ...records };
     before = totals;
     console.error(`round ${index + 1}: ${JSON.stringify(round)}`);
     const rounds = [...(results.get(script)?.rounds ?? []), round];

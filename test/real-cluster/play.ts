@@ -2,7 +2,7 @@
 import { loadavg } from "node:os";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { type Environment, type Setup, tableKinds } from "./environment.ts";
+import { type Environment, type Setup, tableKinds, walletKinds } from "./environment.ts";
 import { EtcdCluster } from "./etcd-cluster.ts";
 import { watchdogScript } from "./guarded-process.ts";
 import { playKilledMigration } from "./killed-migration.ts";
@@ -16,6 +16,7 @@ import { playRounds } from "./play-rounds.ts";
 import { readVersions } from "./programs.ts";
 import { playRefunds } from "./refunds/play-refunds.ts";
 import { ResourceStack } from "./resource-stack.ts";
+import { playSignals } from "./signals/play-signals.ts";
 import { playStores } from "./stores/play-stores.ts";
 import { playFailedUpgrade } from "./upgrades/play-failed-upgrade.ts";
 import { playUpgrades } from "./upgrades/play-upgrades.ts";
@@ -27,6 +28,7 @@ const otherIncidents: Record<string, (environment: Environment, count: number) =
   {
     maintenance: playMaintenance,
     "killed-migration": playKilledMigration,
+    signals: playSignals,
     "to-native-sql": playMigration.bind(undefined, false),
     "to-native-sql-killed": playMigration.bind(undefined, true),
     upgrade: playUpgrades.bind(undefined, restartInTurn),
@@ -39,7 +41,7 @@ const otherIncidents: Record<string, (environment: Environment, count: number) =
   };
 
 function exitWithUsage(): never {
-  console.error(`Usage: play.ts INCIDENT [ROUNDS [EARLIER_WATCHDOG]] [--snapshot FOLDER] [--tables ${tableKinds.join("|")}] [--latency MS]
+  console.error(`Usage: play.ts INCIDENT [ROUNDS [EARLIER_WATCHDOG]] [--snapshot FOLDER] [--tables ${tableKinds.join("|")}] [--wallet ${walletKinds.join("|")}] [--latency MS]
        play.ts upgrade|upgrade-by-hand|upgrade-failed [ROUNDS] --from EARLIER_LND [OPTIONS]
        play.ts snapshot SIZE --snapshot NEW_FOLDER
 Incidents: ${names.join(", ")}`);
@@ -48,7 +50,7 @@ Incidents: ${names.join(", ")}`);
 
 function readArguments() {
   const text = { type: "string" } as const;
-  const options = { snapshot: text, tables: text, latency: text, from: text };
+  const options = { snapshot: text, tables: text, wallet: text, latency: text, from: text };
   try {
     return parseArgs({ options, allowPositionals: true });
   } catch {
@@ -63,6 +65,7 @@ const [name = "", rounds = "1", earlierScript] = positionals;
 const [incident, playOther] = [ldkIncidents[name], otherIncidents[name]];
 const setup: Setup = {
   tables: tableKinds.find((kind) => kind === (values.tables ?? "native-sql")) ?? exitWithUsage(),
+  wallet: walletKinds.find((kind) => kind === (values.wallet ?? "key-value")) ?? exitWithUsage(),
   snapshot: values.snapshot && resolve(values.snapshot),
   earlierLnd: values.from,
   latencyMs: Number(values.latency ?? 0),
@@ -72,12 +75,14 @@ const hasNumbers = /^[1-9]\d*$/.test(rounds) && /^\d+$/.test(values.latency ?? "
 if (!isKnown || !hasNumbers || (incident?.upgrades && !earlierScript)) exitWithUsage();
 if (name.startsWith("upgrade") !== (values.from !== undefined)) exitWithUsage();
 /** These incidents create their own nodes, so no option applies to them. */
-const hasOwnNodes = ["maintenance", "killed-migration", ...withoutCluster].includes(name);
+const hasOwnNodes = ["maintenance", "killed-migration", "signals", ...withoutCluster].includes(
+  name,
+);
 if (hasOwnNodes && Object.keys(values).length > 0) exitWithUsage();
 
 /** Plays the incident, and returns what was seen with each watchdog or database. */
 async function play({ folder, defer }: ResourceStack): Promise<object[]> {
-  const { snapshot, tables } = setup;
+  const { snapshot, tables, wallet } = setup;
   if (name === "refunds") return playRefunds({ folder, defer }, Number(rounds));
   if (name === "lost-backend") return playLostBackend({ folder, defer });
   if (name === "stores") return playStores({ folder, defer });
@@ -88,7 +93,7 @@ async function play({ folder, defer }: ResourceStack): Promise<object[]> {
     return [{ programs: versions.get(watchdogScript), seen }];
   }
   const history = snapshot ? readSnapshotSize(snapshot) : 0;
-  const node = hasOwnNodes ? undefined : { tables, history };
+  const node = hasOwnNodes ? undefined : { tables, wallet, history };
   const environment = { folder, etcd: defer(await EtcdCluster.start(folder)), defer, setup };
   const results = incident
     ? await playRounds(incident, Number(rounds), environment, earlierScript)

@@ -1,9 +1,10 @@
 /** Reads commands and SQL from the guides, so that a run shows whether they work as written. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { dirname } from "node:path";
+import { dirname, join } from "node:path";
 import { type ProcessOptions, TestProcess } from "../../harness/child-process.ts";
 import { parts } from "../../harness/required-part.ts";
+import { root } from "../../tidy/source-files.ts";
 import { pathWithEtcdctl } from "../guarded-process.ts";
 
 /** Stands in for sudo, and runs its command as the current user. */
@@ -41,6 +42,13 @@ export function readMigration() {
   const command = readBlock("native-sql", "--db.use-native-sql");
   const flags = /lnd --configfile=\S+ (.*)/.exec(command)?.[1]?.split(" ") ?? assert.fail();
   return { flags, sql: readBlock("native-sql", "invoice_sequences") };
+}
+
+/** Returns the block with which the operations guide restores a dump. */
+export function readRestore(): string {
+  return readBlock("operations", "pg_restore", {
+    "/usr/local/bin/check-dump.sh": join(root, "examples/cluster/check-dump.sh"),
+  });
 }
 
 /** Starts a block in a shell that finds etcdctl and Postgres's tools, and exits at the first error. */

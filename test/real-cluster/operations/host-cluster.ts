@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { awaitSync, type Chain, initialBlocks, openChannel, startChain } from "../chain.ts";
 import { type ClusterDatabase, startClusterDatabase } from "../cluster-database.ts";
-import type { Environment } from "../environment.ts";
+import { type Environment, listStoreFlags } from "../environment.ts";
 import { query } from "../fenced-database.ts";
 import { LndPeer } from "../lnd-peer.ts";
 import { waitFor } from "../wait-for.ts";
@@ -55,7 +55,7 @@ export class HostCluster {
     const { folder, etcd, defer, setup } = this.#environment;
     const dsn = this.database.nodes[0]?.replace("lnd_1@", `lnd_${number}@`);
     const flags = [...this.#chain.lndFlags, `--db.postgres.dsn=${dsn}`];
-    if (setup.tables === "native-sql") flags.push("--db.use-native-sql");
+    flags.push(...listStoreFlags(setup));
     const member = etcd.members[(number - 1) % etcd.members.length] ?? assert.fail();
     const host = defer(new Host({ name: `lnd-${number}`, folder, etcd, member, flags }));
     this.hosts.push(host);

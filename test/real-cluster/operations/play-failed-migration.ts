@@ -5,7 +5,7 @@ import { query } from "../fenced-database.ts";
 import { watchdogScript } from "../guarded-process.ts";
 import { programs } from "../programs.ts";
 import type { RealLnd } from "../real-lnd.ts";
-import { readBlock, runBlock, startBlock, toPostgresShell } from "./guide.ts";
+import { readBlock, readRestore, runBlock, startBlock, toPostgresShell } from "./guide.ts";
 import type { Host } from "./host.ts";
 import { HostCluster } from "./host-cluster.ts";
 import { startPrivateEtcd } from "./private-etcd.ts";
@@ -85,14 +85,22 @@ export async function playFailedMigration(
   seen["with the setting"] = await readRefusal(second, /faild to run migrations/);
   second.flags.pop();
 
-  await runBlock(readBlock("operations", "pg_restore"), shell);
+  await runBlock(readRestore(), shell);
   for (const host of [first, second]) await host.start();
   await first.awaitActive();
   assert.match(first.process.output, /LightningWallet opened/);
   seen["after the restore"] = await describePayments(first, hash);
   await cluster.payBothWays();
   assert.equal(await cluster.restartAll(), second);
+
+  // The dump is old now, so the same commands must restore nothing.
+  for (const host of [first, second]) await host.stop();
+  const refused = startBlock(readRestore(), shell);
+  assert.equal((await refused.ended).code, 1, refused.output);
+  seen["restoring the dump again"] = refused.output.trim();
+  await runBlock(readBlock("operations", "dropdb"), shell);
   seen["the fence's problems"] = await cluster.readProblems();
+  for (const host of [first, second]) await host.start();
 
   await stopAndMigrate();
   if (ending === "repeated") {

@@ -31,7 +31,7 @@ function countMissing(expected: readonly Json[], found: readonly Json[], ...fiel
   return expected.filter((entry) => !known.has(identify(entry))).length;
 }
 
-/** Counts what an upgrade has lost. A payment in either direction that nobody recorded shows in the balance. */
+/** Counts what a failover or an upgrade has lost. A payment in either direction that nobody recorded shows in the balance. */
 export function compareBooks(before: Books, after: Books) {
   const readNetSent = (books: Books) =>
     sum(listSent(books), "value_sat") - sum(listReceived(books), "amt_paid_sat");

@@ -3,7 +3,7 @@ import { ChannelCluster } from "../channel-cluster.ts";
 import type { Environment } from "../environment.ts";
 import { query } from "../fenced-database.ts";
 import { watchdogScript } from "../guarded-process.ts";
-import { readBlock, runBlock, toPostgresShell } from "../operations/guide.ts";
+import { readBlock, readRestore, runBlock, toPostgresShell } from "../operations/guide.ts";
 import { breakPayment, readRefusal } from "../operations/play-failed-migration.ts";
 import { programs, readLndVersion } from "../programs.ts";
 
@@ -29,7 +29,7 @@ export async function playFailedUpgrade(environment: Environment) {
     "the earlier release then logs": await readRefusal(standby, alert),
   };
 
-  await runBlock(readBlock("operations", "pg_restore"), shell);
+  await runBlock(readRestore(), shell);
   leader.program = earlier;
   await leader.start();
   await leader.awaitActive();

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { createSystemRandom } from "@leaderlab/clock";
+import { fenceSql } from "../../harness/fenced-postgres.ts";
 import { ChannelCluster } from "../channel-cluster.ts";
 import type { Environment } from "../environment.ts";
 import { query } from "../fenced-database.ts";
@@ -42,6 +43,7 @@ async function playUpgrade(method: UpgradeMethod, environment: Environment) {
   let seconds = 0;
   const payments = await cluster.amidPayments(async () => {
     await clock.sleep(2000 + 1000 * createSystemRandom().nextFloat());
+    await query(cluster.database.admin, fenceSql);
     seconds = await method(cluster, environment.folder);
     await cluster.findLeader();
     await cluster.payBothWays();

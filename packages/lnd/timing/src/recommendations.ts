@@ -23,7 +23,7 @@ export const profiles = {
  * The releases that our files deploy, and that the manual says to install. A test holds the examples
  * and the manual to them, and the nightly workflow fails once either program has a newer one.
  */
-export const recommendedReleases = { lnd: "0.21.8", etcd: "3.7.5" } as const;
+export const recommendedReleases = { lnd: "0.22.0", etcd: "3.7.5" } as const;
 
 /** The readiness probe to recommend. It needs only programs that lnd's image has. */
 export const recommendedProbe = {

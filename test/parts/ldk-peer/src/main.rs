@@ -1,4 +1,4 @@
-//! A regtest peer with LDK's default behaviour, which listens on the loopback port in its argument.
+//! A regtest peer with LDK's default behaviour and anchor channels, which listens on the loopback port in its argument.
 //!
 //! It reads one command per line: `block HEIGHT HEX`, `invoice ID` or `pay ID INVOICE`, where ID is a number.
 //! It prints `key KEY`, `invoice ID INVOICE`, `payment ID STATUS`, `closed REASON` and `broadcast HEX`.
@@ -66,6 +66,11 @@ async fn main() {
         (),
     ));
     let mut config = UserConfig::default();
+    // lnd opens only anchor channels, which LDK lets its user accept one by one.
+    config
+        .channel_handshake_config
+        .negotiate_anchors_zero_fee_htlc_tx = true;
+    config.manually_accept_inbound_channels = true;
     // The test's payments are dust, and many can be pending at once.
     config.channel_config.max_dust_htlc_exposure =
         MaxDustHTLCExposure::FixedLimitMsat(1_000_000_000);
@@ -106,6 +111,18 @@ async fn main() {
             manager.process_pending_htlc_forwards();
             manager.process_pending_events(&|event| {
                 match event {
+                    Event::OpenChannelRequest {
+                        temporary_channel_id,
+                        counterparty_node_id,
+                        ..
+                    } => manager
+                        .accept_inbound_channel(
+                            &temporary_channel_id,
+                            &counterparty_node_id,
+                            0,
+                            None,
+                        )
+                        .unwrap(),
                     Event::PaymentClaimable { purpose, .. } => {
                         manager.claim_funds(purpose.preimage().unwrap())
                     }

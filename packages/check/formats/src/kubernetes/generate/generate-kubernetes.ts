@@ -27,7 +27,10 @@ function buildHeader({ network, isFenced, hasEtcdTls }: Manifest): string {
 `
     : `# - These flags for etcd: --max-txn-ops=16384 --max-request-bytes=104857600 --auto-compaction-retention=1h
 `;
-  return `# An lnd cluster on ${network}, with its data in ${isFenced ? "Postgres, fenced" : "etcd, unfenced"}. Follow docs/guides/kubernetes.md, and supply:
+  const deadEnd = `# Use this file only for a test network, or for a cluster whose data is already in etcd. lnd will deprecate that
+# backend, and no tool moves data out of it, so the pods create no new mainnet wallet.
+`;
+  return `${onlyIf(!isFenced, deadEnd)}# An lnd cluster on ${network}, with its data in ${isFenced ? "Postgres, fenced" : "etcd, unfenced"}. Follow docs/guides/kubernetes.md, and supply:
 # - bitcoind, and ${etcd}. Put their addresses into the StatefulSet, and your public one into --externalip.
 ${database}# - A default StorageClass, for the channel backups.
 # - These Secrets:

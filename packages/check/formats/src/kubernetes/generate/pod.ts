@@ -37,7 +37,7 @@ ${buildPodSecurity("        fsGroup: 65532\n")}      # When a machine fails or i
         labelSelector: { matchLabels: { app: lnd } }
       containers:
       - name: lnd
-        # In a running cluster, a new release cannot be rolled back. Follow docs/guides/upgrade-a-cluster.md.
+        # lnd maintains only its newest release line. An upgrade cannot be rolled back, so follow docs/guides/upgrade-a-cluster.md.
         image: &image docker.io/lightninglabs/lnd:v${recommendedReleases.lnd}-beta
         ${containerSecurity}
         # A standby needs as much as the leader, because it can take over at any time. A node without channels
