@@ -70,7 +70,7 @@ const flags = {
     "For kubernetes: keep the data in Postgres, with the fence, the watchdog and its handover. This is the default.",
   ),
   "no-fence": toggle(
-    "For kubernetes: keep the data in etcd, with only the watchdog. An old leader that wakes can then corrupt a channel.",
+    "For kubernetes: keep the data in etcd, which lnd will deprecate, with only the watchdog. An old leader that wakes can then corrupt a channel.",
   ),
   "no-etcd-tls": toggle(
     "For kubernetes: connect to etcd in plain text. Whoever reaches etcd can then change the election, and any data there.",
