@@ -51,10 +51,10 @@ export class LdkPeer extends TestProcess implements Wallet {
     return this.#read(`invoice ${this.#lastId}`);
   }
 
-  async pay(invoice: string): Promise<boolean> {
+  async pay(invoice: string, timeoutMs = paymentTimeoutMs): Promise<boolean> {
     this.#payments++;
     this.write(`pay ${++this.#lastId} ${invoice}`);
-    const status = withTimeout(clock, paymentTimeoutMs, this.#read(`payment ${this.#lastId}`));
+    const status = withTimeout(clock, timeoutMs, this.#read(`payment ${this.#lastId}`));
     return (await status.catch(() => "IN_FLIGHT")) === "SUCCEEDED";
   }
 

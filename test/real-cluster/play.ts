@@ -19,6 +19,7 @@ import { ResourceStack } from "./resource-stack.ts";
 import { playSignals } from "./signals/play-signals.ts";
 import { playStores } from "./stores/play-stores.ts";
 import { playFailedUpgrade } from "./upgrades/play-failed-upgrade.ts";
+import { playOlderStandby } from "./upgrades/play-older-standby.ts";
 import { playUpgrades } from "./upgrades/play-upgrades.ts";
 import { migrateByHand, restartInTurn } from "./upgrades/upgrade-steps.ts";
 import { playMigration } from "./used-node/play-migration.ts";
@@ -34,6 +35,7 @@ const otherIncidents: Record<string, (environment: Environment, count: number) =
     upgrade: playUpgrades.bind(undefined, restartInTurn),
     "upgrade-by-hand": playUpgrades.bind(undefined, migrateByHand),
     "upgrade-failed": playFailedUpgrade,
+    "upgrade-incomplete": playOlderStandby,
     ...operations,
     ...Object.fromEntries(
       Object.entries(outages).map(([name, outage]) => [name, playOutage.bind(undefined, outage)]),
@@ -42,7 +44,7 @@ const otherIncidents: Record<string, (environment: Environment, count: number) =
 
 function exitWithUsage(): never {
   console.error(`Usage: play.ts INCIDENT [ROUNDS [EARLIER_WATCHDOG]] [--snapshot FOLDER] [--tables ${tableKinds.join("|")}] [--wallet ${walletKinds.join("|")}] [--latency MS]
-       play.ts upgrade|upgrade-by-hand|upgrade-failed [ROUNDS] --from EARLIER_LND [OPTIONS]
+       play.ts upgrade|upgrade-by-hand|upgrade-failed|upgrade-incomplete [ROUNDS] --from EARLIER_LND [OPTIONS]
        play.ts snapshot SIZE --snapshot NEW_FOLDER
 Incidents: ${names.join(", ")}`);
   process.exit(2);

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { createHash, randomBytes } from "node:crypto";
 import type { ChannelCluster } from "./channel-cluster.ts";
+import { maxStartMs } from "./lnd-client.ts";
 import { waitFor } from "./wait-for.ts";
 
 /**
@@ -18,7 +19,8 @@ export async function holdReleasedInvoice(cluster: ChannelCluster) {
       return pattern.test(invoice?.state) && invoice;
     });
   const request = { hash: hash.toString("base64"), value: 1000, private: true };
-  const paid = ldk.pay(await leader.read("/v2/invoices/hodl", "payment_request", request));
+  const invoice = await leader.read("/v2/invoices/hodl", "payment_request", request);
+  const paid = ldk.pay(invoice, maxStartMs);
   await awaitState(/ACCEPTED/);
   process.kill(ldk.pid, "SIGSTOP");
   await leader.call("/v2/invoices/settle", { preimage: preimage.toString("base64") });
