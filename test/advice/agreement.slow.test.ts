@@ -89,7 +89,11 @@ async function assertSettingsAgree(name: string, text: string, ...flags: string[
 
 test("the generated manifests and the example for two hosts need no change", async () => {
   for (const manifest of [fenced, unfenced]) {
-    assert.deepEqual((await checkStrictly({ "lnd.yaml": manifest })).lines, []);
+    const { lines } = await checkStrictly({ "lnd.yaml": manifest });
+    assert.deepEqual(
+      lines.map((line) => line.split(":")[0]),
+      manifest === fenced ? [] : ["note ROUTE012"],
+    );
     await assertSettingsAgree("lnd.yaml", manifest);
   }
   await assertSettingsAgree("lnd.conf", twoHosts["lnd-1/lnd.conf"] ?? "", "--handover");
@@ -118,7 +122,7 @@ test("fix writes the profile, under the right headings, and only the split brain
     const { reports } = await checkStrictly({ "lnd.conf": conf });
     assert.deepEqual(
       reports.flatMap(({ findings }) => findings.map(({ rule }) => rule)),
-      ["TIME004"],
+      ["ROUTE012", "TIME004"],
     );
     await assertSettingsAgree("lnd.conf", conf);
   }

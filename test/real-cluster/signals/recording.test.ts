@@ -11,7 +11,9 @@ const read = (path: string) => readFileSync(join(root, path), "utf8");
 const recordings = read("test/real-cluster/signals/recording.jsonl")
   .trim()
   .split("\n")
-  .map((line) => JSON.parse(line).seen as { version: string; situations: Record<string, Situation> })
+  .map(
+    (line) => JSON.parse(line).seen as { version: string; situations: Record<string, Situation> },
+  )
   .map((seen) => ({ ...seen, release: /\d+\.\d+\.\d+/.exec(seen.version)?.[0] ?? "" }));
 /** The runs with two releases, which no single recording can show. */
 const mixedRuns = read("test/conformance/channel-incidents/watchdog.jsonl");
@@ -21,9 +23,13 @@ const guides = "kubernetes monitoring native-sql one-node-to-cluster operations 
   .split(" ")
   .map(toGuide)
   .concat("docs/handbook.md", "docs/reference/fence.md");
-const scripts = ["alerts.yaml", "check-dump.sh", "create-wallet.sh", "fence.sql", "pod-wallet.sh"].map(
-  (name) => `examples/cluster/${name}`,
-);
+const scripts = [
+  "alerts.yaml",
+  "check-dump.sh",
+  "create-wallet.sh",
+  "fence.sql",
+  "pod-wallet.sh",
+].map((name) => `examples/cluster/${name}`);
 const files = [...guides, ...scripts, "packages/tools/drill/src/fence.ts"].map(read).join("\n");
 
 /** Each text that those files look for, and a situation in which they expect it. */
@@ -87,7 +93,9 @@ for (const { release, version, situations } of recordings) {
 
   test(`lnd ${release} opens its peer port after its database, as the watchdog assumes`, () => {
     const steps = ["Opening the main database", "Database(s) now open", "Server listening on"];
-    const positions = steps.map((step) => get("serves").log.findIndex((line) => line.includes(step)));
+    const positions = steps.map((step) =>
+      get("serves").log.findIndex((line) => line.includes(step)),
+    );
     assert.ok(positions.every((position, index) => position > (positions[index - 1] ?? -1)));
   });
 

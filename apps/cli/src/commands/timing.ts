@@ -118,11 +118,13 @@ function toJson(result: NodeResult) {
 
 async function readDeployments({
   deployments,
+  lndVersion,
   toTimedNode,
 }: TimingOptions): Promise<TimingOptions["nodes"]> {
   if (deployments.length === 0) return [];
-  const { readDeployment } = await import("../timing/read-deployment.ts");
-  const nodes = await Promise.all(deployments.map(readDeployment)).catch((error: unknown) => {
+  const { readConfiguredNodes } = await import("@leaderlab/check-core/read-configured-nodes");
+  const read = (path: string) => readConfiguredNodes(path, lndVersion);
+  const nodes = await Promise.all(deployments.map(read)).catch((error: unknown) => {
     if ((error as Error).name !== "SourceError") throw error;
     throw new InputError(
       `${(error as Error).message}; pass the settings as flags instead, such as --ttl 30s`,

@@ -18,7 +18,7 @@ export interface TimedNode {
   readonly tables: TableKind;
   /** The release by which it is judged. */
   readonly release: LndRelease;
-  /** Its image's version, if that is newer than every known release. */
+  /** Its image's version, if that is not a known release. */
   readonly unknownVersion?: string | undefined;
   /** Whether a flag or its files show the fence. Its times allow for one in any case. */
   readonly hasFence: boolean;

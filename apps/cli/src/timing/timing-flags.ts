@@ -58,7 +58,7 @@ export const timingFlags = {
     help: "etcd or postgres: where lnd keeps its data. Default: the file's, or else etcd.",
     read: oneOf(["etcd", "postgres"]),
   }),
-  "lnd-version": versionFlag("Judge by this lnd instead of the image's, or else the newest"),
+  "lnd-version": versionFlag("lnd's version, unless its image names a known one"),
   watchdog: toggle(
     "lnd runs under the watchdog. A manifest, compose file or unit shows that itself.",
   ),

@@ -1,18 +1,14 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import type { ConfiguredNode } from "@leaderlab/check-core/read-configured-nodes";
 import { explainRejectedConf } from "@leaderlab/experiments/release-notices";
 import {
   leaderSettingFlags,
   readConfSettings,
   readLeaderSettings,
 } from "@leaderlab/lnd-node/leader-settings";
-import {
-  classifyTables,
-  type LndRelease,
-  latestRelease,
-  parseLndRelease,
-} from "@leaderlab/lnd-node/release";
+import { classifyTables, type LndRelease, latestRelease } from "@leaderlab/lnd-node/release";
 import {
   defaultProbe,
   defaultTakeover,
@@ -26,7 +22,6 @@ import { InputError, UsageError } from "@leaderlab/options";
 import type { CommandLine, GivenFlags } from "../command-line/command-line.ts";
 import { checkOutput } from "../files/check-output.ts";
 import { confAdvice, readConf } from "./read-conf.ts";
-import type { DeployedNode } from "./read-deployment.ts";
 import type { TimedNode } from "./timed-node.ts";
 import { type TimingValues, timingFlags } from "./timing-flags.ts";
 
@@ -35,8 +30,10 @@ export interface TimingOptions {
   readonly nodes: readonly TimedNode[];
   /** The manifests, charts, compose files and units among the paths. */
   readonly deployments: readonly string[];
+  /** The release for those of their nodes whose image names no known one. */
+  readonly lndVersion: string | undefined;
   /** Applies the flags to a node that was found in `deployments`. */
-  toTimedNode(node: DeployedNode): TimedNode;
+  toTimedNode(node: ConfiguredNode): TimedNode;
   readonly target: TimingTarget;
   /** The number of runs of each incident. */
   readonly seeds: number;
@@ -131,6 +128,7 @@ export const timingCommandLine: CommandLine<typeof timingFlags, TimingOptions> =
     return {
       nodes,
       deployments,
+      lndVersion: values["lnd-version"]?.version,
       toTimedNode: (node) => toTimedNode(node, values, givenFlags, fromFlags),
       target: {
         ...(maxOutageMs !== undefined && { maxOutageMs }),
@@ -157,13 +155,13 @@ function toGuards(hasWatchdog: boolean, hasHandover: boolean) {
 
 /** Combines a deployed node with the command line, whose flags take precedence. */
 function toTimedNode(
-  node: DeployedNode,
+  node: ConfiguredNode,
   values: TimingValues,
   givenFlags: GivenFlags,
   fromFlags: Omit<TimingSettings, "ttlSeconds" | "leaderCheck" | "database">,
 ): TimedNode {
   const { name, options, usesNativeSql, probe, hasWatchdog, hasHandover, hasFence } = node;
-  const release = values["lnd-version"] ?? parseLndRelease(node.version ?? "") ?? latestRelease;
+  const { release = latestRelease, unknownVersion } = node;
   const pick = (key: keyof typeof defaultProbe, flagName: keyof TimingValues) =>
     probe === undefined || givenFlags.has(flagName) ? fromFlags.probe[key] : probe[key];
   try {
@@ -183,7 +181,6 @@ function toTimedNode(
     const problem = explainBadCheck(settings);
     if (problem !== undefined) throw new Error(problem);
     const source = { name, isFile: true, isConf: false, hasProbe: probe !== undefined, options };
-    const unknownVersion = values["lnd-version"] === undefined ? node.unknownVersion : undefined;
     const facts = { usesNativeSql, hasFence, release, unknownVersion };
     return completeNode(settings, { ...source, ...facts }, values);
   } catch (error) {

@@ -130,7 +130,9 @@ test("an image that is newer than every known release is not judged", async (t) 
     await assertVerdict("inconclusive", [path, "--max-outage=1s"]);
     await assertVerdict("pass", [path, "--max-overlap=1s", `--lnd-version=0.${minor}`]);
     const { stdout } = await runAt(["timing", path]);
-    assert.ok(stdout.includes(`lnd ${version} is newer than`), stdout);
+    assert.ok(stdout.includes(`lnd ${version} is not a release that leaderlab knows`), stdout);
     assert.doesNotMatch(stdout, /keep your settings/i);
   }
+  const candidate = manifest.replace(/(?<=lightninglabs\/lnd:v[\d.]+-beta)/g, ".rc1");
+  await assertVerdict("inconclusive", [writeManifest(t, candidate)]);
 });

@@ -15,10 +15,10 @@ export interface TargetVerdict {
   readonly missing: readonly string[];
 }
 
-/** Explains why a node is not judged, if its lnd is newer than every known release. */
+/** Explains why a node is not judged, if its lnd is not a known release. */
 export function explainUnknownRelease({ unknownVersion, release }: TimedNode): string | undefined {
   if (unknownVersion === undefined) return undefined;
-  return `lnd ${unknownVersion} is newer than any release that leaderlab knows, so the times below are those of ${release.version}. Upgrade leaderlab, or pass --lnd-version ${release.version} to judge by that release.`;
+  return `lnd ${unknownVersion} is not a release that leaderlab knows, so the times below are those of ${release.version}. Upgrade leaderlab, or pass --lnd-version ${release.version} to judge by that release.`;
 }
 
 /** Explains why no target can be judged on this node, if its file does not describe a cluster. */
@@ -77,7 +77,7 @@ function explainUnprovenOverlap(
     const remedy =
       settings.database === "postgres"
         ? "pass --fence if you have installed the fence"
-        : "move the data to Postgres and add the fence";
+        : "use a cluster on Postgres with the fence";
     return `--max-overlap holds only if no virtual machine is paused, because its lnd can serve for ${seconds(maxMs)} when it wakes. Allow that long, or ${remedy}.`;
   }
   if (settings.shutdownMs !== undefined) return undefined;

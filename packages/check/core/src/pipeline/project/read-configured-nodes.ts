@@ -1,7 +1,15 @@
 import { deploysLnd, detectFileKind } from "@leaderlab/check-formats";
 import { resolveDeployment } from "@leaderlab/check-launch";
-import { findLastEntry, type Guard, type ProbeTimings, SourceError } from "@leaderlab/check-model";
-import { leaderSettingFlags } from "@leaderlab/lnd-node";
+import {
+  findLastEntry,
+  formatImageVersion,
+  type Guard,
+  type ProbeTimings,
+  readFence,
+  SourceError,
+} from "@leaderlab/check-model";
+import { hasUnknownRelease } from "@leaderlab/check-model/release";
+import { type LndRelease, leaderSettingFlags } from "@leaderlab/lnd-node";
 import { loadPaths } from "./load-paths.ts";
 import { createSiblingLister, createSiblingReader } from "./sibling-reader.ts";
 
@@ -11,8 +19,12 @@ export interface ConfiguredNode extends Guard {
   readonly name: string;
   /** The election's switch and timings, and `db.backend`, by option name, as lnd gets them. */
   readonly options: { readonly [name: string]: string };
-  /** The version to simulate, such as `0.18.5`. Undefined if the image tag has no version. */
-  readonly version: string | undefined;
+  /** The release by which it is judged. Undefined if nothing names a known one. */
+  readonly release: LndRelease | undefined;
+  /** Its image's version, if that is not a known release and the user has named none. */
+  readonly unknownVersion: string | undefined;
+  /** Whether its files install the fence. `check` judges whether that fence works. */
+  readonly hasFence: boolean;
   /** Whether `db.use-native-sql` is on. Undefined if a part that was not read may set it. */
   readonly usesNativeSql?: boolean | undefined;
   /** The timings of its readiness probe or healthcheck. */
@@ -22,11 +34,17 @@ export interface ConfiguredNode extends Guard {
 /**
  * Returns the nodes that a manifest, chart, Compose file or unit starts. If any use leader
  * election, returns only those. Rejects with a SourceError if there are no nodes, or their timings
- * cannot be read.
+ * cannot be read. `lndVersion` applies to a node whose image names no known release.
  */
-export async function readConfiguredNodes(path: string): Promise<readonly ConfiguredNode[]> {
+export async function readConfiguredNodes(
+  path: string,
+  lndVersion?: string,
+): Promise<readonly ConfiguredNode[]> {
   const { sources, failures, folders } = await loadPaths([path]);
   if (failures[0] !== undefined) throw new SourceError(failures[0].message);
+  const fence = readFence(sources);
+  const hasFence =
+    fence !== undefined && fence.logins?.length !== 0 && fence.unusedFiles.length === 0;
   const found: { readonly hasElection: boolean; readonly node: ConfiguredNode }[] = [];
   for (const source of sources) {
     if (source.isInFolder === true && !deploysLnd(source.text)) continue;
@@ -37,7 +55,7 @@ export async function readConfiguredNodes(path: string): Promise<readonly Config
     };
     const { nodes = [], containers } = await resolveDeployment(
       detectFileKind(source).read(source, files),
-      {},
+      { lndVersion },
     );
     for (const { subject, entries, effective } of nodes) {
       if (effective === undefined) continue;
@@ -49,9 +67,7 @@ export async function readConfiguredNodes(path: string): Promise<readonly Config
           .flatMap((name) => findLastEntry(entries, name) ?? [])
           .map(({ name, value }) => [name, value]),
       );
-      const version = effective.flags
-        .find((flag) => flag.startsWith("--sim.version="))
-        ?.split("=")[1];
+      const { release, version } = effective;
       const probe = containers
         .find(({ name }) => name === subject)
         ?.probes.find((item) => item.probe.role === "readiness")?.probe.timings;
@@ -60,7 +76,10 @@ export async function readConfiguredNodes(path: string): Promise<readonly Config
         node: {
           name: `${source.file}: ${subject}`,
           options,
-          version,
+          release,
+          unknownVersion:
+            version && hasUnknownRelease(effective) ? formatImageVersion(version) : undefined,
+          hasFence,
           usesNativeSql: effective.database?.usesNativeSql,
           probe,
           ...effective.guard,

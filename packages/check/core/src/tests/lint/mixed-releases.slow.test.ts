@@ -6,12 +6,14 @@ import { checkFolder } from "../../testing/check-folder.ts";
 const official = (version: string) => `lightninglabs/lnd:v${version}-beta`;
 const oldImage = official("0.20.0");
 
-/** Returns the messages of the rule's findings, each of which must be a warning. */
+/** Returns the message of the rule's finding. It must be an error if it knows the harm, and else a warning. */
 async function listMessages(files: Record<string, string>): Promise<string> {
   const { reports } = await checkFolder(files);
   const findings = reports.flatMap(({ findings }) => findings);
   const own = findings.filter(({ rule }) => rule === "ROUTE010");
-  assert.ok(own.length <= 1 && own.every(({ severity }) => severity === "warning"));
+  assert.ok(own.length <= 1);
+  for (const { severity, message } of own)
+    assert.equal(severity, message.includes("has led") ? "error" : "warning", message);
   return own[0]?.message ?? "none";
 }
 

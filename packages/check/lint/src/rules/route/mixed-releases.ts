@@ -21,7 +21,13 @@ const toImpact = (condition: string) =>
 export const mixedReleases: CheckRule = {
   id: "ROUTE010",
   family: "route",
-  impact: toImpact("the newer release leads before every node has it"),
+  impact: {
+    consequence: "no-recovery",
+    uncertainty: {
+      condition: "the newer release leads before every node has it",
+      kind: "expected",
+    },
+  },
   title: "nodes with different lnd releases",
   reason:
     "A new lnd release can migrate the shared database when it first leads. A standby does not open the database, so an older one looks healthy until it is elected. It then exits, or serves without the data that was migrated. `check` compares the releases in the images' tags. It cannot see what a moving tag such as `latest` points to on each machine.",

@@ -9,9 +9,12 @@ export const partitionOverlap: CheckRule = {
   impact: { consequence: "unavoidable" },
   title: "a partitioned leader keeps serving next to its successor",
   reason:
-    "A leader that loses etcd notices at its next health check, and its shutdown then waits up to 65 s for etcd, or longer if it has channels. Its lease can expire after two thirds of the TTL. The figure is the worst case that `leaderlab timing` reports. The watchdog prevents this split brain. A long TTL with a frequent leader check prevents it too, unless channels delay the shutdown.",
+    "A leader that loses etcd notices at its next health check, and only then begins to shut down. With its data in etcd, that has taken 200 s. Its lease can expire after two thirds of the TTL. The figure is the worst case that `leaderlab timing` reports. The watchdog prevents this split brain. A long TTL with a frequent leader check shortens it, and prevents it if the data is in a Postgres that the leader still reaches.",
   advice: timingAdvice,
-  example: { wrong: "cluster.leader-session-ttl=180", right: profileExample },
+  example: {
+    wrong: "cluster.leader-session-ttl=180",
+    right: `db.backend=postgres\n${profileExample}`,
+  },
   check: {
     *deployment({ partition }) {
       if (partition === undefined) return;
