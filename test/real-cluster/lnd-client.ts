@@ -93,7 +93,7 @@ export class LndClient implements Wallet {
   }
 
   /** Waits for SERVER_ACTIVE. Rejects with the tail of lnd's log if `process` exits first. */
-  protected async awaitServing(process: TestProcess): Promise<void> {
+  async awaitServing(process: TestProcess): Promise<void> {
     await waitFor(
       `${process.name} to serve`,
       () => process.hasEnded || this.isActive(),

@@ -39,9 +39,9 @@ export async function playSignals(environment: Environment) {
     recorder: new SignalRecorder(folder),
     createNode(name, flags) {
       // Each node has an election of its own, so that none waits for another's lease.
-      const own = [`--cluster.etcd-election-prefix=/${name}/`, "--cluster.leader-session-ttl=5"];
+      const election = `--cluster.etcd-election-prefix=/${name}/`;
       const options = { name, folder, etcd, member: etcd.members[0] };
-      return new RealLnd({ ...options, flags: [...chain.lndFlags, ...own, ...flags] });
+      return new RealLnd({ ...options, flags: [...chain.lndFlags, election, ...flags] });
     },
     launch: async (node, ...flags) =>
       defer(await node.launchByHand(["--wallet-unlock-password-file=", ...flags])),
@@ -56,9 +56,9 @@ export async function playSignals(environment: Environment) {
 }
 
 /** Starts a node, and waits until it serves. */
-async function serve({ chain, launch, passwordFlags }: Harness, node: RealLnd, ...flags: string[]) {
+async function serve({ launch, passwordFlags }: Harness, node: RealLnd, ...flags: string[]) {
   const lnd = await launch(node, ...passwordFlags, ...flags);
-  await awaitSync(chain, node);
+  await node.awaitServing(lnd);
   return lnd;
 }
 
