@@ -30,6 +30,20 @@ async function assertWalletMoves({ run, readStatus }: Postgres) {
   assert.deepEqual(await readStatus(), { holders: ["lnd_1"], problems: [] });
 }
 
+test("a node that opens its key-value wallet late does not take the fence", options, async (t) => {
+  const { connect, run, readStatus } = await startFencedPostgres(t);
+  // lnd 0.22 sends this whenever it unlocks the wallet, which can be long after its election.
+  const openWallet =
+    "CREATE SCHEMA IF NOT EXISTS public; CREATE TABLE IF NOT EXISTS public.walletdb_kv ()";
+  for (const login of ["lnd_1", "lnd_2"])
+    for (const sql of [open, openWallet]) await run(login, sql);
+  const leader = await connect("lnd_2");
+  await assert.rejects(run("lnd_1", openWallet), /lnd_1 does not hold the fence/);
+  await run("lnd_2", openWallet);
+  await leader.query(lndSql.write);
+  assert.deepEqual((await readStatus()).holders, ["lnd_2"]);
+});
+
 describe("lnd's SQL wallet", options, () => {
   test("is created without ending the leader's sessions, and passes to a successor", async (t) => {
     const postgres = await startPostgresForFence(t);
@@ -104,6 +118,10 @@ describe("whatever a takeover would leave with a node", options, () => {
       GRANT USAGE ON SCHEMA app TO PUBLIC; CREATE TABLE own (); CREATE ROLE writer`);
     for (const [sql, expected] of [
       ["CREATE SCHEMA future AUTHORIZATION lnd_1", "owns the schema future"],
+      [
+        "CREATE SCHEMA future AUTHORIZATION writer; GRANT writer TO lnd_1",
+        "owns the schema future",
+      ],
       ["ALTER TABLE app.notes OWNER TO lnd_1", "owns the table app.notes"],
       ["ALTER SEQUENCE app.ids OWNER TO lnd_1", "owns the sequence app.ids"],
       ["SET ROLE lnd_1; SELECT lo_create(7); RESET ROLE", "owns the large object 7"],
@@ -126,6 +144,18 @@ describe("whatever a takeover would leave with a node", options, () => {
     }
   });
 
+  test("includes the right to join another node's role, which Postgres 15 gives with CREATEROLE", async (t) => {
+    const { admin, run, readStatus } = await startFencedPostgres(t);
+    for (const login of ["lnd_3", "lnd_1", "lnd_2"]) await run(login, open);
+    await admin.query("ALTER ROLE lnd_1 CREATEROLE");
+    const { problems } = await readStatus();
+    const canJoin = await run("lnd_1", "GRANT lnd_2 TO lnd_1").then(Boolean, () => false);
+    assert.deepEqual(
+      problems,
+      canJoin ? ["lnd_1: it can grant itself the rights of another node"] : [],
+    );
+  });
+
   test("includes what it owns in another database, such as a copy of lnd's", async (t) => {
     const { admin, run, readStatus } = await startFencedPostgres(t);
     for (const login of ["lnd_3", "lnd_2", "lnd_1"]) await run(login, open);
@@ -135,7 +165,7 @@ describe("whatever a takeover would leave with a node", options, () => {
     ]);
   });
 
-  test("does not include rights that cannot change any data", async (t) => {
+  test("does not include lnd's own database, or what can hold none of its data", async (t) => {
     const { admin, connect, run, readStatus } = await startFencedPostgres(t);
     for (const login of ["lnd_3", "lnd_2", "lnd_1"]) await run(login, open);
     await (await connect("lnd_1")).query("CREATE TEMP TABLE scratch ()");

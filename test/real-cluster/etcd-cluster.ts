@@ -18,7 +18,9 @@ export class EtcdCluster implements AsyncDisposable {
   static async start(folder: string): Promise<EtcdCluster> {
     const create = async (name: string) => new EtcdMember(name, await freePort(), folder);
     const cluster = new EtcdCluster([await create("m1"), await create("m2"), await create("m3")]);
-    for (const member of cluster.members) await member.join(cluster.members);
+    // With the default limit, lnd cannot create a wallet in etcd.
+    for (const member of cluster.members)
+      await member.join(cluster.members, ["--max-txn-ops=16384"]);
     await cluster.awaitQuorum();
     return cluster;
   }

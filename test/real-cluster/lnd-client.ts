@@ -72,7 +72,7 @@ export class LndClient implements Wallet {
 
   /** Calls a REST route. Returns undefined if there is no reply in time. */
   call(path: string, body?: object, timeoutMs = 6000, method?: "DELETE"): Promise<Json> {
-    const needsNoMacaroon = /^\/v1\/(state|genseed|initwallet)$/.test(path);
+    const needsNoMacaroon = /^\/v1\/(state|genseed|initwallet|unlockwallet)$/.test(path);
     const headers = needsNoMacaroon ? {} : { "grpc-metadata-macaroon": this.macaroonHex };
     return requestJson(this.#restPort, path, { method, body, headers, timeoutMs });
   }
@@ -86,6 +86,10 @@ export class LndClient implements Wallet {
     const seed = await this.read("/v1/genseed", "cipher_seed_mnemonic");
     const wallet = { wallet_password: btoa(walletPassword), cipher_seed_mnemonic: seed };
     await this.call("/v1/initwallet", wallet, 120_000);
+  }
+
+  async unlockWallet(): Promise<void> {
+    await this.call("/v1/unlockwallet", { wallet_password: btoa(walletPassword) }, 120_000);
   }
 
   async isActive(): Promise<boolean> {

@@ -111,6 +111,16 @@ async function playExits(harness: Harness, node: RealLnd): Promise<void> {
   await query(database.nodes[1] ?? "", "CREATE SCHEMA IF NOT EXISTS public");
   const replies = await Promise.all([1, 2, 3, 4].map(() => node.call("/v1/getinfo")));
   await recorder.add("is fenced", deposed, { replies: replies.map((reply) => reply?.message) });
+
+  const locked = await launch(node);
+  await locked.line(waitsForPassword);
+  await query(database.nodes[1] ?? "", "CREATE SCHEMA IF NOT EXISTS public");
+  // The fence has ended the node's sessions, so its first attempts can fail for that reason alone.
+  for (let count = 0; count < 4; count++) await node.unlockWallet();
+  await recorder.add("is unlocked after it was fenced", locked, {
+    stop: "SIGTERM",
+    dsn: database.admin,
+  });
 }
 
 async function playMigrations(harness: Harness, node: RealLnd): Promise<void> {

@@ -91,6 +91,10 @@ for (const { release, version, situations } of recordings) {
     assert.doesNotMatch(get("serves").log.join("\n"), /\[CRT\]|Shutting down due to error/);
   });
 
+  test(`a deposed lnd ${release} does not take the fence back when it is unlocked`, () => {
+    assert.equal(get("is unlocked after it was fenced").holder, "lnd_2");
+  });
+
   test(`lnd ${release} opens its peer port after its database, as the watchdog assumes`, () => {
     const steps = ["Opening the main database", "Database(s) now open", "Server listening on"];
     const positions = steps.map((step) =>

@@ -14,6 +14,8 @@ export interface Situation {
   readonly relations?: Readonly<Record<string, boolean>>;
   /** The top-level buckets in `channeldb_kv`. */
   readonly buckets?: readonly string[];
+  /** The login that holds the fence. */
+  readonly holder?: unknown;
   /** Which of the key prefixes that our scripts look for exist in etcd. */
   readonly keys?: readonly string[];
 }
@@ -76,7 +78,9 @@ export class SignalRecorder {
   }
 }
 
-async function readTables(dsn: string): Promise<Pick<Situation, "relations" | "buckets">> {
+async function readTables(
+  dsn: string,
+): Promise<Pick<Situation, "relations" | "buckets" | "holder">> {
   const relations = await query(
     dsn,
     `SELECT nspname || '.' || relname AS name, pg_relation_size(pg_class.oid) > 0 AS is_used
@@ -87,7 +91,9 @@ async function readTables(dsn: string): Promise<Pick<Situation, "relations" | "b
     dsn,
     "SELECT encode(key, 'escape') AS name FROM channeldb_kv WHERE parent_id IS NULL ORDER BY 1",
   ).catch(() => []);
+  const [status] = await query(dsn, "SELECT login FROM lnd_fence.status WHERE holds_fence");
   return {
+    holder: status?.["login"],
     relations: Object.fromEntries(relations.map(({ name, is_used }) => [name, is_used])),
     buckets: buckets.map(({ name }) => String(name)),
   };

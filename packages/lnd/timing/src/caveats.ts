@@ -21,7 +21,7 @@ export function isSimulationOptimistic({
 export function describeShutdown(settings: TimingSettings): string {
   const shutdown = seconds(partitionedShutdownMs(settings));
   return settings.shutdownMs === undefined
-    ? `Without the watchdog, a shutdown has no limit. This assumes ${shutdown}, the longest that we measured.`
+    ? `These times assume a shutdown of ${shutdown}, the longest that we measured. Without the watchdog, nothing limits it.`
     : `The split brain allows for a shutdown of ${shutdown}.`;
 }
 
