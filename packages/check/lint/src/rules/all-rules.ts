@@ -49,6 +49,7 @@ import { lockedLeader } from "./route/locked-leader.ts";
 import { mixedReleases } from "./route/mixed-releases.ts";
 import { noSafeguard } from "./route/no-safeguard.ts";
 import { notListening } from "./route/not-listening.ts";
+import { outdatedFence } from "./route/outdated-fence.ts";
 import { separateDatabases } from "./route/separate-databases.ts";
 import { separateElections } from "./route/separate-elections.ts";
 import { sharedLogin } from "./route/shared-login.ts";
@@ -146,6 +147,7 @@ export const allRules: readonly CheckRule[] = [
   mixedReleases,
   noSafeguard,
   dataInEtcd,
+  outdatedFence,
   // This one is last, because it reports only what no other rule explains.
   neverPasses,
 ];

@@ -6,6 +6,8 @@ export interface Fence {
   /** The logins that are passed to `add_node`. Undefined if any of them is computed in an unknown way. */
   readonly logins: readonly string[] | undefined;
   readonly superusers: readonly string[];
+  /** The version of `fence.sql`. Undefined if that file is not among them. */
+  readonly version: number | undefined;
   /** The names of the fence's SQL files that a ConfigMap contains, but that no checked file mentions. */
   readonly unusedFiles: readonly string[];
 }
@@ -38,8 +40,17 @@ export function readFence(sources: readonly SourceText[]): Fence | undefined {
   return {
     logins: isKnown ? [...literals, ...generated.flat()] : undefined,
     superusers: superusers.flatMap(([, login]) => login ?? []),
+    version: readVersion(text),
     unusedFiles: listUnusedFiles(sources),
   };
+}
+
+/** Returns the highest version that the SQL installs. Version 1 has no function that names it. */
+function readVersion(sql: string): number | undefined {
+  const named = sql.matchAll(/FUNCTION lnd_fence\.version\(\)[^;]{0,80} RETURN (\d+)/g);
+  const versions = Array.from(named, ([, version]) => Number(version));
+  if (versions.length > 0) return Math.max(...versions);
+  return sql.includes("FUNCTION lnd_fence.take_over") ? 1 : undefined;
 }
 
 /** Lists the logins of each generated manifest. If their counts differ, it takes the highest. */

@@ -71,6 +71,7 @@ const ids = [
   "ROUTE010",
   "ROUTE011",
   "ROUTE012",
+  "ROUTE013",
 ] as const;
 
 /** The stable ID of a rule. IDs are never reused. */
