@@ -139,21 +139,19 @@ async function playMigrations(harness: Harness, node: RealLnd): Promise<void> {
   await migrate("migration succeeds");
   await query(dsn, readBlock("native-sql", "invoice_sequences"));
 
-  // A kill after the last schema migration has been applied leaves it dirty, and untracked.
+  // This is what a kill leaves just after schema migration 9, which adds columns, and so cannot run twice.
   await query(
     dsn,
-    "UPDATE schema_migrations SET dirty = true",
-    "DELETE FROM migration_tracker WHERE version = (SELECT max(version) FROM migration_tracker)",
+    "UPDATE schema_migrations SET version = 9, dirty = true",
+    "DELETE FROM migration_tracker WHERE version > 10",
   );
   await migrate("migration was killed");
   await query(dsn, readBlock("operations", "nullif(version - 1"));
   await migrate("applied migration is repeated");
-  await query(dsn, readBlock("operations", "SET dirty = false;"));
-  await migrate("migration is repaired");
 }
 
 async function playOtherWallets(harness: Harness): Promise<void> {
-  const { environment, chain, database, recorder, launch } = harness;
+  const { environment, database, recorder, launch } = harness;
   const { admin: dsn, nodes } = await createFencedDatabase(database.server.dsn, "wallet");
   const sqlWallet = [`--db.postgres.dsn=${nodes[0]}`, "--db.use-native-sql-wallet"];
   const { output: help } = await runToEnd([programs.lnd, "--help"]);
@@ -178,7 +176,7 @@ async function playOtherWallets(harness: Harness): Promise<void> {
     await recorder.add(`no ${kind} yet`, empty, { stop: "SIGINT", dsn, keys: await listKeys() });
     const lnd = await launch(node);
     await node.createWallet();
-    await awaitSync(chain, node);
+    await lnd.line(/LightningWallet opened/);
     await recorder.add(kind, lnd, { stop: "SIGTERM", dsn, keys: await listKeys() });
   }
 }

@@ -111,7 +111,7 @@ for (const { release, version, situations } of recordings) {
   });
 
   test(`lnd ${release} has the tables and buckets that the files name`, () => {
-    const { relations = {}, buckets = [] } = get("migration is repaired");
+    const { relations = {}, buckets = [] } = get("migration succeeds");
     const known = Object.keys({ ...relations, ...situations["SQL wallet"]?.relations });
     const named = files.matchAll(
       /(?:relname = '|to_regclass\('public\.|(?:UPDATE|FROM) (?:public\.)?(?=\w+_kv|invoice|amp_|schema_))(\w+)|\b(\w+_id_seq)\b/g,
