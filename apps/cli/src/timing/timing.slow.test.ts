@@ -153,7 +153,8 @@ test("a probe flag overrides the manifest, even with its default value", () => {
   const node = {
     name: "lnd",
     options: {},
-    version: undefined,
+    release: undefined,
+    unknownVersion: undefined,
     hasWatchdog: false,
     hasHandover: false,
     hasFence: false,

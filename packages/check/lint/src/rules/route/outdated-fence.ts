@@ -1,6 +1,6 @@
 import { listPostgresMembers } from "@leaderlab/check-facts";
 import { findLastEntry, isEnabled } from "@leaderlab/check-model";
-import { atOption, type CheckRule } from "../rule.ts";
+import type { CheckRule } from "../rule.ts";
 
 const sqlWalletOption = "db.use-native-sql-wallet";
 /** The first version of the fence that is made for lnd 0.22. */
@@ -33,7 +33,7 @@ export const outdatedFence: CheckRule = {
           yield {
             about,
             message: `version ${version} of the fence does not pass on the SQL wallet of ${withSqlWallet.name}`,
-            ...atOption(findLastEntry(withSqlWallet.node.entries, sqlWalletOption)),
+            position: findLastEntry(withSqlWallet.node.entries, sqlWalletOption)?.position,
           };
         } else if (newer !== undefined) {
           const condition = "a deposed node unlocks its wallet before its watchdog kills it";
