@@ -58,7 +58,7 @@ export class SignalRecorder {
   /** Removes what differs between runs, stack traces, and repeated lines. */
   #normalize(lines: readonly string[]): string[] {
     const masked = lines
-      .filter((line) => /^\S/.test(line) && !/^(github\.com|runtime)\b/.test(line))
+      .filter((line) => /^ ?\S/.test(line) && !/^(github\.com|runtime)\b/.test(line))
       .map((line) =>
         line
           .replace(/^\d{4}-\S+ \S+ /, "")
