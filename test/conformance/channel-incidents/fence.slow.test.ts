@@ -12,7 +12,7 @@ const [fenceOf050, fenceOf100, watchdogOf060] = ["58f5d4229343", "aad069027dbf",
 /** The incidents that last ran with version 2 of the fence, as docs/evidence.md says. */
 const notRepeated = `certificate-expired certificate-renewed etcd-member-replaced etcd-upgraded
   forwarder-disconnected forwarder-stopped killed-migration ldk-machine-lost ldk-own-member-down
-  ldk-revoked ldk-revoked-member-cut-off ldk-rolling-restart ldk-stopped ldk-upgraded hosts-changed snapshot to-native-sql leader-loses-bitcoind
+  ldk-revoked-member-cut-off ldk-rolling-restart ldk-upgraded leader-loses-bitcoind
   leader-loses-bitcoind-restarted leader-loses-login maintenance migration-skipped postgres-crashed
   postgres-misses-block postgres-restarted postgres-restarted-without-nodes successor-behind
   successor-lacks-bitcoind successor-lacks-login to-native-sql-killed upgrade-by-hand upgrade-failed`.split(

@@ -136,7 +136,8 @@ function describeGuards({ settings, hasFence }: TimedNode): string {
   if (settings.database === "postgres") {
     const handover = hasHandover(settings) ? ", its handover" : "";
     const doubt = hasFence ? "" : ", but nothing that you passed shows a fence";
-    return `These times are for lnd with the watchdog${handover} and the fence${doubt}. ${limit} ${timingCaveats.postgres}`;
+    const load = hasHandover(settings) ? ` ${timingCaveats.handover}` : "";
+    return `These times are for lnd with the watchdog${handover} and the fence${doubt}.${load} ${limit} ${timingCaveats.postgres}`;
   }
   const handover = settings.handover ? " They leave out the handover, which is unsafe there." : "";
   return `These times are for lnd with the watchdog, and with its data in etcd, which has no fence.${handover} ${limit}`;

@@ -148,7 +148,7 @@ test("with the handover, a crash of lnd differs from the loss of a machine", asy
     text,
     /^Keep your settings.* Worst case: .* 5\.5 s .* crash of lnd.* 53\.5 s .* machine.* 0\.5 s after a pause/,
   );
-  assert.match(text, /with the watchdog, its handover and the fence\./);
+  assert.match(text, /with the watchdog, its handover and the fence\..* has taken 2\.4 s/);
   assert.match(text, /outage of 17 s or more can make the watchdog kill nodes/);
   const [json] = JSON.parse(await runTiming("--handover", "--json", "--simulate=0"));
   assert.equal(json.settings.leaderCheck.timeoutMs, 3_600_000);

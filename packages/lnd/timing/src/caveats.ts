@@ -6,6 +6,7 @@ export const timingCaveats = {
   /** For a simulated run without the watchdog, and with the data in etcd. */
   simulation: "With channels, a real leader can take minutes longer to exit in a partition.",
   postgres: "If Postgres is unreachable, a start or shutdown can hang without a limit.",
+  handover: "On an overloaded host, the handover has taken 2.4 s.",
   watchdog: "A paused virtual machine can serve for longer when it wakes.",
 } as const;
 
