@@ -110,7 +110,10 @@ function listGate() {
     suite("etcd 3.6", named("test/interop", "watchdog"), { ...tools36, ...on36 }),
     suite(
       "etcdctl 3.6",
-      named("test/interop", "watchdog-handover fence fence-setup fence-scope wallet-scripts check-dump"),
+      named(
+        "test/interop",
+        "watchdog-handover fence fence-setup fence-scope wallet-scripts check-dump",
+      ),
       tools36,
     ),
     suite("", named("test/browser", "course")),

@@ -75,7 +75,8 @@ export async function playKilledMigration({ folder, etcd, defer }: Environment, 
     for (const repair of repairs) {
       if (error === undefined) break;
       errors.push(
-        /Dirty database version \d+|\w+ "[^:]* already exists/.exec(error)?.[0] ?? error.slice(-500),
+        /Dirty database version \d+|\w+ "[^:]* already exists/.exec(error)?.[0] ??
+          error.slice(-500),
       );
       await query(admin, repair);
       error = await open();
