@@ -192,6 +192,8 @@ test("a follower takes over as the same node to lncli, and unlock on the next wa
 
   const [etcd = ""] = cluster.etcdEndpoints;
   await using node = await startSimulatedNode(`${folder.path}/late`, clock, [
+    // An older release would not find the cluster's wallet.
+    "--sim.version=0.22",
     "--db.backend=etcd",
     `--db.etcd.host=${etcd.replace("http://", "")}`,
     "--db.etcd.disabletls",
@@ -204,7 +206,7 @@ test("a follower takes over as the same node to lncli, and unlock on the next wa
   const unlocked = runCommand(["lncli", ...node.lncliFlags, "unlock", "--stdin"], terminal);
   await terminal.shows("wallet state: WAITING_TO_START\n");
   await follower.stop();
-  assert.deepEqual(await unlocked, { code: 0 });
+  assert.deepEqual(await unlocked, { code: 0 }, terminal.stderr);
   assert.equal(
     terminal.stdout,
     "wallet state: WAITING_TO_START\nwallet state: LOCKED\nwallet state: UNLOCKED\n\n" +

@@ -33,7 +33,7 @@ test("lnd's defaults are explained with their formulas", async () => {
 test("the tested settings get the split brain that real lnd had, and a simulation says why it is shorter", async () => {
   const { out } = await run("--ttl=180s", "--healthcheck.leader.interval=45s", "--simulate=1");
   assert.match(out, /^Worst case.*split brain for 127\.2 s in a partition/m);
-  assert.match(out, /assume a shutdown of 200 s.*nothing limits it/);
+  assert.match(out, /limits a shutdown\. These times allow 200 s/);
   assert.match(out, /simulated nodes have no channels.*minutes longer/);
 });
 

@@ -135,7 +135,7 @@ test("on Postgres, the answers add the times that `timing --handover` prints", a
 
 test("a split brain's length comes with the caveat for its database", async () => {
   const caveat = async (conf: string) => answerSplitBrain(await read({ conf })).caveat ?? "";
-  assert.match(await caveat("cluster.leader-session-ttl=180"), /assume a shutdown of 200 s/);
+  assert.match(await caveat("cluster.leader-session-ttl=180"), /These times allow 200 s/);
   assert.match(await caveat("db.backend=postgres"), /Postgres is unreachable/);
 });
 

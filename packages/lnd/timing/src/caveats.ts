@@ -22,7 +22,7 @@ export function isSimulationOptimistic({
 export function describeShutdown(settings: TimingSettings): string {
   const shutdown = seconds(partitionedShutdownMs(settings));
   return settings.shutdownMs === undefined
-    ? `These times assume a shutdown of ${shutdown}, the longest that we measured. Without the watchdog, nothing limits it.`
+    ? `Only the watchdog limits a shutdown. These times allow ${shutdown}, the longest that we measured.`
     : `The split brain allows for a shutdown of ${shutdown}.`;
 }
 
