@@ -86,8 +86,12 @@ describeInLooks("Your cluster", (look) => {
 
     test("it gives each caveat once", async () => {
       const text = await page.locator("main").innerText();
-      const counts = Object.values(timingCaveats).map((caveat) => text.split(caveat).length - 1);
-      assert.deepEqual(counts, [0, 1, 1]);
+      const counts = Object.entries(timingCaveats).map(([name, caveat]) => [
+        name,
+        text.split(caveat).length - 1,
+      ]);
+      const expected = { simulation: 0, postgres: 1, handover: 0, watchdog: 1 };
+      assert.deepEqual(Object.fromEntries(counts), expected);
     });
 
     test("it does not compare the lease with itself", async () => {
