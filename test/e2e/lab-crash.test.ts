@@ -7,7 +7,7 @@ import assert from "node:assert/strict";
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { createSeededRandom, type Random } from "@leaderlab/clock";
+import { createRealClock, createSeededRandom, poll, type Random } from "@leaderlab/clock";
 import { getSeeds } from "@leaderlab/clock/testing";
 import { lightning, router } from "@leaderlab/proto/lnd";
 import { runToEnd, TestProcess } from "../harness/child-process.ts";
@@ -144,7 +144,15 @@ class Workload {
     if (payment) assert.equal(payment.status, "SUCCEEDED", payment.failure_reason);
     if (payment && status !== "SUCCEEDED") this.interruptedCount += 1;
     const { client, options } = lab.node(payee);
-    const invoice = await client.unary(lightning.methods.LookupInvoice, { r_hash: hash }, options);
+    // A payer succeeds as soon as the invoice is released, which is before it is settled.
+    const lookUpUnlessReleased = async () => {
+      const found = await client.unary(lightning.methods.LookupInvoice, { r_hash: hash }, options);
+      return found.state !== "ACCEPTED" && found;
+    };
+    const limits = { intervalMs: 20, timeoutMs: 30_000 };
+    const invoice =
+      (await poll(createRealClock(), lookUpUnlessReleased, limits)) ??
+      assert.fail("the invoice stays ACCEPTED");
     assert.equal(invoice.state, payment?.status === "SUCCEEDED" ? "SETTLED" : "OPEN");
     if (payment?.status !== "SUCCEEDED") return;
     this.settledCount += 1;
