@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { parseAllDocuments } from "yaml";
 import { missingFields, readStored } from "../compatibility/older-versions.ts";
 import { TestProcess } from "../harness/child-process.ts";
-import { startPostgresForFence } from "../harness/fenced-postgres.ts";
+import { lndSql, startFencedPostgres } from "../harness/fenced-postgres.ts";
 import { freePort } from "../harness/free-port.ts";
 import { keyPair } from "../harness/key-pair.ts";
 import { leaderlab, leaderlabBin } from "../harness/leaderlab.ts";
@@ -136,18 +136,18 @@ for (const [upFlags, exitCode, line] of [
   });
 }
 
-test("with --postgres, a table outside a real fence fails the drill", {
+test("with --postgres, another cluster's fence is inconclusive, and a schema outside it fails", {
   ...withHaproxy,
   ...needs(parts.haproxy, parts.postgres),
 }, async (t) => {
-  const { admin, install, toDsn } = await startPostgresForFence(t);
-  await install(["lnd_1", "lnd_2"]);
-  const logins = ["lnd_1", "lnd_2"].map((login) => `--postgres=${toDsn(login)}`);
-  const { args } = await deploy(t, "SERVER_ACTIVE", logins);
+  const { admin, run: runSql, toDsn } = await startFencedPostgres(t);
+  for (const login of ["lnd_3", "lnd_2", "lnd_1"]) await runSql(login, lndSql.open);
+  const { args } = await deploy(t, "SERVER_ACTIVE");
   const drill = () => run([...args, `--postgres=${toDsn("lnd_3")}`]);
-  const clean = await drill();
-  assert.match(clean.output, /^✓ the fence's status has no problem/m);
-  assert.equal(clean.code, 0, clean.output);
+  // The lab has a database of its own, so this clean status says nothing about it.
+  const unrelated = await drill();
+  assert.match(unrelated.output, /^\? lnd_1 still holds the fence after the failover/m);
+  assert.equal(unrelated.code, 2, unrelated.output);
   await admin.query("CREATE SCHEMA future AUTHORIZATION lnd_2");
   const { code, output } = await drill();
   assert.match(output, /^✗ the fence has a problem with lnd_2: it owns the schema future/m);
