@@ -136,15 +136,21 @@ for (const [upFlags, exitCode, line] of [
   });
 }
 
-test("with --postgres, another cluster's fence is inconclusive, and a schema outside it fails", {
+test("with --postgres, only a clean fence that follows the leader passes", {
   ...withHaproxy,
   ...needs(parts.haproxy, parts.postgres),
 }, async (t) => {
   const { admin, run: runSql, toDsn } = await startFencedPostgres(t);
   for (const login of ["lnd_3", "lnd_2", "lnd_1"]) await runSql(login, lndSql.open);
-  const { args } = await deploy(t, "SERVER_ACTIVE");
-  const drill = () => run([...args, `--postgres=${toDsn("lnd_3")}`]);
-  // The lab has a database of its own, so this clean status says nothing about it.
+  const { args, control } = await deploy(t, "SERVER_ACTIVE");
+  const drill = (...flags: string[]) => run([...args, `--postgres=${toDsn("lnd_3")}`, ...flags]);
+  // The lab has its own database, so --stop takes the fence on behalf of the successor.
+  const psql = join(dirname(parts.postgres.program), "psql");
+  const successor = toDsn("lnd_$((3 - $(echo $LEADER | tr -dc 0-9)))");
+  const takeOver = `"${psql}" "${successor}" -qc "CREATE SCHEMA IF NOT EXISTS public"`;
+  const clean = await drill(`--stop=${control("kill")} && ${takeOver}`);
+  assert.match(clean.output, /^✓ the fence's status has no problem/m);
+  assert.equal(clean.code, 0, clean.output);
   const unrelated = await drill();
   assert.match(unrelated.output, /^\? lnd_1 still holds the fence after the failover/m);
   assert.equal(unrelated.code, 2, unrelated.output);

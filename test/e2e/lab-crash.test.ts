@@ -144,17 +144,13 @@ class Workload {
     if (payment) assert.equal(payment.status, "SUCCEEDED", payment.failure_reason);
     if (payment && status !== "SUCCEEDED") this.interruptedCount += 1;
     const { client, options } = lab.node(payee);
-    // A payer succeeds as soon as the invoice is released, which is before it is settled.
-    const lookUpUnlessReleased = async () => {
-      const found = await client.unary(lightning.methods.LookupInvoice, { r_hash: hash }, options);
-      return found.state !== "ACCEPTED" && found;
-    };
-    const limits = { intervalMs: 20, timeoutMs: 30_000 };
-    const invoice =
-      (await poll(createRealClock(), lookUpUnlessReleased, limits)) ??
-      assert.fail("the invoice stays ACCEPTED");
-    assert.equal(invoice.state, payment?.status === "SUCCEEDED" ? "SETTLED" : "OPEN");
-    if (payment?.status !== "SUCCEEDED") return;
+    const lookUp = () => client.unary(lightning.methods.LookupInvoice, { r_hash: hash }, options);
+    if (payment === undefined) return assert.equal((await lookUp()).state, "OPEN");
+    // The payment succeeds when the preimage is released, before the invoice is settled.
+    const isFinal = async () => (await lookUp()).state !== "ACCEPTED";
+    await poll(createRealClock(), isFinal, { intervalMs: 20, timeoutMs: 30_000 });
+    const invoice = await lookUp();
+    assert.equal(invoice.state, "SETTLED");
     this.settledCount += 1;
     const add = (name: End, msat: bigint) =>
       this.#balances.set(name, (this.#balances.get(name) ?? 0n) + msat);

@@ -109,7 +109,7 @@ export class Wallet implements Disposable {
     const outpoints = isPinned && largest?.outpoint ? [largest.outpoint] : [];
     const request = { addr, amount, label, outpoints, sat_per_vbyte: 2, spend_unconfirmed: true };
     const send = () => this.#call(SendCoins, request);
-    // The second text is that of lnd before 0.22.
+    // lnd before 0.22 reports a spent coin as "not eligible".
     const isSpent = (error: RpcError) => /unknown output|not eligible/.test(error.message);
     if (this.#bug === "label-lookup-is-final") await send().catch(() => {});
     else await this.#retry(() => send().then(Boolean, isSpent));

@@ -52,7 +52,7 @@ test("timing fits on one screen: what to set, and then its assumptions and limit
   assert.ok(text.split("\n").length <= 24, text);
   assert.match(
     text,
-    /^Run lnd.*ttl=180.*Worst case.*up to 5 s.*history.*limits a shutdown.*etcd outage of 34 s/s,
+    /^Run lnd.*ttl=180.*Worst case.*up to 5 s.*history.*Only the watchdog\s+limits a shutdown.*etcd outage of 34 s/s,
   );
   assert.doesNotMatch(text, /safe|Found no/);
 });

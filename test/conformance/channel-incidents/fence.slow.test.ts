@@ -9,7 +9,7 @@ import { type Facts, findAgreedFacts, readRuns } from "./recordings.ts";
 const allRuns = readRuns("fence.jsonl").filter(({ complete }) => complete);
 const runs = allRuns.filter(({ on, watchdog }) => on !== "etcd" && !watchdog);
 const [fenceOf050, fenceOf100, watchdogOf060] = ["58f5d4229343", "aad069027dbf", "4c81200d7947"];
-/** The incidents that last ran with version 2 of the fence, as docs/evidence.md says. */
+/** Incidents whose latest recording uses fence version 2. Remove one after recording it again. */
 const notRepeated = `certificate-expired certificate-renewed etcd-member-replaced etcd-upgraded
   forwarder-disconnected forwarder-stopped killed-migration ldk-machine-lost ldk-own-member-down
   ldk-revoked-member-cut-off ldk-rolling-restart ldk-upgraded leader-loses-bitcoind

@@ -12,7 +12,7 @@ export const guardTimes = {
   resignGraceMs: 500,
   /** How long lnd runs after a frozen host wakes. Nothing schedules the watchdog before it. */
   wakeUpMs: 500,
-  /** How long the etcdctl commands of a handover take at most, with a nearby etcd and an idle core. */
+  /** Upper bound on the handover's etcdctl calls, assuming a nearby etcd and an unloaded host. */
   handoverMs: 500,
   /** How long the fence waits for the old leader's sessions to end. */
   fenceGraceMs: 3000,
@@ -47,7 +47,7 @@ export function allowsHandover(
 
 type Guards = Pick<TimingSettings, "watchdog" | "handover" | "database">;
 
-/** Whether the times allow for the fence. It goes with the watchdog on Postgres. */
+/** Returns whether the timings assume the fence, as they do for any node with the watchdog on Postgres. */
 export function assumesFence({ watchdog = false, database }: Guards): boolean {
   return watchdog && database === "postgres";
 }
