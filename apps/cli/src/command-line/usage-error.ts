@@ -1,4 +1,4 @@
-import { canDescribe, OptionError, spellFlag } from "@leaderlab/lab-core/messages";
+import { canDescribe, isUnsupported, OptionError, spellFlag } from "@leaderlab/lab-core/messages";
 import { CommandError, InputError } from "@leaderlab/options";
 
 /**
@@ -9,8 +9,13 @@ export class SaveError extends InputError {
   override readonly name = "SaveError";
 }
 
+/** The exit code for what a lab on real lnd cannot do. Automake and Meson skip a test on it. */
+export const unsupportedExitCode = 77;
+
 /** Converts a lab's error, whose options become flags. Any other error is returned as it is. */
 export function toCommandError(error: unknown, BadInput = InputError): unknown {
   if (!canDescribe(error)) return error;
+  if (isUnsupported(error))
+    return new CommandError(error.describe(spellFlag), unsupportedExitCode, { code: error.code });
   return new (error instanceof OptionError ? BadInput : CommandError)(error.describe(spellFlag));
 }

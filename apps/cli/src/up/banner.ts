@@ -33,6 +33,8 @@ export interface BannerInfo {
   /** Whether the lab has a channel, or opens one as soon as a node serves. */
   readonly hasChannels: boolean;
   readonly isEmbeddedEtcd: boolean;
+  /** Names the real lnd that the nodes run. Undefined if they are simulated. */
+  readonly realProgram?: string;
   readonly hasFence?: boolean;
   readonly hasWatchdog?: boolean;
   readonly hasHandover?: boolean;
@@ -103,14 +105,15 @@ export function renderBanner(info: BannerInfo, style: Style, columns?: number): 
 /** A line of the banner. `location` is an address, a path or a value. */
 type Row = readonly [title: string, location: string, text?: string];
 
-function folderRows({ stored, envPath, snapshot }: BannerInfo): Row[] {
+function folderRows({ stored, envPath, snapshot, realProgram }: BannerInfo): Row[] {
   const [first, standby] = snapshot.nodes;
   const isPinned = standby !== undefined && snapshot.proxy === null;
   const remark = isPinned
     ? `connects your app to ${first?.name} only; with --proxy, it follows the leader`
     : `connection details for your app${stored === undefined ? "" : "; more in lab.json"}`;
   if (stored === undefined) return [["Env", envPath, remark]];
-  const state = stored.isNew ? "created; it survives restarts" : "reopened; --fresh starts over";
+  const kept = stored.isNew ? "created; it survives restarts" : "reopened; --fresh starts over";
+  const state = realProgram === undefined ? kept : "the nodes' data is discarded on exit";
   return [
     ["Lab", stored.dir, state],
     ["Env", join(stored.dir, ".env"), remark],
@@ -122,7 +125,8 @@ function chosenRows(info: BannerInfo): Row[] {
   const { snapshot, nodes, peers, listen = loopback, isVerbose } = info;
   const { postgres, proxy, time } = snapshot;
   const rows: Row[] = [];
-  if (isVerbose || nodes.some(({ version }) => version !== latestRelease.version))
+  if (info.realProgram !== undefined) rows.push(["lnd", info.realProgram, "on regtest, with btcd"]);
+  else if (isVerbose || nodes.some(({ version }) => version !== latestRelease.version))
     rows.push(...versionRows(info));
   const certificates = info.hasSeed
     ? "with --seed, the certificates include host.docker.internal, and an address only if you name it"
@@ -151,7 +155,7 @@ function chosenRows(info: BannerInfo): Row[] {
     ]);
     rows.push(["", `http://${proxy.adminAddress}`, "/leader /ready /live /metrics, gRPC health"]);
   }
-  if (isVerbose || time.speed !== 1) rows.push(timeRow(info));
+  if ((isVerbose && info.realProgram === undefined) || time.speed !== 1) rows.push(timeRow(info));
   if (isVerbose || peers.length > 0) rows.push(...paymentRows(info));
   return rows;
 }

@@ -66,7 +66,8 @@ export async function runLab(
   } catch (thrown) {
     const error = toCommandError(thrown);
     if (error instanceof UsageError) throw error;
-    if (error instanceof CommandError) throw new CommandError(escapeStrings(error.message));
+    if (error instanceof CommandError)
+      throw new CommandError(escapeStrings(error.message), error.exitCode, error.details);
     throw addFolderToError(error, given.dir ?? tmpdir());
   } finally {
     await lab?.stop();
@@ -76,7 +77,7 @@ export async function runLab(
 /** Prints the startup banner, or with `--json` the `ready` line. */
 function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): void {
   const { cluster, apiUrl, bitcoindUrl, logsFolder } = lab;
-  const { dir, envPath, nodes } = lab.status();
+  const { dir, envPath, nodes, program } = lab.status();
   const peers = cluster.peers.nodes;
   const snapshot = cluster.snapshot();
   const readyInMs = terminal.clock.now() - terminal.startedMs;
@@ -86,6 +87,7 @@ function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): 
     const ready = {
       kind: "ready",
       ...times,
+      program,
       webUrl,
       apiUrl,
       bitcoindUrl,
@@ -113,6 +115,7 @@ function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): 
     bitcoindUrl,
     peers,
     isEmbeddedEtcd,
+    ...(lab.settings.real !== undefined && { realProgram: program }),
     hasFence: lab.settings.hasFence,
     hasWatchdog: lab.settings.hasWatchdog,
     hasHandover: lab.settings.hasHandover,
@@ -120,7 +123,7 @@ function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): 
     electionPrefix,
     lightning: cluster.lightning,
     hasChannels: Boolean(
-      cluster.lightning.ledger?.channels.length || lab.settings.network.channels.length,
+      cluster.lightning.graph?.channels.length || lab.settings.network.channels.length,
     ),
     nodes,
     logsFolder,

@@ -16,7 +16,7 @@ export async function withTransientLab<T>(
   const warn = (problem: string) => err(`leaderlab: ${escapeStrings(problem)}\n`);
   const context = { defaults: labDefaults.stored, clock, random, spell: spellFlag, warn };
   const lab = await launchLabWith(
-    { dir, web: false },
+    { dir, web: false, real: false },
     { ...context, isUnattended: false, isTransient: true },
   );
   return work(lab.apiUrl).finally(lab.stop);

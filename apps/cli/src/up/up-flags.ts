@@ -8,7 +8,7 @@ import {
   type ProxyPorts,
   usualPorts,
 } from "@leaderlab/lab-core/options";
-import { latestRelease } from "@leaderlab/lnd-node/release";
+import { latestRelease, realVariable } from "@leaderlab/lnd-node/release";
 import { UsageError } from "@leaderlab/options";
 import { quoteInput } from "@leaderlab/text";
 import { etcdUrlsFlag, etcdUserFlag } from "../command-line/etcd-user.ts";
@@ -33,6 +33,11 @@ export const upFlags = {
   dir: flag({
     placeholder: "FOLDER",
     help: "Store the lab here, with .env and lab.json.",
+    read: anyString,
+  }),
+  real: flag({
+    placeholder: "FOLDER",
+    help: `Run one real node and real peers on regtest, with the lnd and btcd in this folder. Default: $${realVariable}, or else simulated nodes.`,
     read: anyString,
   }),
   fresh: toggle("With --dir: delete the stored lab and start over. Other files stay."),

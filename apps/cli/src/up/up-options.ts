@@ -34,7 +34,17 @@ export const upCommandLine: CommandLine<typeof flags, UpOptions> = {
     "Runs a lab: simulated nodes lnd-1, lnd-2 … that elect a leader, a funded channel to the peer alice, and a web UI. With --dir, it keeps its state, for daily development.",
   flags,
   groups: {
-    Everyday: ["dir", "detach", "fresh", "seed", "locked", "nodes", "lnd-version", "lnd-flag"],
+    Everyday: [
+      "dir",
+      "detach",
+      "fresh",
+      "seed",
+      "locked",
+      "nodes",
+      "lnd-version",
+      "lnd-flag",
+      "real",
+    ],
     "Peers and payments": [
       "peer",
       "peers",
@@ -81,6 +91,7 @@ export const upCommandLine: CommandLine<typeof flags, UpOptions> = {
     "",
     "--dir .lab --detach",
     "--nodes 5 --ttl 10s",
+    "--real ~/lnd-0.22",
     "--proxy",
     "--peers bob,carol --channel lnd:bob=1000000",
     "--etcd http://127.0.0.1:2379 --namespace lab-",

@@ -12,10 +12,16 @@ export { addressToScript, decodeAddress, scriptToAddress } from "./chain/address
 export { deriveSpendingKey } from "./chain/addresses.ts";
 export { type ChainBlock, getMedianTime } from "./chain/block.ts";
 export { bytesToHex, hexToBytes } from "./chain/bytes.ts";
-export { Chain, type ChainTransaction, type Coin, maxBlocks } from "./chain/chain.ts";
+export {
+  Chain,
+  type ChainTransaction,
+  type Coin,
+  checkBlockCount,
+  maxBlocks,
+} from "./chain/chain.ts";
 export { decodeDetails, disassemble } from "./chain/decode.ts";
 export { decodeRawTransaction } from "./chain/decode-raw.ts";
-export { faucetKeySeed } from "./chain/faucet.ts";
+export { checkFaucetAmount, faucetKeySeed } from "./chain/faucet.ts";
 export type { CoinLease } from "./chain/leases.ts";
 export { LedgerError } from "./chain/ledger-error.ts";
 export { getVsize, maxChainLength } from "./chain/mempool-chains.ts";
@@ -24,7 +30,13 @@ export type { FundedPsbt, PsbtParts } from "./chain/psbt.ts";
 export { isPushOnly } from "./chain/script/parse-script.ts";
 export { classifyScript, readWitnessProgram, type ScriptType } from "./chain/script-types.ts";
 export type { CoinLock, OwnCoin, Selection, SpendOrder } from "./chain/spend.ts";
-export { type Outpoint, pointText, type Transaction, type TxOutput } from "./chain/transaction.ts";
+export {
+  encodeLegacyTransaction,
+  type Outpoint,
+  pointText,
+  type Transaction,
+  type TxOutput,
+} from "./chain/transaction.ts";
 export { findInputFailure } from "./chain/verify.ts";
 export { Channel } from "./channels/channel.ts";
 export type {

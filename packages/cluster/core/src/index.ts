@@ -51,8 +51,8 @@ export type {
   ReportedViolation,
   WindowSummary,
 } from "./invariants/invariant-report.ts";
-export { networkOf } from "./lightning/network-of.ts";
-export { watchLedger } from "./lightning/watch-ledger.ts";
+export { listCallableNodes, networkOf } from "./lightning/network-of.ts";
+export { recordLedgerChanges, watchLedger } from "./lightning/watch-ledger.ts";
 export { watchPayments } from "./lightning/watch-payments.ts";
 export type { PostgresOptions } from "./runtimes/managed-postgres.ts";
 export type { EtcdEndpoint } from "./runtimes/node-flags.ts";

@@ -14,6 +14,7 @@ export type {
   ClusterRuntime,
   Host,
   HostOptions,
+  HostParts,
   ManagedEtcd,
   ManagedMember,
   MembersOptions,

@@ -11,6 +11,7 @@ export type { LabEnv } from "./folder/lab-env.ts";
 export { launchLabWith } from "./launch-lab.ts";
 export {
   type FindingKind,
+  isUnsupported,
   LabError,
   type LabErrorCode,
   type SweepFailure,
@@ -26,12 +27,13 @@ export { LogFile } from "./nodes/log-file.ts";
 export type { OpenChannelOptions } from "./nodes/open-channel.ts";
 export type { LabOptions } from "./options/lab-options.ts";
 export { isSetByLab } from "./options/lnd-flags.ts";
+export { findRealFolder } from "./options/real-options.ts";
 export type { LabFaultName } from "./points/faults/fault-table.ts";
 export type { PointsStatus } from "./points/points-status.ts";
 export type { Connection, Lab, LabNode, LabProcess, NodeOptions } from "./running/lab.ts";
 export type { LabFault } from "./running/lab-faults.ts";
 export type { LaunchedLab } from "./running/launched-lab.ts";
-export { watchInvoice } from "./running/watch-invoice.ts";
+export { describeUnknowns, watchInvoice } from "./running/watch-invoice.ts";
 export { electionPrefix } from "./start/start-nodes.ts";
 export { startLab } from "./start-lab.ts";
 export type {

@@ -29,6 +29,12 @@ import { checkDatabases } from "./start/check-databases.ts";
 import { checkEtcd } from "./start/check-etcd.ts";
 import { explainListenError } from "./start/listen-error.ts";
 import { startNodes } from "./start/start-nodes.ts";
+import {
+  claimRealFolder,
+  explainRealError,
+  refuseReopening,
+  startRealPrograms,
+} from "./start/start-real.ts";
 import { openStoredLab, type StoredLab } from "./storage/stored-lab.ts";
 import { listNames } from "./storage/stored-options.ts";
 
@@ -78,9 +84,11 @@ async function attemptStart(
     if (etcdProblem !== undefined) throw new LabError(etcdProblem, { code: "LAB_UNAVAILABLE" });
 
     const deps = { ...context, realClock, clock: createScaledClock(hostClock), folder };
-    const hasFolder = defaults.isStored && findExternalState(given) === undefined;
+    const hasFolder = settings.defaults.isStored && findExternalState(given) === undefined;
     const dir = given.dir ?? (hasFolder ? join(folder, "lab") : undefined);
-    if (dir !== undefined) {
+    await refuseReopening(settings);
+    const real = await prepareReal(settings, dir, { folder, clock: hostClock }, cleanup);
+    if (dir !== undefined && real === undefined) {
       // The folder's watch timer is always pending, and would keep `realClock` ticking in an idle lab.
       const storeDeps = { ...deps, realClock: hostClock };
       stored = await openStoredLab(dir, { ...settings, dir, given: { ...given, dir } }, storeDeps);
@@ -92,7 +100,7 @@ async function attemptStart(
       );
     }
     settings = stored?.options ?? planNetwork(settings, folder);
-    const started = await startNodes(settings, { ...deps, stored });
+    const started = await startNodes(settings, { ...deps, stored, ...real });
     cleanup.defer(started.stop);
     if (!isTransient) {
       for (const notice of listFlagNotices(settings, folder)) context.warn(notice);
@@ -123,6 +131,22 @@ async function attemptStart(
     if (!isPortTaken || attempt === maxStartAttempts) throw explained;
     return attemptStart(given, context, attempt + 1);
   }
+}
+
+/** Starts what a lab on real lnd needs before its nodes. Returns undefined for a simulated lab. */
+async function prepareReal(
+  settings: LabSettings,
+  dir: string | undefined,
+  deps: { readonly folder: string; readonly clock: Clock },
+  cleanup: CleanupStack,
+) {
+  if (settings.real === undefined || dir === undefined) return undefined;
+  const realFolder = await claimRealFolder(dir, deps.clock);
+  cleanup.defer(() => realFolder.release());
+  cleanup.defer(() => realFolder.removeEnvFile());
+  const real = await startRealPrograms(settings.real, settings, deps);
+  cleanup.defer(() => real.close());
+  return { real, realFolder };
 }
 
 /** Stops the lab if its folder fails, and leaves the reason there for `status`. */
@@ -158,14 +182,15 @@ function createClocks(base: Clock, cleanup: CleanupStack) {
 function planNetwork(requested: LabSettings, folder: string): LabSettings {
   const { nodes } = requested;
   const settings = { ...requested, network: { ...planNewNetwork(requested), file: undefined } };
-  checkLndFlags(settings, folder);
+  if (settings.real === undefined) checkLndFlags(settings, folder);
   checkOwnPorts(settings.ownPorts, listNames({ nodes, peers: settings.network.peers }));
   return settings;
 }
 
 /** Writes the files through which apps and commands find the lab. */
 async function publish({ info, settings, nodes }: RunningLab): Promise<void> {
-  const { stored, paths } = nodes.deps;
+  const { stored, realFolder, paths } = nodes.deps;
+  if (realFolder !== undefined) return realFolder.writeConnectionFiles(info);
   if (stored === undefined) return writeEnvFile(paths.env, info);
   if (!settings.isTransient) return stored.publish(info);
   // Apart from the nodes, the connection details stay those of the lab's last start.
@@ -186,9 +211,9 @@ async function publishAtStart(lab: RunningLab, { spell, warn }: LaunchContext): 
 
 /** Writes `bin/lncli` beside `.env`. The lab works without it, so a failure is only a warning. */
 function publishLncli({ nodes, apiUrl, lifecycle }: RunningLab): void {
-  const { stored, paths } = nodes.deps;
+  const { dir, paths } = nodes.deps;
   try {
-    writeLncliScript(dirname(paths.env), stored ? `--dir=${stored.paths.dir}` : `--api=${apiUrl}`);
+    writeLncliScript(dirname(paths.env), dir ? `--dir=${dir}` : `--api=${apiUrl}`);
   } catch (error) {
     lifecycle.warn(`the lab has no bin/lncli: ${(error as Error).message}`);
   }
@@ -204,5 +229,5 @@ function explainError(
   if (problem !== undefined) return new LabFolderError(problem, { cause: error });
   return error instanceof MissingPackageError || error instanceof ForeignDataError
     ? new LabError(error.message, { cause: error })
-    : error;
+    : (explainRealError(error) ?? error);
 }

@@ -1,3 +1,4 @@
+import { isUnsupported } from "@leaderlab/lab-core";
 import { pluralize } from "@leaderlab/text";
 import pLimit from "p-limit";
 import { SetupFailure } from "./clean-run.ts";
@@ -89,6 +90,11 @@ export class CaseRunner {
       if (result.isPartlyTested) this.#tally.partlyTested += 1;
       return result.skipReason;
     } catch (error) {
+      if (isUnsupported(error)) {
+        await session.close();
+        this.#tally.untested += 1;
+        return error.message;
+      }
       // Most test runners say why a test has failed only after all tests, and never after Ctrl-C.
       if (!context?.signal?.aborted && !session.interruption)
         log(`failed: ${readFirstLine(error)}`);

@@ -1,3 +1,4 @@
+import { describeUnknowns, isUnsupported, LabError } from "@leaderlab/lab-core";
 import { slowLookups } from "./harness/flow-lab.ts";
 import type { Harness, NamedFlow, SetUpOptions } from "./harness/harness.ts";
 import { clock } from "./harness/real-time.ts";
@@ -53,7 +54,15 @@ export async function runWithoutFaults(
       endDelay?.();
       await harness.stopTraffic();
     }
+    requireKnown(harness);
   }
+}
+
+/** Throws if a real lnd or the app has used something new, which may explain a pass as well as a failure. */
+function requireKnown({ context }: Harness): void {
+  const unknowns = describeUnknowns(context.lab);
+  if (unknowns === undefined) return;
+  throw new LabError(`The flow is inconclusive: ${unknowns}`, { code: "LAB_SWEEP_INCONCLUSIVE" });
 }
 
 /** Returns whether a known failure has ended the steps. */
@@ -65,7 +74,8 @@ async function takeSteps(
   const { known, seen } = harness.context;
   const toProblem = (error: unknown) => {
     const log = harness.accounts?.log;
-    if (error instanceof Failure || error instanceof AdapterError || !log) throw error;
+    if (error instanceof Failure || error instanceof AdapterError || isUnsupported(error) || !log)
+      throw error;
     return log.toProblem(error);
   };
   await harness.setUp(flow, options).catch((error) => {
@@ -93,6 +103,7 @@ async function check(harness: Harness): Promise<void> {
 }
 
 export function failSetup(error: unknown): never {
+  if (isUnsupported(error)) throw error;
   // A TypeError already names the option or the function that is wrong.
   const prefix = error instanceof TypeError && !error.cause ? "" : "The app could not be set up: ";
   const isLate = error instanceof ProblemError && error.problem.code === "NOT_CREDITED";

@@ -1,4 +1,4 @@
-import { LabError } from "@leaderlab/lab-core";
+import { findRealFolder, LabError } from "@leaderlab/lab-core";
 import { type CleanRun, failSetup, runWithoutFaults } from "./clean-run.ts";
 import type { Harness, NamedFlow } from "./harness/harness.ts";
 import type { Session } from "./harness/session.ts";
@@ -23,6 +23,8 @@ export async function runFlow(
   flow: PlannedFlow,
   log: (line: string) => void,
 ): Promise<FlowResult> {
+  if (flow.needsSimulation && findRealFolder(session.settings.lab) !== undefined)
+    return { skipReason: `a lab on real lnd cannot ${flow.needsSimulation}` };
   // A sweep gets a new app, so that it behaves the same when it is replayed alone.
   if (flow.isSwept) await session.removeApp();
   const harness = await session.open().catch(failSetup);

@@ -1,13 +1,14 @@
 export { isBackupOfWallet } from "./backup/channel-backup.ts";
 export { networkParams } from "./chain/network-params.ts";
 export { addressToScript } from "./chain/script.ts";
-export type { DeliveryReport } from "./deliveries/delivery-log.ts";
+export type { DeliveryLog, DeliveryReport } from "./deliveries/delivery-log.ts";
 export { baseGraceMs, maxGraceMs } from "./deliveries/grace-period.ts";
 export type { MissedEvent } from "./deliveries/tracked-item.ts";
-export type { Collected } from "./htlc/collections.ts";
+export type { Collected, Collector } from "./htlc/collections.ts";
 export { keysendType, minCustomType } from "./htlc/custom-records.ts";
 export {
   allowsDirectPayments,
+  type ChannelGraph,
   createChainNetwork,
   createLightningNetwork,
   type LightningNetwork,
@@ -39,12 +40,25 @@ export {
   type PaymentResult,
   ScriptedPayments,
 } from "./payments/scripted-payments.ts";
-export { findPayee, maxPhantomFeeMsat, toPhantomRequest } from "./routing/phantom-hop.ts";
+export {
+  findPayee,
+  getPhantomKey,
+  maxPhantomFeeMsat,
+  readPhantomFee,
+  toPhantomRequest,
+} from "./routing/phantom-hop.ts";
 export { createLightningServer, type LightningServerOptions } from "./server/lightning-server.ts";
+export { observeCall } from "./server/observe-calls.ts";
 export { readStateUpdates, type StateUpdate, stateReaders } from "./server/state-updates.ts";
 export { isShutdownStatus } from "./server/stream-shutdown.ts";
-export { listSimulatedMethods } from "./services/list-endpoints.ts";
-export { type InvoiceState, invoiceStates, readInvoiceState } from "./states/invoice-states.ts";
+export { listMethods, listSimulatedMethods } from "./services/list-endpoints.ts";
+export {
+  type InvoiceState,
+  invoiceStates,
+  isReleased,
+  paidMsat,
+  readInvoiceState,
+} from "./states/invoice-states.ts";
 export {
   type ApiUsage,
   type ApiUse,

@@ -110,6 +110,7 @@ export { MiddlewareChain } from "./middleware/middleware-chain.ts";
 export type { CallHook, CreateCallHook } from "./overrides/call-hooks.ts";
 export { checkOverrides, type OverrideChanges } from "./overrides/check-overrides.ts";
 export { isAppCall, labClientKey, setupCallKey } from "./overrides/metadata-keys.ts";
+export { SimulationOverrides } from "./overrides/simulation-overrides.ts";
 export { allMethodPermissions, getRequiredPermissions } from "./permissions/method-permissions.ts";
 export type { Permission } from "./permissions/permission.ts";
 export { deriveAccountKey } from "./seed/node-key.ts";

@@ -4,6 +4,12 @@ export {
   createCallRecorder,
   type NodeMonitor,
 } from "./embedded/call-recorder.ts";
+export {
+  type CallableNode,
+  ChannelNetwork,
+  type ChannelOrder,
+  isLabRefusal,
+} from "./embedded/channel-network.ts";
 export { parseChannelOrder } from "./embedded/channel-notation.ts";
 export { clusterName } from "./embedded/cluster-name.ts";
 export type {
@@ -27,6 +33,8 @@ export {
   PaymentError,
   type PaymentFailureReason,
   paymentFailureReasons,
+  unavailable,
+  unsupported,
 } from "./embedded/counterparty/errors.ts";
 export {
   type CounterpartyDeps,
@@ -35,12 +43,8 @@ export {
 } from "./embedded/counterparty/node-directory.ts";
 export { payAndSettle } from "./embedded/counterparty/pay-invoice.ts";
 export { parseInvoice } from "./embedded/counterparty/read-invoice.ts";
-export {
-  type CallableNode,
-  type ChannelOrder,
-  isLabRefusal,
-  LabNetwork,
-} from "./embedded/lab-network.ts";
+export type { RealNodes, RealPayee } from "./embedded/counterparty/real-nodes.ts";
+export { LabNetwork } from "./embedded/lab-network.ts";
 export type { LndHistory } from "./embedded/lnd-history.ts";
 export { nodeOptionTable } from "./embedded/option-tables.ts";
 export { describeNetwork, type NamedNode } from "./embedded/status/describe-network.ts";

@@ -1,2 +1,2 @@
+export type { ChannelOrder } from "./embedded/channel-network.ts";
 export { parseChannelOrder } from "./embedded/channel-notation.ts";
-export type { ChannelOrder } from "./embedded/lab-network.ts";

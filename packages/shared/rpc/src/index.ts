@@ -1,10 +1,11 @@
+export { readGatewayRequest } from "./gateway/gateway-request.ts";
 export type { GatewayHandler } from "./gateway/http-exchange.ts";
 export {
   createHttpListener,
   type HttpListener,
   type UpgradeHandler,
 } from "./gateway/http-listener.ts";
-export { pathPattern } from "./gateway/http-rule.ts";
+export { parsePath, parseQueryString, pathPattern } from "./gateway/http-rule.ts";
 export {
   createJsonGateway,
   type JsonDialect,
@@ -16,6 +17,7 @@ export { plainHttpRefusal } from "./gateway/plain-http-refusal.ts";
 export { createWebSocketGateway } from "./gateway/web-socket-gateway.ts";
 export { clientOf } from "./grpc/grpc-connection.ts";
 export { createGrpcListener, type GrpcListenerOptions } from "./grpc/grpc-listener.ts";
+export { encodeGrpcMessage } from "./grpc/grpc-message.ts";
 export { toGrpcHost } from "./grpc-host.ts";
 export type { CallRecord, RecordedMessage } from "./history/call-record.ts";
 export { copyBytes } from "./history/copy-bytes.ts";

@@ -221,9 +221,7 @@ export class Chain {
 
   /** Throws a LedgerError if `count` blocks cannot be mined. */
   check(count: number): void {
-    if (!Number.isInteger(count) || count < 1 || count > maxBlocksPerCall) {
-      throw new LedgerError("blockCount", count, maxBlocksPerCall);
-    }
+    checkBlockCount(count);
     if (this.#blocks.length + count > maxBlocks) throw new LedgerError("chainIsFull", maxBlocks);
   }
 
@@ -333,4 +331,10 @@ export class Chain {
 
 function sum(coins: readonly { readonly amount: bigint }[]): bigint {
   return coins.reduce((total, { amount }) => total + amount, 0n);
+}
+
+/** Throws a LedgerError unless one call may mine `count` blocks. */
+export function checkBlockCount(count: number): void {
+  if (!Number.isInteger(count) || count < 1 || count > maxBlocksPerCall)
+    throw new LedgerError("blockCount", count, maxBlocksPerCall);
 }

@@ -29,7 +29,7 @@ export class Faucet {
    * LedgerError if the amount is out of range.
    */
   pay(script: string, amount: bigint): ChainTransaction {
-    if (amount < limits.min || amount > limits.max) throw new LedgerError("faucetAmount");
+    checkFaucetAmount(amount);
     if (this.#coinsFor(1n).length === 0) this.#mine(coinbaseMaturity);
     const coins = this.#coinsFor(amount + maxFee);
     const outputs = [{ amount, script }];
@@ -60,4 +60,9 @@ export class Faucet {
     }
     yield* recent;
   }
+}
+
+/** Throws a LedgerError unless a faucet may pay this amount. */
+export function checkFaucetAmount(amount: bigint): void {
+  if (amount < limits.min || amount > limits.max) throw new LedgerError("faucetAmount");
 }

@@ -1,6 +1,6 @@
 import { RawTx } from "@scure/btc-signer";
 import { RawOldTx } from "@scure/btc-signer/script.js";
-import { bytesToHex, doubleSha256, formatHash } from "./bytes.ts";
+import { bytesToHex, doubleSha256, formatHash, hexToBytes } from "./bytes.ts";
 
 /** A transaction output: its amount in satoshis and its hex-encoded script. */
 export interface TxOutput {
@@ -51,6 +51,25 @@ function toTransaction(
     outputs: outputs.map(({ amount, script }) => ({ amount, script: bytesToHex(script) })),
     weight: stripped.length * 3 + raw.length,
   };
+}
+
+/** Encodes a transaction without witnesses, in hex. Each input has its unlocking script. */
+export function encodeLegacyTransaction(
+  inputs: readonly (Outpoint & { readonly script: string })[],
+  outputs: readonly TxOutput[],
+): string {
+  const raw = RawOldTx.encode({
+    version: 2,
+    inputs: inputs.map(({ txid, index, script }) => ({
+      txid: hexToBytes(txid),
+      index,
+      finalScriptSig: hexToBytes(script),
+      sequence: 0xffffffff,
+    })),
+    outputs: outputs.map(({ amount, script }) => ({ amount, script: hexToBytes(script) })),
+    lockTime: 0,
+  });
+  return bytesToHex(raw);
 }
 
 /** Formats an outpoint as `txid:index`, like lnd's channel points. */

@@ -1,11 +1,11 @@
 import { createRealClock } from "@leaderlab/clock/real";
 import {
+  type ChannelNetwork,
   type Counterparty,
   type CounterpartyDeps,
   type CounterpartyNode,
   clusterName,
   createCounterparty,
-  type LabNetwork,
 } from "@leaderlab/lnd-sim";
 import { awaitCondition } from "./await-condition.ts";
 import type { Cluster } from "./cluster-api.ts";
@@ -19,14 +19,14 @@ import { findLeader, isServing, toLabNode } from "./find-leader.ts";
  */
 export function createClusterCounterparty(
   cluster: Cluster,
-  chain?: LabNetwork,
+  chain?: ChannelNetwork,
   addPeer?: CounterpartyDeps["addPeer"],
 ): Counterparty {
   return createCounterparty({ ...toCounterpartyDeps(cluster, chain), ...(addPeer && { addPeer }) });
 }
 
 /** Adapts a cluster to the interface that the counterparty needs. */
-export function toCounterpartyDeps(cluster: Cluster, chain?: LabNetwork): CounterpartyDeps {
+export function toCounterpartyDeps(cluster: Cluster, chain?: ChannelNetwork): CounterpartyDeps {
   const { nodes, peers, lightning, clock } = cluster;
   const isSimulated = cluster.time.mode === "virtual";
   return {

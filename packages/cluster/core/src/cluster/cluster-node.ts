@@ -69,6 +69,10 @@ export class ClusterNode extends ConnectableNode {
     if (lease === this.leaseId?.toString(16)) this.#lostLease = lease;
   }
 
+  override get version(): string {
+    return this.#deps.host.version ?? super.version;
+  }
+
   get status(): NodeStatus {
     return this.#status;
   }

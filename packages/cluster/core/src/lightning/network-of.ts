@@ -9,9 +9,15 @@ export function networkOf(
   cluster: Cluster,
   peers: readonly CallableNode[],
 ): LabNetwork {
-  return new LabNetwork(ledger, () => {
-    const leader = findLeader(cluster);
-    const own = leader && isServing(leader) ? [toLabNode(leader, clusterName)] : [];
-    return [...own, ...peers.map((peer) => toLabNode(peer))];
-  });
+  return new LabNetwork(ledger, () => listCallableNodes(cluster, peers));
+}
+
+/** Lists the leader, if it serves, and then the peers. */
+export function listCallableNodes(
+  cluster: Cluster,
+  peers: readonly CallableNode[],
+): readonly CallableNode[] {
+  const leader = findLeader(cluster);
+  const own = leader && isServing(leader) ? [toLabNode(leader, clusterName)] : [];
+  return [...own, ...peers.map((peer) => toLabNode(peer))];
 }

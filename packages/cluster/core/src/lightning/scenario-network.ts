@@ -1,6 +1,7 @@
 import { withTimeout } from "@leaderlab/clock";
 import {
   type CallableNode,
+  type ChannelNetwork,
   type ChannelOrder,
   clusterName,
   type LabNetwork,
@@ -34,13 +35,13 @@ interface PaymentOrder {
 }
 
 /** A cluster's peers and channels, for a scenario's `pay` and `mine` steps and for a lab's API. */
-export class ScenarioNetwork {
+export class ScenarioNetwork<Network extends ChannelNetwork = LabNetwork> {
   readonly #cluster: Cluster;
-  readonly #network: LabNetwork;
+  readonly #network: Network;
   /** Invoices by the name given in `pay.invoice`. */
   readonly #invoices = new Map<string | undefined, lnd.AddInvoiceResponse>();
 
-  constructor(cluster: Cluster, network: LabNetwork) {
+  constructor(cluster: Cluster, network: Network) {
     this.#cluster = cluster;
     this.#network = network;
   }
@@ -63,7 +64,7 @@ export class ScenarioNetwork {
     return new ScenarioNetwork(cluster, network);
   }
 
-  mine(blocks: number): void {
+  mine(this: ScenarioNetwork, blocks: number): void {
     this.#network.mine(blocks);
   }
 

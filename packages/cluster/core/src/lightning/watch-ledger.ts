@@ -31,7 +31,7 @@ export async function watchLedger(
   // The nodes of the cluster share one identity. A route may also name a key that is not on the network.
   const resolveName = (identity: string) =>
     names.get(identity) ?? (ledger.nodeOf(identity) ? clusterName : identity.slice(0, 8));
-  ledger.onEvent = recordChanges(cluster, resolveName);
+  ledger.onEvent = recordLedgerChanges(cluster, resolveName);
   ledger.payments.onChange = recordPayments(cluster, resolveName);
   ledger.onClosing = (channel) => {
     if (channel.closing === undefined) return;
@@ -47,7 +47,7 @@ export async function watchLedger(
 }
 
 /** Coalesces the ledger's fine-grained changes into one timeline event per microtask. */
-function recordChanges(
+export function recordLedgerChanges(
   { timeline }: Recorder,
   resolveName: NameResolver,
 ): (event: LedgerEvent) => void {

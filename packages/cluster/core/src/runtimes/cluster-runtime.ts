@@ -14,6 +14,7 @@ import type { EtcdEndpoint } from "./node-flags.ts";
 import type { NodeProcess, StartNodeOptions } from "./node-process.ts";
 import type { ProgramLink } from "./program-link.ts";
 import type { RuntimeProxy, RuntimeProxyOptions } from "./runtime-proxy.ts";
+import type { HostLinks, HostLinksOptions } from "./sockets/host-links.ts";
 
 /**
  * The environment that a cluster runs in: real sockets in real time, or an in-memory network on a
@@ -117,6 +118,18 @@ export interface HostOptions {
   readonly hasOwnCertificate?: boolean;
   /** @internal What a lab adds to the environment of a node on real sockets. */
   readonly labEnvironment?: LabEnvironment;
+  /** @internal Creates the host of a real program on real sockets. Default: the node is simulated. */
+  readonly createHost?: (
+    parts: HostParts,
+  ) => Host & { readonly name: string; readonly machine: HostLinks };
+}
+
+/** @internal What the runtime gives a host on real sockets. */
+export interface HostParts
+  extends HostLinksOptions,
+    Pick<Host, "folder" | "passwordFile" | "rpcAddress" | "restAddress"> {
+  /** Aborts when the cluster begins to stop. */
+  readonly stopSignal: AbortSignal;
 }
 
 /** @internal The parts of a node's environment that only a lab supplies. */
@@ -140,6 +153,8 @@ export interface Host {
   /** The configured gRPC address. Its port is 0 if the OS is to choose one. */
   readonly rpcAddress: string;
   readonly restAddress: string;
+  /** @internal The version of a real lnd. */
+  readonly version?: string;
   /** The current process's clock, which can be paused and can drift. */
   readonly clock: HostClock;
   /** @internal The clock of the current process's keep-alives. Default: `clock`. */

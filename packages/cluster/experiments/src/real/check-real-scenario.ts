@@ -1,6 +1,7 @@
 import { basename } from "node:path";
 import { toNodeName } from "@leaderlab/cluster-core/memory";
 import { faultKind, isPeerLink, parseLinkName } from "@leaderlab/cluster-faults";
+import { findRefusedFlags, RealRunError } from "@leaderlab/real-lnd/programs";
 import {
   type EventPattern,
   type Expectation,
@@ -8,10 +9,8 @@ import {
   type Scenario,
   type ScenarioStep,
 } from "../scenarios/scenario.ts";
-import { findRefusedFlags } from "./allowed-flags.ts";
 import { observedInvariants } from "./check-election.ts";
 import type { Command, ProgramCommands } from "./find-programs.ts";
-import { RealRunError } from "./real-run-error.ts";
 
 /** The kinds of event that cannot be seen from outside the programs. */
 const unobservableKinds: readonly string[] = ["deposedWrite", "knobsTurned", "stoodStill"];

@@ -8,8 +8,8 @@ import {
   type WatchEvent,
 } from "@leaderlab/election-core";
 import * as etcd from "@leaderlab/proto/etcd";
+import { retryDelayMs } from "@leaderlab/real-lnd/programs";
 import { MemberClient } from "./member-client.ts";
-import { retryDelayMs } from "./wait.ts";
 
 /** Receives a new key before any listener does, and resolves with whether the key is its own. */
 export type KeyClaimant = (kv: KeyValue) => Promise<boolean>;

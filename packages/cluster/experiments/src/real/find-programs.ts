@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { findProgram, requirePosix } from "@leaderlab/files/system";
+import type { Environment, Launcher } from "@leaderlab/real-lnd/programs";
+import { lndVersionPattern, RealRunError } from "@leaderlab/real-lnd/programs";
 import type { Scenario } from "../scenarios/scenario.ts";
-import type { Environment, Launcher } from "./launcher.ts";
-import { RealRunError } from "./real-run-error.ts";
 
 /** A program and its first arguments. */
 export type Command = readonly string[];
@@ -105,7 +105,7 @@ export async function readVersions(
     );
   };
   return {
-    lnd: await read("lnd", lnd, /^(?!lncli)\S+ version (\d\S+) commit=/m),
+    lnd: await read("lnd", lnd, lndVersionPattern),
     etcd: await read("etcd", etcd, /^etcd Version: (\S+)/m),
     ...(postgres && { postgres: await read("postgres", postgres.server, /\(PostgreSQL\) (\S+)/) }),
   };

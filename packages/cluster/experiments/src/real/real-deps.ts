@@ -1,7 +1,8 @@
 import type { Clock, Random } from "@leaderlab/clock";
+import type { Launcher } from "@leaderlab/real-lnd/programs";
+import type { CpuMeter } from "./cpu-meter.ts";
 import type { ElectionMonitor } from "./election-monitor.ts";
 import type { FoundPrograms } from "./find-programs.ts";
-import type { Launcher } from "./launcher.ts";
 
 /** What all parts of a real run share. */
 export interface RealDeps {
@@ -11,6 +12,7 @@ export interface RealDeps {
   readonly folder: string;
   readonly programs: FoundPrograms;
   readonly launcher: Launcher;
+  readonly cpuMeter: CpuMeter;
   readonly monitor: ElectionMonitor;
   /** Ends the run without a verdict, because a program is unsuitable. */
   readonly abort: (error: Error) => void;

@@ -12,11 +12,11 @@ import {
 } from "@leaderlab/cluster-core/runtime";
 import type { LinkRegistry } from "@leaderlab/cluster-faults/links";
 import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-node";
+import { RealRunError } from "@leaderlab/real-lnd/programs";
 import { findFreePort } from "@leaderlab/rpc/ports";
 import { loopback, type RealDeps } from "./real-deps.ts";
 import { RealNode } from "./real-node.ts";
 import type { RealPostgres } from "./real-postgres.ts";
-import { RealRunError } from "./real-run-error.ts";
 
 export interface RealHostOptions {
   readonly name: string;
@@ -105,6 +105,7 @@ export class RealHost extends DiskHost implements Host {
       env: postgres?.clientEnv ?? {},
       id: config.cluster.id,
       rpcAddress,
+      restAddress,
       etcdAddress,
       expose: () => machine.expose(config, { ...ports, stop: async () => {} }),
       onEvent,

@@ -6,7 +6,7 @@ import type { EtcdEndpoint } from "@leaderlab/cluster-core";
 import { etcdLimits, type ManagedMember } from "@leaderlab/cluster-core/runtime";
 import { FaultError } from "@leaderlab/cluster-faults";
 import * as etcd from "@leaderlab/proto/etcd";
-import { type Program, toFailure } from "./launcher.ts";
+import { type Program, toFailure } from "@leaderlab/real-lnd/programs";
 import { type MemberCall, MemberClient } from "./member-client.ts";
 import { type Peer, type PeerLinks, toPeerUrl } from "./peer-links.ts";
 import { loopback, type RealDeps, type ServerHooks } from "./real-deps.ts";

@@ -3,11 +3,16 @@ import { join } from "node:path";
 import { ignoreTimeout, withTimeout } from "@leaderlab/clock";
 import { type ManagedPostgres, PostgresLinks } from "@leaderlab/cluster-core/runtime";
 import { FaultError, type Undo } from "@leaderlab/cluster-faults";
+import {
+  type Environment,
+  type LaunchOptions,
+  type Program,
+  startTimeoutMs,
+  toFailure,
+} from "@leaderlab/real-lnd/programs";
 import { findFreePort } from "@leaderlab/rpc/ports";
 import type { PostgresPrograms } from "./find-programs.ts";
-import { type Environment, type LaunchOptions, type Program, toFailure } from "./launcher.ts";
 import { loopback, type RealDeps } from "./real-deps.ts";
-import { startTimeoutMs } from "./wait.ts";
 
 /** Postgres refuses to run as root, so root runs it as `nobody`. */
 const nobody = { uid: 65_534, gid: 65_534 };

@@ -1,5 +1,4 @@
-import { mkdirSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { rmSync } from "node:fs";
 import { createHostClock, createSystemRandom, formatSeconds } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import type { Cluster } from "@leaderlab/cluster-core";
@@ -11,13 +10,14 @@ import {
 import type { TimelineEvent } from "@leaderlab/cluster-core/state";
 import { createRunFolder } from "@leaderlab/lnd-node/run-folder";
 import { checkOptions } from "@leaderlab/options";
+import { type Environment, Launcher, RealRunError } from "@leaderlab/real-lnd/programs";
 import { walletStates } from "../scenarios/judge-expectation.ts";
 import type { ScenarioOutcome } from "../scenarios/judge-scenario.ts";
 import { runScenario, scenarioCluster } from "../scenarios/run-scenario.ts";
 import type { Scenario } from "../scenarios/scenario.ts";
 import { checkElection, nameCheckedInvariants } from "./check-election.ts";
 import { checkLndVersion, checkRealScenario } from "./check-real-scenario.ts";
-import type { CpuStarvation } from "./cpu-meter.ts";
+import { CpuMeter, type CpuStarvation } from "./cpu-meter.ts";
 import { ElectionMonitor } from "./election-monitor.ts";
 import { computeTimeLimitMs } from "./estimate-duration.ts";
 import {
@@ -27,9 +27,7 @@ import {
   readVersions,
 } from "./find-programs.ts";
 import { judgeStarvedRun } from "./judge-starved-run.ts";
-import { type Environment, Launcher } from "./launcher.ts";
 import type { RealDeps } from "./real-deps.ts";
-import { RealRunError } from "./real-run-error.ts";
 import { RealRuntime } from "./real-runtime.ts";
 
 /** Options for `runRealScenario`. */
@@ -77,11 +75,11 @@ export async function runRealScenario(
   const programs = findPrograms(scenario, commands, env);
   signal?.throwIfAborted();
   const folder = createRunFolder("real");
-  const home = join(folder, "home");
-  mkdirSync(home, { mode: 0o700 });
   // Ending this clock cancels the timers of an interrupted scenario.
   const clock = createHostClock(createRealClock());
-  const launcher = new Launcher({ clock, env, home, onLog });
+  const cpuMeter = new CpuMeter(clock);
+  const trackProcess = (pid: number) => cpuMeter.track(pid);
+  const launcher = new Launcher({ clock, env, folder, onLog, trackProcess });
   const monitor = new ElectionMonitor(clock, defaultElectionPrefix);
   let abort = (_error: unknown) => {};
   const aborted = new Promise<never>((_resolve, reject) => {
@@ -90,7 +88,7 @@ export async function runRealScenario(
   const onSignal = () => abort(signal?.reason);
   signal?.addEventListener("abort", onSignal);
   const random = createSystemRandom();
-  const deps = { clock, random, folder, programs, launcher, monitor, abort };
+  const deps = { clock, random, folder, programs, launcher, cpuMeter, monitor, abort };
   const session = new RealSession(scenario, deps, options);
   try {
     return await Promise.race([aborted, session.run()]);
@@ -137,7 +135,7 @@ class RealSession {
       .then(() => this.#startCluster());
     const cluster = await this.#cluster;
     const outcome = await runScenario(this.#scenario, cluster, { slackMs });
-    const cpu = launcher.cpu.stop();
+    const cpu = this.#deps.cpuMeter.stop();
     return {
       events: [...this.#events],
       endMs: clock.now() - this.#startMs,

@@ -1,6 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Cluster } from "@leaderlab/cluster-core";
-import type { LabNetwork } from "@leaderlab/lnd-sim";
+import type { ChannelNetwork } from "@leaderlab/lnd-sim";
 import express from "express";
 import { watchExternalPostgres } from "../nodes/watch-postgres.ts";
 import type { RunningLab } from "../running/running-lab.ts";
@@ -23,7 +23,7 @@ export interface ApiServerOptions {
   readonly cluster: Cluster;
   readonly clock: Clock;
   /** The cluster's chain and channels, if it has any. */
-  readonly network?: LabNetwork | undefined;
+  readonly network?: ChannelNetwork | undefined;
   /**
    * Tells the page how apps reach the nodes. If it is set, no route answers to a public DNS name.
    * Default: on loopback, until the lab stops.

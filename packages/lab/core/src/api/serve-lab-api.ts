@@ -6,7 +6,7 @@ import { type ApiServer, startApiServer } from "./api-server.ts";
 export async function serveLabApi(lab: RunningLab): Promise<ApiServer> {
   const { cluster, nodes, settings, deps } = lab;
   const { webPort, hasWeb: hasPage, apiListen: host, listen, isTransient, given } = settings;
-  const dir = nodes.deps.stored?.paths.dir;
+  const { dir } = nodes.deps;
   const connection = {
     listen,
     dir,

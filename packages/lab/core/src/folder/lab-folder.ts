@@ -133,6 +133,11 @@ export class LabFolder {
     replaceFile(this.paths.info, `${JSON.stringify(info, undefined, 2)}\n`, 0o600);
   }
 
+  /** Deletes `.env`, so that no app finds the addresses of a lab that will never start again. */
+  removeEnvFile(): void {
+    if (existsSync(this.paths.env) && hasHeader(this.paths.env)) rmSync(this.paths.env);
+  }
+
   release(): void {
     this.#lock.release();
   }

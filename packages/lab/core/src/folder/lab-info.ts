@@ -68,6 +68,8 @@ export interface LabInfo {
   readonly etcdEndpoints: readonly string[];
   /** Null with `--no-bitcoind`. */
   readonly bitcoind?: BitcoindInfo | null;
+  /** The path of the real lnd that the nodes run. Missing if they are simulated. */
+  readonly real?: string | undefined;
 }
 
 /** The `format` field, which tells a lab's `lab.json` from any other file of that name. */
@@ -93,9 +95,16 @@ export async function readRunningLab(dir: string): Promise<LabInfo> {
 
 /** Whether a folder holds a lab, running or not. */
 export function hasLab(dir: string): boolean {
-  const { manifest, database } = getLabPaths(dir);
-  return existsSync(manifest) || existsSync(database);
+  const paths = getLabPaths(dir);
+  return hasStoredLab(paths) || (existsSync(paths.state) && hasRealLab(paths));
 }
+
+/** Whether a folder holds the data of a simulated lab. */
+export const hasStoredLab = ({ manifest, database }: LabPaths) =>
+  existsSync(manifest) || existsSync(database);
+
+/** Whether a folder's last lab ran on real lnd. It has only that lab's connection details and logs. */
+export const hasRealLab = (paths: LabPaths) => readLabInfo(paths)?.real !== undefined;
 
 /** Whether a process holds the lab in `dir`. Rejects with a LabFolderError if there is no lab. */
 export async function isLabRunning(dir: string): Promise<boolean> {

@@ -1,2 +1,2 @@
-export { canDescribe, OptionError } from "./lab-error.ts";
+export { canDescribe, isUnsupported, OptionError } from "./lab-error.ts";
 export { spellFlag } from "./lab-message.ts";

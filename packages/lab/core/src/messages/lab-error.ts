@@ -6,6 +6,7 @@ const codes = [
   "LAB_CONFLICT",
   "LAB_UNAVAILABLE",
   "LAB_STOPPED",
+  "LAB_UNSUPPORTED",
   "LAB_SWEEP_FAILED",
   "LAB_SWEEP_INCONCLUSIVE",
 ] as const;
@@ -51,6 +52,7 @@ export class LabError extends Error {
    * - `LAB_CONFLICT`: the state of the lab, its folder or its ports does not allow the call.
    * - `LAB_UNAVAILABLE`: a node that the call needs is offline, or did not answer in time.
    * - `LAB_STOPPED`: the lab was stopped.
+   * - `LAB_UNSUPPORTED`: the lab runs on real lnd, and only simulated nodes can do that. A test can skip on it.
    * - `LAB_SWEEP_FAILED`: your app did not survive one of a sweep's faults.
    * - `LAB_SWEEP_INCONCLUSIVE`: a sweep could prove nothing, as when your app never connected.
    */
@@ -98,7 +100,18 @@ export class OptionError extends LabError {
   override readonly code = "LAB_INVALID_ARGUMENT";
 }
 
+/** An option that only simulated nodes have, in a lab on real lnd. */
+export class UnsupportedError extends LabError {
+  override readonly name = "UnsupportedError";
+  override readonly code = "LAB_UNSUPPORTED";
+}
+
 /** Whether an error's message may name options, which a command has to spell as flags. */
 export function canDescribe(error: unknown): error is LabError {
   return error instanceof LabError && "describe" in error;
+}
+
+/** Whether a lab on real lnd has refused something that only simulated nodes can do. */
+export function isUnsupported(error: unknown): error is LabError {
+  return error instanceof LabError && error.code === "LAB_UNSUPPORTED";
 }

@@ -91,7 +91,7 @@ export function checkCloser(channel: Channel, name: string, nodes: LabNodes): vo
 /** Whether a side can take part in a close. The ledger does not know that a process is paused or stopping. */
 function isOnline(pubkey: string, nodes: LabNodes): boolean {
   const node = nodes.findPeer(nodes.getName(pubkey)) ?? findLeader(nodes.cluster);
-  return nodes.deps.lightning.ledger?.isOnline(pubkey) === true && takesCalls(node);
+  return nodes.deps.lightning.graph?.isOnline(pubkey) === true && takesCalls(node);
 }
 
 function chooseCloser(channel: Channel, nodes: LabNodes, { force, by }: CloseOptions) {

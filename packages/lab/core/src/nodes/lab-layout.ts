@@ -6,6 +6,7 @@ import type { LabSettings } from "../options/lab-settings.ts";
 import { listCertificateFlags } from "../options/listen-hosts.ts";
 import { checkLndFlags, listPeerFlags, withExternalIp } from "../options/lnd-flags.ts";
 import { findOwnPort, type PortOption } from "../options/own-ports.ts";
+import { checkRealFlags, checkRealVersion } from "../options/real-options.ts";
 import type { StoredLab } from "../storage/stored-lab.ts";
 import { listNames, listPortRanges } from "../storage/stored-options.ts";
 import type { NodeDetails } from "./lab-status.ts";
@@ -31,10 +32,18 @@ export class LabLayout {
   readonly #stored: StoredLab | undefined;
   /** A folder that stands in for a node's own while its flags are parsed. */
   readonly #folder: string;
+  readonly #realVersion: string | undefined;
   readonly #resolved = new Map<string, ResolvedSettings>();
   #layout: Layout;
 
-  constructor(options: LabSettings, stored: StoredLab | undefined, folder: string) {
+  /** `realVersion` is that of the real lnd, if the lab runs on one. */
+  constructor(
+    options: LabSettings,
+    stored: StoredLab | undefined,
+    folder: string,
+    realVersion?: string,
+  ) {
+    this.#realVersion = realVersion;
     this.#options = options;
     this.#stored = stored;
     this.#folder = folder;
@@ -127,6 +136,7 @@ export class LabLayout {
   }
 
   #parse(lndFlags: readonly string[], isPeer: boolean): ResolvedSettings {
+    if (this.#realVersion !== undefined) return parseRealFlags(lndFlags, this.#realVersion);
     const scope = isPeer ? "peer" : "node";
     const config = checkLndFlags({ ...this.#options, lndFlags }, this.#folder, scope);
     return { alias: config.alias, version: config.release.version };
@@ -192,4 +202,13 @@ export class LabLayout {
     this.#layout = { ...this.#layout, ...changes };
     await this.#stored?.updateManifest(changes);
   }
+}
+
+/** Whether a real lnd accepts its flags is for it to say, so this only reads the alias. */
+function parseRealFlags(flags: readonly string[], version: string): ResolvedSettings {
+  const read = (name: string) =>
+    flags.findLast((flag) => flag.startsWith(name))?.slice(name.length);
+  checkRealVersion(read("--sim.version="), version);
+  checkRealFlags(flags.filter((flag) => !flag.startsWith("--sim.version=")));
+  return { alias: read("--alias=") ?? "", version };
 }

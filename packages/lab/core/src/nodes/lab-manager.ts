@@ -146,7 +146,7 @@ export class LabManager {
 
   closeChannel(point: string, options: CloseOptions): Promise<ClosedChannel> {
     const nodes = this.#nodes;
-    const findChannel = () => nodes.deps.lightning.ledger?.channelAt(point);
+    const findChannel = () => nodes.deps.lightning.graph?.channelAt(point);
     const close = async () => {
       const channel = findChannel();
       if (channel === undefined) {
@@ -164,7 +164,7 @@ export class LabManager {
 
   #listLiveChannels(peer: string): readonly Channel[] {
     const pubkey = this.#nodes.findPeer(peer) && this.#nodes.getPubkey(peer);
-    return this.#nodes.deps.lightning.ledger?.channelsOf(pubkey ?? "").filter(isLive) ?? [];
+    return this.#nodes.deps.lightning.graph?.channelsOf(pubkey ?? "").filter(isLive) ?? [];
   }
 
   /** Has a peer close its channels, so that the other sides get their coins without a time lock. */

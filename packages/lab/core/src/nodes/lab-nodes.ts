@@ -6,6 +6,7 @@ import {
   type ClusterNode,
   findLeader,
   isServing,
+  listCallableNodes,
   networkOf,
   toLabNode,
   watchLedger,
@@ -14,10 +15,12 @@ import {
 import type { HostOptions } from "@leaderlab/cluster-core/runtime";
 import { allowsDirectPayments, type LightningNetwork } from "@leaderlab/lnd-lightning";
 import { setupCallKey } from "@leaderlab/lnd-node";
-import { type CallableNode, clusterName, type LabNetwork } from "@leaderlab/lnd-sim";
+import { type CallableNode, type ChannelNetwork, clusterName } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
+import type { RealLab } from "@leaderlab/real-lnd";
 import { toGrpcHost } from "@leaderlab/rpc";
 import { SecretMasker } from "@leaderlab/secrets";
+import type { LabFolder } from "../folder/lab-folder.ts";
 import { readLabInfo } from "../folder/lab-info.ts";
 import type { NodeSettings } from "../folder/lab-manifest.ts";
 import type { LabPaths } from "../folder/lab-paths.ts";
@@ -49,6 +52,11 @@ export interface LabNodesDeps {
   readonly paths: Pick<LabPaths, "nodes" | "logs" | "env">;
   /** Undefined if the lab's state is in memory or in an external database. */
   readonly stored: StoredLab | undefined;
+  /** The real programs, and the folder for their connection files. Undefined if the nodes are simulated. */
+  readonly real?: RealLab | undefined;
+  readonly realFolder?: LabFolder | undefined;
+  /** The lab's folder as an absolute path, if it has one. */
+  readonly dir: string | undefined;
   /** Whether the lab is not ready yet. */
   readonly isSettingUp: () => boolean;
   /** Whether a node that starts now skips its usual delays. */
@@ -59,7 +67,7 @@ export interface LabNodesDeps {
 
 /** Returns the folder, ports and log of the node or peer at `index`. */
 export function getHostOptions(deps: LabNodesDeps, name: string, index: number): HostOptions {
-  const { options, layout, logs, paths, isSettingUp, startsQuickly } = deps;
+  const { options, layout, logs, paths, real, isSettingUp, startsQuickly } = deps;
   const ports = options.isTransient ? { rpcPort: 0, restPort: 0 } : layout.getPorts(name, index);
   const isPeer = index >= options.nodes;
   // A peer that is added again must not get the key of the removed one, whose channels remain.
@@ -71,6 +79,7 @@ export function getHostOptions(deps: LabNodesDeps, name: string, index: number):
     folder: join(paths.nodes, name),
     listen: { host: options.listen, ...ports },
     monitor: logs.createMonitor(name, !isPeer && options.nodes > 1),
+    ...(real && { createHost: (parts) => real.createHost(parts, isPeer) }),
     labEnvironment: {
       isSettingUp,
       hasExternalDatabase: options.etcd.length > 0 || (options.postgres && !deps.stored),
@@ -88,7 +97,7 @@ export class LabNodes {
   readonly cluster: Cluster;
   readonly lifecycle: LabLifecycle;
   /** The chain and its channels. Undefined if the lab has no chain. */
-  readonly network: LabNetwork | undefined;
+  readonly network: ChannelNetwork | undefined;
   /** The name of each public key, including those of removed peers. */
   readonly #names = new Map<string, string>();
   /** The public key of each peer, and of the cluster. */
@@ -100,7 +109,10 @@ export class LabNodes {
     this.deps = deps;
     this.cluster = cluster;
     const { ledger } = deps.lightning;
-    this.network = ledger && networkOf(ledger, cluster, cluster.peers.nodes);
+    const listNodes = () => listCallableNodes(cluster, cluster.peers.nodes);
+    this.network =
+      deps.real?.createNetwork(cluster, listNodes, (pubkey) => this.getName(pubkey)) ??
+      (ledger && networkOf(ledger, cluster, cluster.peers.nodes));
     if (this.network) this.network.findObstacle = () => deps.bitcoind.obstacle;
     for (const { name, pubkey } of deps.layout.removedPeers) this.#names.set(pubkey, name);
     // A locked node refuses GetInfo, so read its public key from the previous lab.json.
@@ -116,6 +128,14 @@ export class LabNodes {
   /** The name of each peer's public key, including those of removed peers. */
   get names(): ReadonlyMap<string, string> {
     return this.#names;
+  }
+
+  /** Says what your node runs, such as `simulated lnd 0.22.0`. */
+  get program(): string {
+    const { real } = this.deps;
+    if (real) return `real lnd ${real.programs.version} (${real.programs.lnd})`;
+    const nodes = this.cluster.nodes.length > 0 ? this.cluster.nodes : this.peers;
+    return `simulated lnd ${[...new Set(nodes.map(({ version }) => version))].join(" and ")}`.trim();
   }
 
   findPeer(name: string): ClusterNode | undefined {
@@ -172,6 +192,7 @@ export class LabNodes {
       records?.delete(this.#pubkeys.get(name) ?? "");
     this.#pubkeys.delete(name);
     await this.cluster.peers.remove(peer);
+    this.deps.real?.removePeer(name);
   }
 
   /** Deletes the wallet and the credentials of a peer that is gone. Its log stays. */

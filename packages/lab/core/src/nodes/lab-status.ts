@@ -22,7 +22,7 @@ export interface NodeDetails {
   readonly pubkey: string | null;
   /** Empty if lnd derives the alias from the public key. */
   readonly alias: string;
-  /** The lnd version that it simulates, such as `0.19.3`. */
+  /** Its lnd version, such as `0.19.3`. */
   readonly version: string;
   /** Its own lnd flags, without those that every node gets. Passwords are masked. */
   readonly flags: readonly string[];
@@ -37,6 +37,8 @@ export interface NodeDetails {
 /** What `leaderlab status` shows. */
 export interface LabStatus extends Pick<NetworkStatus, "missedEvents" | "eventCounts"> {
   readonly pid: number;
+  /** What your node runs, such as `simulated lnd 0.22.0` or `real lnd 0.22.0 (PATH)`. */
+  readonly program: string;
   /** The lab's folder, or null if the lab is discarded on exit. */
   readonly dir: string | null;
   /** The block height, or null if the lab has no chain. */

@@ -1,5 +1,10 @@
 import type { Cluster } from "@leaderlab/cluster-core";
-import { type ChannelOrder, clusterName, isLabRefusal, type LabNetwork } from "@leaderlab/lnd-sim";
+import {
+  type ChannelNetwork,
+  type ChannelOrder,
+  clusterName,
+  isLabRefusal,
+} from "@leaderlab/lnd-sim";
 import { conflict, invalid, unavailable } from "../messages/refusals.ts";
 import { findProblem, namesCluster, needNodes } from "./availability.ts";
 import type { LabLifecycle } from "./lab-lifecycle.ts";
@@ -15,7 +20,7 @@ export interface OpenChannelOptions {
 /** The lab in which to open a channel. */
 interface OpenChannelDeps {
   readonly cluster: Cluster;
-  readonly network?: LabNetwork | undefined;
+  readonly network?: ChannelNetwork | undefined;
   readonly lifecycle: LabLifecycle;
 }
 
@@ -55,7 +60,7 @@ export function openChannel(
 }
 
 /** Throws a CounterpartyError if the lab has no chain. */
-export function requireChain(network: LabNetwork | undefined): LabNetwork {
+export function requireChain(network: ChannelNetwork | undefined): ChannelNetwork {
   if (network !== undefined) return network;
   throw conflict(
     (spell) => `this lab has no chain; start one without ${spell("lightningNetwork")}`,

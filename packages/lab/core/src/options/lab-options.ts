@@ -4,6 +4,11 @@ import { toFlagName } from "../messages/lab-message.ts";
 
 /** The options of `startLab`. Each is the flag of `leaderlab up` with the same name. */
 export interface LabOptions {
+  /**
+   * Runs your node and its peers as real programs, from this folder with lnd and btcd. What they
+   * cannot do is refused with `LAB_UNSUPPORTED`. Default: $LEADERLAB_REAL, or else false.
+   */
+  readonly real?: string | false;
   /** How many instances of your node run. Two or more elect a leader through etcd. Default: 1. */
   readonly nodes?: number;
   /**
@@ -193,6 +198,10 @@ const nodePortsRule: Rule = (value, name) => {
 
 /** Checks the type and range of each option, and converts durations to numbers. */
 export const labOptionTable: OptionTable<LabOptions> = {
+  real: is.matching(
+    "the path of a folder, or false",
+    (value) => value === false || typeof value === "string",
+  ),
   nodes: is.integer(0, labLimits.maxNodes),
   ttl: (value, name) => is.integer(1, labLimits.maxTtlSeconds)(is.seconds(value, name), name),
   proxy: is.boolean,

@@ -16,10 +16,13 @@ import {
   readListenAddress,
   readPeers,
 } from "./read-values.ts";
+import { checkRealOptions, findRealFolder } from "./real-options.ts";
 import { readWatchdogOptions } from "./watchdog-options.ts";
 
 /** A lab's options, parsed and completed with their defaults. */
 export interface LabSettings extends DatabaseSettings {
+  /** The folder with lnd and btcd. Undefined if the nodes are simulated. */
+  readonly real: string | undefined;
   /** The folder that stores the lab. Undefined for a lab that is discarded on exit. */
   readonly dir: string | undefined;
   readonly isFresh: boolean;
@@ -107,7 +110,10 @@ export function findExternalState(given: LabOptions): keyof LabOptions | undefin
  * Completes options that have passed `labOptionTable`. Throws an OptionError if they
  * contradict each other.
  */
-export function resolveSettings(given: LabOptions, defaults: LabDefaults): LabSettings {
+export function resolveSettings(given: LabOptions, base: LabDefaults): LabSettings {
+  const real = findRealFolder(given);
+  if (real !== undefined) checkRealOptions(given);
+  const defaults = real === undefined ? base : { ...base, nodes: 1, isStored: true };
   const { ports } = defaults;
   const { nodes = defaults.nodes, etcdInsecureSkipVerify: insecureSkipVerify = false } = given;
   const listen = readListenAddress(given.listen ?? loopback, "listen");
@@ -125,6 +131,7 @@ export function resolveSettings(given: LabOptions, defaults: LabDefaults): LabSe
   return {
     given,
     defaults,
+    real,
     dir: given.dir === undefined ? undefined : readLabDir(given.dir),
     isFresh: given.fresh ?? false,
     isEmpty: given.empty ?? false,
@@ -140,7 +147,7 @@ export function resolveSettings(given: LabOptions, defaults: LabDefaults): LabSe
       .flatMap((text) => text.split(","))
       .map((url) => ({ ...parseEtcdEndpoint(url), insecureSkipVerify, ...(user && { user }) })),
     namespace: given.namespace ?? "",
-    ...readDatabaseOptions(given, nodes),
+    ...readDatabaseOptions(real === undefined ? given : {}, nodes),
     webPort: given.port ?? ports.webPort,
     etcdPort: given.etcdPort ?? ports.etcdPort,
     etcdMembers: given.etcdMembers ?? 1,
@@ -148,7 +155,7 @@ export function resolveSettings(given: LabOptions, defaults: LabDefaults): LabSe
     rpcPort: readFirstPort("rpcPort"),
     ownPorts: listOwnPorts(given),
     seed: given.seed,
-    bitcoindPort: readBitcoindPort(given, defaults),
+    bitcoindPort: real === undefined ? readBitcoindPort(given, defaults) : undefined,
     bitcoindAuth:
       given.bitcoindAuth === undefined
         ? undefined
@@ -159,7 +166,7 @@ export function resolveSettings(given: LabOptions, defaults: LabDefaults): LabSe
     lightningNetworkDir: readFolder(given.lightningNetwork ?? ""),
     ...(given.replaysByCreation && { replaysByCreation: true }),
     directPayments: Boolean(given.directPayments || given.lightningNetwork),
-    lndFlags: collectLndFlags(given),
+    lndFlags: collectLndFlags(given, real !== undefined),
     hasWeb: given.web ?? true,
   };
 }
@@ -219,9 +226,9 @@ function checkWithoutNodes({ proxy, proxyPorts, locked, db, postgres }: LabOptio
   );
 }
 
-function collectLndFlags(given: LabOptions): readonly string[] {
+function collectLndFlags(given: LabOptions, isReal: boolean): readonly string[] {
   const { lndVersion, lag, lndFlags = [] } = given;
-  if (lndVersion !== undefined && parseLndRelease(lndVersion) === undefined) {
+  if (lndVersion !== undefined && !isReal && parseLndRelease(lndVersion) === undefined) {
     throw new OptionError(
       (spell) => `${spell("lndVersion")} takes ${versionChoices}, not ${quoteInput(lndVersion)}`,
     );
@@ -229,7 +236,8 @@ function collectLndFlags(given: LabOptions): readonly string[] {
   return [
     ...(given.acceptKeysend ? ["accept-keysend"] : []),
     ...(given.acceptAmp ? ["accept-amp"] : []),
-    ...(lndVersion ? [`sim.version=${lndVersion}`] : []),
+    // A real lnd has its own version, which is checked once the program has told it.
+    ...(lndVersion && !isReal ? [`sim.version=${lndVersion}`] : []),
     ...(lag ? [`sim.lag=${lag}`] : []),
     // An empty flag clears those that a stored lab remembers.
     ...lndFlags.filter((text) => text !== ""),

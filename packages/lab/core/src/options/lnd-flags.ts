@@ -29,10 +29,10 @@ function getBackend({ nodes, postgres, dir, hasFence }: LabSettings): Backend {
  * Returns the lab's lnd flags for a peer. It is on bolt even if the nodes use native SQL, and so
  * has no offers either.
  */
-export function listPeerFlags({ lndFlags, postgres }: LabSettings): readonly string[] {
+export function listPeerFlags({ lndFlags, postgres, real }: LabSettings): readonly string[] {
   const needsSql = (flag: string) =>
     isNativeSqlFlag(flag) || flag.startsWith("--protocol.bolt12-offers");
-  return postgres ? lndFlags.filter((flag) => !needsSql(flag)) : lndFlags;
+  return postgres || real ? lndFlags.filter((flag) => !needsSql(flag)) : lndFlags;
 }
 
 /**
@@ -77,6 +77,7 @@ export function checkLndFlags(
 
 /** Returns a notice for each of a lab's lnd flags that is accepted, but has no effect here. */
 export function listFlagNotices(settings: LabSettings, folder: string): readonly string[] {
+  if (settings.real !== undefined) return [];
   const parsed = parseFlags(settings.lndFlags, folder, getBackend(settings));
   const ignored = (settings.ignoredLndFlags ?? []).map(
     (flag) => `the lab was stored with ${flag}, which is not simulated. Its nodes run without it.`,

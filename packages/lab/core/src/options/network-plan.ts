@@ -2,7 +2,7 @@ import { type NetworkPlan, readNetworkPlan, ScenarioError } from "@leaderlab/clu
 import { shortestPeriodMs } from "@leaderlab/cluster-core/time";
 import { decodeText, FileLimitError, readFile } from "@leaderlab/files";
 import { goErrorReason } from "@leaderlab/golang";
-import { clusterName, isLabRefusal, type LabNetwork } from "@leaderlab/lnd-sim";
+import { type ChannelNetwork, clusterName, isLabRefusal } from "@leaderlab/lnd-sim";
 import { OptionError } from "../messages/lab-error.ts";
 import { defaultNetwork } from "./lab-defaults.ts";
 import { describesNetwork, type LabSettings } from "./lab-settings.ts";
@@ -82,7 +82,7 @@ export function planNewNetwork(settings: LabSettings): NetworkPlan {
 
 /** Opens channels. Rejects with an OptionError if a node refuses one. */
 export async function openPlannedChannels(
-  network: LabNetwork,
+  network: ChannelNetwork,
   channels: NetworkPlan["channels"],
 ): Promise<void> {
   try {

@@ -1,4 +1,4 @@
-import { listSimulatedMethods, stateReaders } from "@leaderlab/lnd-lightning";
+import { listMethods, listSimulatedMethods, stateReaders } from "@leaderlab/lnd-lightning";
 import { getRequiredPermissions, hasChange, type LndRelease } from "@leaderlab/lnd-node";
 import type { MethodDefinition } from "@leaderlab/proto";
 import { nearest, quoteInput } from "@leaderlab/text";
@@ -12,6 +12,8 @@ export interface LabTraits {
   /** The lnd releases of its nodes. */
   readonly releases: readonly LndRelease[];
   readonly hasChannels: boolean;
+  /** Whether they are real programs. Default: false. */
+  readonly isReal?: boolean;
 }
 
 /** Throws if a user's point is malformed, or if the fault could never be injected there. */
@@ -24,7 +26,10 @@ export function checkPoint(name: string, kind: FaultKind | undefined, lab: LabTr
   if (problem) throw invalid(`${quoteInput(name)} can never be reached. ${problem}`);
 }
 
-function findProblem(point: Point, { releases, hasChannels }: LabTraits): string | undefined {
+function findProblem(
+  point: Point,
+  { releases, hasChannels, isReal }: LabTraits,
+): string | undefined {
   const { kind, method, number } = point;
   if (number > maxPoints) return `The lab counts only the first ${maxPoints} points.`;
   if (kind === "in-flight" && !hasChannels)
@@ -33,7 +38,7 @@ function findProblem(point: Point, { releases, hasChannels }: LabTraits): string
     return "Before 0.22, lnd settles an invoice as it releases the preimage. Choose a newer version.";
   if (method === undefined) return undefined;
   const methods = [...new Set(releases)]
-    .flatMap(listSimulatedMethods)
+    .flatMap(isReal ? listMethods : listSimulatedMethods)
     .filter(({ path }) => getRequiredPermissions(path) !== undefined);
   const named = methods.filter(({ name }) => name === method);
   if (named.length > 0) return findMethodProblem(point, method, named);
@@ -42,7 +47,7 @@ function findProblem(point: Point, { releases, hasChannels }: LabTraits): string
     methods.map(({ name }) => name),
   );
   const hint = meant ? `Did you mean ${meant}?` : "Use a gRPC name, such as SendPaymentV2.";
-  return `It names no method that this lab's lnd version simulates, and that needs a macaroon. ${hint}`;
+  return `It names no method that this lab's lnd version ${isReal ? "has" : "simulates"}, and that needs a macaroon. ${hint}`;
 }
 
 function findMethodProblem(

@@ -35,6 +35,7 @@ export function createLabCounterparty(
   const diagnose = () => getAvailability(cluster, clusterName);
   return createCounterparty({
     ...clusterDeps,
+    real: nodes.deps.real,
     timeoutClock,
     addPeer,
     nodes: () => clusterDeps.nodes().map((node) => attachToLab(node, nodes)),

@@ -3,6 +3,7 @@ import { clusterName } from "@leaderlab/lnd-sim";
 import { controlProcess, type NodeAction } from "../nodes/control-node.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 import type { LabNode, LabProcess } from "./lab.ts";
+import { overrideNode } from "./real-limits.ts";
 
 /** Creates a process whose methods call `run`. */
 export function createLabProcess(
@@ -31,7 +32,7 @@ export function createLabNode(node: ClusterNode, nodes: LabNodes): LabNode {
     certPath,
     macaroonPath,
     history,
-    override: (changes) => node.override(changes),
+    override: (changes) => overrideNode(nodes, node, changes),
     get restUrl() {
       return node.restUrl;
     },

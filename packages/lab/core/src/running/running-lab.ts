@@ -40,6 +40,7 @@ import { createLabCounterparty } from "./lab-counterparty.ts";
 import { listFaults } from "./lab-faults.ts";
 import { createLabNode, createLabProcess } from "./lab-node.ts";
 import type { LaunchedLab } from "./launched-lab.ts";
+import { checkFault, realTime, requireSimulation } from "./real-limits.ts";
 
 /** The dependencies of `RunningLab`. */
 export interface RunningLabDeps {
@@ -146,7 +147,7 @@ export class RunningLab implements LaunchedLab {
   }
 
   get time(): Lab["time"] {
-    return this.cluster.time;
+    return this.nodes.deps.real ? realTime : this.cluster.time;
   }
 
   node(name: "postgres" | "etcd" | `etcd-${number}`): LabProcess;
@@ -170,7 +171,8 @@ export class RunningLab implements LaunchedLab {
     return createLabProcess(name, (action) => controlProcess(this.lifecycle, name, action));
   }
 
-  controlBitcoind(action: NodeAction): Promise<void> {
+  async controlBitcoind(action: NodeAction): Promise<void> {
+    requireSimulation(this.nodes, `${action} bitcoind, because its chain is btcd`);
     const act = () => this.nodes.deps.bitcoind.control(action);
     return this.lifecycle.run(`${action} ${bitcoindName}`, { act });
   }
@@ -195,7 +197,8 @@ export class RunningLab implements LaunchedLab {
       describeChainLimit(network.height, this.settings.network.mineEveryMs, this.time.speed);
     return {
       pid: process.pid,
-      dir: deps.stored?.paths.dir ?? null,
+      program: this.nodes.program,
+      dir: deps.dir ?? null,
       height: network?.height ?? null,
       leader: findLeaderWithKey(this.cluster, state) ?? null,
       postgres: this.settings.postgres ? getPostgresStatus(this.cluster.postgres) : null,
@@ -205,7 +208,12 @@ export class RunningLab implements LaunchedLab {
       pendingCloses: channels.filter(({ status }) => status === "closing"),
       releasedInvoices: invoices.filter(({ state }) => state === "released"),
       gainedMsat: this.sweeps.gainedMsat,
-      hints: [deps.bitcoind.obstacle ?? [], chainHint ?? [], deps.logs.hints].flat(),
+      hints: [
+        deps.bitcoind.obstacle ?? [],
+        chainHint ?? [],
+        deps.logs.hints,
+        deps.real?.describeUnknowns() ?? [],
+      ].flat(),
       missedEvents,
       eventCounts,
     };
@@ -265,6 +273,7 @@ export class RunningLab implements LaunchedLab {
 
   async fault(...[spec, options]: Parameters<Lab["fault"]>): ReturnType<Lab["fault"]> {
     is.object(spec, "fault: the fault");
+    checkFault(this.nodes, spec);
     const { cluster, lifecycle } = this;
     const description = "inject the fault";
     return lifecycle.run(description, {
@@ -307,7 +316,7 @@ export class RunningLab implements LaunchedLab {
       act: (endTurn) => {
         // Other calls may act during an advance, as when the app reacts to an event.
         endTurn();
-        return this.cluster.advance(duration);
+        return this.time.advance(duration);
       },
     });
   }

@@ -12,11 +12,18 @@ export interface InvoiceSightings extends Disposable {
  * The standard flows need this because the call log keeps only the start of a list.
  */
 export function watchInvoice(lab: Lab, paymentHash: string): InvoiceSightings {
-  if (!(lab instanceof RunningLab)) throw new TypeError("Pass a lab that startLab has returned.");
   const counts = { released: 0, final: 0 };
-  const { collections } = lab.nodes.deps.lightning;
+  const { collections } = toRunningLab(lab).nodes.deps.lightning;
   return Object.assign(
     counts,
     collections.watch(paymentHash, (stage) => counts[stage]++),
   );
+}
+
+/** Says what a real lnd or its app has used that leaderlab does not know, so that no verdict is possible. */
+export const describeUnknowns = (lab: Lab) => toRunningLab(lab).nodes.deps.real?.describeUnknowns();
+
+function toRunningLab(lab: Lab): RunningLab {
+  if (lab instanceof RunningLab) return lab;
+  throw new TypeError("Pass a lab that startLab has returned.");
 }

@@ -23,5 +23,6 @@ export function describeLab(
     },
     etcdEndpoints,
     bitcoind,
+    ...(nodes.deps.real && { real: nodes.deps.real.programs.lnd }),
   };
 }

@@ -44,7 +44,7 @@ export async function growNetwork(
 }
 
 function listLiveChannels(nodes: LabNodes): readonly ChannelOrder[] {
-  const channels = nodes.deps.lightning.ledger?.channels.filter(isLive) ?? [];
+  const channels = nodes.deps.lightning.graph?.channels.filter(isLive) ?? [];
   return channels.map(({ terms }) => ({
     from: nodes.getName(terms.funder),
     to: nodes.getName(terms.fundee),

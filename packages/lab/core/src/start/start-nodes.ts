@@ -6,7 +6,8 @@ import {
   createFolderNetwork,
   type LightningNetwork,
 } from "@leaderlab/lnd-lightning";
-import { clusterName, isLabRefusal, type LabNetwork } from "@leaderlab/lnd-sim";
+import { createMemoryStore } from "@leaderlab/lnd-node";
+import { type ChannelNetwork, clusterName, isLabRefusal, LabNetwork } from "@leaderlab/lnd-sim";
 import { OptionError } from "../messages/lab-error.ts";
 import type { Spelling } from "../messages/lab-message.ts";
 import { LabBitcoind } from "../nodes/lab-bitcoind.ts";
@@ -37,7 +38,7 @@ const noLeaderText =
 
 /** The dependencies of `startNodes`. */
 export interface StartNodesDeps
-  extends Pick<LabNodesDeps, "clock" | "random" | "folder" | "stored">,
+  extends Pick<LabNodesDeps, "clock" | "random" | "folder" | "stored" | "real" | "realFolder">,
     FirstLeaderDeps {
   /** A clock that is never paused. */
   readonly realClock: Clock;
@@ -58,15 +59,15 @@ export interface StartedLab {
  * stopped.
  */
 export async function startNodes(options: LabSettings, deps: StartNodesDeps): Promise<StartedLab> {
-  const { stored, folder, clock, warn, spell } = deps;
+  const { stored, real, realFolder, folder, clock, warn, spell } = deps;
   const lightning = await createNetwork(options, deps);
-  const layout = new LabLayout(options, stored, folder);
+  const layout = new LabLayout(options, stored, folder, real?.programs.version);
   layout.checkSettings();
   // No peer can have one of these names.
   const paths = stored?.paths ?? {
     nodes: folder,
-    logs: join(folder, "_logs"),
-    env: join(folder, ".env"),
+    logs: realFolder?.paths.logs ?? join(folder, "_logs"),
+    env: realFolder?.paths.env ?? join(folder, ".env"),
   };
   const logs = new NodeLogs({ folder: paths.logs, dir: options.dir, clock, warn, spell });
   let isReady = false;
@@ -76,6 +77,7 @@ export async function startNodes(options: LabSettings, deps: StartNodesDeps): Pr
     layout,
     logs,
     paths,
+    dir: (stored ?? realFolder)?.paths.dir,
     lightning,
     bitcoind: new LabBitcoind(),
     isSettingUp: () => !isReady,
@@ -117,8 +119,10 @@ export async function startNodes(options: LabSettings, deps: StartNodesDeps): Pr
 
 async function createNetwork(
   options: LabSettings,
-  { stored, clock, realClock }: StartNodesDeps,
+  { stored, real, clock, realClock }: StartNodesDeps,
 ): Promise<LightningNetwork> {
+  real?.lightning.deliveries?.start(realClock);
+  if (real !== undefined) return real.lightning;
   const { lightningNetworkDir, isEmpty, directPayments, replaysByCreation, feeRate } = options;
   const base =
     lightningNetworkDir === ""
@@ -148,7 +152,10 @@ function startLabCluster(deps: LabNodesDeps): Promise<Cluster> {
   const { options, layout, lightning, clock, random, folder, stored } = deps;
   const { etcd, listen: host, postgres, proxy, isTransient, isLocked } = options;
   const contract = isLocked ? "leader" : "serving";
-  const openDatabase = stored && (() => stored.store.openDatabase(clusterName));
+  // A single node with a database of its own needs no etcd. A real one never opens this store.
+  const openDatabase = deps.real
+    ? createMemoryStore
+    : stored && (() => stored.store.openDatabase(clusterName));
   return startCluster({
     clock,
     random,
@@ -205,14 +212,14 @@ async function setUpNetwork(
     mineEvery(plan.mineEveryMs, network, deps);
 }
 
-async function fundNetwork(network: LabNetwork, options: LabSettings): Promise<void> {
+async function fundNetwork(network: ChannelNetwork, options: LabSettings): Promise<void> {
   if (options.isEmpty) return;
   for (const { name } of network.nodes) await network.fund(name, defaultFunds);
   await openPlannedChannels(network, options.network.channels);
 }
 
 /** Funds the network of a lab that is ready before any of its nodes serves. */
-function fundOnceServing(nodes: LabNodes, network: LabNetwork, options: LabSettings): void {
+function fundOnceServing(nodes: LabNodes, network: ChannelNetwork, options: LabSettings): void {
   const { lifecycle } = nodes;
   const act = () =>
     fundNetwork(network, options).catch((error: Error) =>
@@ -223,13 +230,14 @@ function fundOnceServing(nodes: LabNodes, network: LabNetwork, options: LabSetti
   nodes.onceServing(() => lifecycle.run("set up the network", { act }));
 }
 
-function mineEvery(everyMs: number, network: LabNetwork, deps: StartNodesDeps): void {
-  deps.clock.setTimer(everyMs, () => {
+function mineEvery(everyMs: number, network: ChannelNetwork, deps: StartNodesDeps): void {
+  deps.clock.setTimer(everyMs, async () => {
     try {
-      if (network.findObstacle() === undefined) network.mine();
+      if (network.findObstacle() === undefined && network instanceof LabNetwork) network.mine();
+      else if (deps.real) await network.mineInTurns();
     } catch (error) {
-      if (!isLabRefusal(error)) throw error;
-      return deps.warn(`${deps.spell("mineEvery")} has stopped: ${error.message}`);
+      if (!isLabRefusal(error) && !deps.real) throw error;
+      return deps.warn(`${deps.spell("mineEvery")} has stopped: ${(error as Error).message}`);
     }
     // The store reports its own failure.
     deps.stored?.store.save()?.catch(() => {});

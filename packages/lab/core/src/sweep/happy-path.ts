@@ -28,7 +28,7 @@ const minCallbackTimeoutMs = 60_000;
 /** The dependencies of `HappyPath`. */
 export interface HappyPathDeps {
   readonly points: Pick<LabPoints, "injection" | "recovery" | "subscriptions" | "reset" | "disarm">;
-  readonly books: Pick<NodeBooks, "worthMsat" | "listOpenItems">;
+  readonly books: Pick<NodeBooks, "worthMsat" | "listOpenItems" | "refresh" | "describeUnknowns">;
   /** A clock that is never paused. */
   readonly realClock: Clock;
   /** Aborts when the sweep has to end. */
@@ -100,6 +100,7 @@ export class HappyPath {
   async run(timeoutMs: number, afterSetup?: () => Promise<void>): Promise<RunOutcome> {
     this.#deps.signal.throwIfAborted();
     this.runCount += 1;
+    await this.#deps.books.refresh();
     this.#beforeRunMsat = this.#deps.books.worthMsat;
     if (this.#settings.setup) {
       const outcome = await this.#callOrAbandon("setup", timeoutMs);
@@ -137,6 +138,8 @@ export class HappyPath {
       passes = findings.length === 0 ? passes + 1 : 0;
       if (isLast || passes === 2) {
         points.disarm();
+        const unknowns = this.#deps.books.describeUnknowns();
+        if (unknowns !== undefined) throw inconclusive(unknowns);
         // An event may still be on its way, so it counts only if it was missing the last time too.
         const isLasting = ({ kind, text }: Finding) =>
           (kind !== "invoice" && kind !== "payment") ||
@@ -228,6 +231,10 @@ export class HappyPath {
 
   async #inspect(): Promise<Finding[]> {
     const { books } = this.#deps;
+    if (!(await books.refresh()))
+      return [
+        { kind: "unresolved", text: "Your node did not answer, so its books cannot be read." },
+      ];
     const { worthMsat } = books;
     const context = {
       gainedMsat: worthMsat - this.#initialMsat,

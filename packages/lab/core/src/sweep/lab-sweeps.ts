@@ -6,6 +6,7 @@ import type { LabTraits } from "../points/check-point.ts";
 import type { LabPoints } from "../points/lab-points.ts";
 import { NodeBooks } from "./node-books.ts";
 import { sweep } from "./sweep.ts";
+import { addProgram } from "./sweep-errors.ts";
 import type { FailAtOptions, SweepOptions, SweepReport } from "./sweep-options.ts";
 import { readFault, readSweepOptions, type SweepSettings } from "./sweep-settings.ts";
 
@@ -82,7 +83,8 @@ export class LabSweeps {
       waits.poll(() => false, pace).catch(() => {});
       return await sweep(settings, deps);
     } catch (error) {
-      throw cluster.peers.signal.aborted ? stopped("cannot sweep: the lab was stopped") : error;
+      if (cluster.peers.signal.aborted) throw stopped("cannot sweep: the lab was stopped");
+      throw addProgram(error, settings.program);
     } finally {
       link.abort();
       points.injection?.endEarly();
@@ -91,10 +93,11 @@ export class LabSweeps {
     }
   }
 
-  get #traits(): LabTraits {
+  get #traits(): LabTraits & { readonly program: string } {
     const { cluster, deps } = this.#nodes;
     const releases = cluster.nodes.map(({ lndRelease }) => lndRelease);
-    return { releases, hasChannels: !allowsDirectPayments(deps.lightning) };
+    const hasChannels = !allowsDirectPayments(deps.lightning);
+    return { releases, hasChannels, isReal: deps.real !== undefined, program: this.#nodes.program };
   }
 
   #requireIdle(description: string): void {

@@ -14,15 +14,30 @@ export interface OpenItems {
   readonly inFlight: readonly string[];
 }
 
-/** Reads your node's funds and payments directly, because an RPC would count as one of the app's calls. */
+/**
+ * Reads your node's funds and payments without a call that would count as one of the app's. Those of
+ * a real node are a copy, so await `refresh` before a verdict.
+ */
 export class NodeBooks {
   readonly #lightning: LabNodes["deps"]["lightning"];
+  readonly #real: LabNodes["deps"]["real"];
   readonly #identity: string;
   readonly #ignored = new Set<string>();
 
   constructor(nodes: LabNodes) {
     this.#lightning = nodes.deps.lightning;
+    this.#real = nodes.deps.real;
     this.#identity = nodes.getPubkey(clusterName) ?? "";
+  }
+
+  /** Brings the books up to date. Resolves with false if the node does not answer. */
+  async refresh(): Promise<boolean> {
+    return this.#real?.refreshOwnNode() ?? true;
+  }
+
+  /** Says what the node or the app has used that leaderlab does not know, and that may decide a verdict. */
+  describeUnknowns(): string | undefined {
+    return this.#real?.describeUnknowns();
   }
 
   /** Leaves the items that are open now out of all later lists. */
@@ -35,10 +50,10 @@ export class NodeBooks {
   /** The node's side of its channels, plus its coins, whether they are confirmed or not. */
   get worthMsat(): number {
     const { confirmed = 0, unconfirmed = 0 } = this.#activity?.getBalance?.() ?? {};
-    return this.#channels.reduce(
-      (msat, channel) => msat + this.#readBalanceMsat(channel),
-      1000 * (confirmed + unconfirmed),
-    );
+    const channelMsat =
+      this.#activity?.getChannelMsat?.() ??
+      this.#channels.reduce((msat, channel) => msat + this.#readBalanceMsat(channel), 0);
+    return 1000 * (confirmed + unconfirmed) + channelMsat;
   }
 
   get activeChannelCount(): number {
@@ -89,6 +104,6 @@ export class NodeBooks {
   }
 
   get #channels() {
-    return this.#lightning.ledger?.channelsOf(this.#identity).filter(isLive) ?? [];
+    return this.#lightning.graph?.channelsOf(this.#identity).filter(isLive) ?? [];
   }
 }

@@ -39,6 +39,17 @@ export function inconclusive(reason: string, findings: readonly Finding[] = []):
 export const isInconclusive = (error: unknown): error is LabError =>
   error instanceof LabError && error.code === "LAB_SWEEP_INCONCLUSIVE";
 
+/** Returns a sweep's verdict with a last line that says what it ran on, and any other error as it is. */
+export function addProgram(error: unknown, program: string): unknown {
+  if (!(error instanceof LabError && error.code.startsWith("LAB_SWEEP_"))) return error;
+  const { message, code, cause } = error;
+  const options = { code, ...(cause !== undefined && { cause }) };
+  return Object.assign(
+    new LabError(`${message}\nIt ran on ${visibleText(program)}.`, options),
+    error,
+  );
+}
+
 /** Creates the error that tells what went wrong after each fault, and how to replay it. */
 export function toVerdictError(
   failures: readonly Failure[],

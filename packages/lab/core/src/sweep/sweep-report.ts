@@ -11,7 +11,7 @@ import type { Trial } from "./trial-runner.ts";
 export function createReport(
   trials: readonly Trial[],
   recorded: readonly string[],
-  { offKinds, onlyKind, onlyPoint }: SweepSettings,
+  { offKinds, onlyKind, onlyPoint, program }: SweepSettings,
 ): SweepReport {
   const reached = trials.filter(({ isReached }) => isReached).map(({ fault }) => fault);
   if (reached.length === 0) {
@@ -69,6 +69,7 @@ export function createReport(
       ),
       "a second fault, and split brain",
     ]),
+    `  It ran on ${visibleText(program)}.`,
   ].join("\n");
   return { message, played: reached.map(nameFault), unreached, late };
 }

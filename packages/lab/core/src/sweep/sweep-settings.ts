@@ -1,3 +1,4 @@
+import { unsupported } from "@leaderlab/lnd-sim";
 import { checkOptions, is, outOfRange } from "@leaderlab/options";
 import { invalid } from "../messages/refusals.ts";
 import { checkPoint, type LabTraits } from "../points/check-point.ts";
@@ -13,7 +14,10 @@ const defaultOutageMs = 100;
 const maxDurationMs = 3_600_000;
 
 /** Validates a sweep's options, and fills in the defaults. */
-export function readSweepOptions(options: SweepOptions, lab: LabTraits) {
+export function readSweepOptions(
+  options: SweepOptions,
+  lab: LabTraits & { readonly program: string },
+) {
   const given = checkOptions<SweepOptions>("sweep", options, {
     run: is.required(is.callback),
     check: is.required(is.callback),
@@ -36,10 +40,11 @@ export function readSweepOptions(options: SweepOptions, lab: LabTraits) {
   if (crash && !restart)
     throw invalid("sweep: crash needs restart, which starts your app again. Supply both.");
   const offKinds = faultKinds.filter(({ name, hitsApp }) =>
-    hitsApp ? !crash : given[name as keyof SweepOptions] === false,
+    hitsApp ? !crash : given[name as keyof SweepOptions] === false || isImitation(name, lab),
   );
   const [first, ...rest] = only.trim().split(/\s+/);
   const onlyKind = findFaultKind(first);
+  requireFault(first, lab);
   if (onlyKind && offKinds.includes(onlyKind))
     throw invalid(`sweep: only names the fault ${first}, which is off. Set ${first} too.`);
   const onlyPoint = (onlyKind ? rest.join(" ") : only.trim()) || undefined;
@@ -68,6 +73,7 @@ export function readSweepOptions(options: SweepOptions, lab: LabTraits) {
     offKinds,
     onlyKind,
     onlyPoint,
+    program: lab.program,
   };
 }
 
@@ -80,9 +86,18 @@ export function readFault(
   const table = { by: is.oneOf(labFaultNames), outage: readDuration };
   const given = checkOptions<FailAtOptions>("failAt", options, table);
   if (point === null) return undefined;
+  requireFault(given.by, lab);
   const kind = findFaultKind(given.by ?? "kill") as FaultKind;
   checkPoint(is.string(point, "failAt: the point"), kind, lab);
   return { kind, point, durationMs: getDuration(kind, Number(given.outage ?? defaultOutageMs)) };
+}
+
+/** `reboot` imitates the errors of a starting lnd. A real one sends them itself after each kill or stop. */
+const isImitation = (name: string | undefined, { isReal }: LabTraits) =>
+  isReal && name === "reboot";
+
+function requireFault(name: string | undefined, lab: LabTraits): void {
+  if (isImitation(name, lab)) throw unsupported(`have the fault ${name}`, "Use stop instead.");
 }
 
 const getDuration = (kind: FaultKind, outageMs: number) =>

@@ -23,7 +23,7 @@ export async function sweep(settings: SweepSettings, deps: SweepDeps): Promise<S
   const log = (line: string) => abortable(Promise.resolve(settings.log(line)), deps.signal);
   // A payment that an earlier fault has just released would count as this sweep's.
   const { books, waits, signal } = deps;
-  const isIdle = () => books.listOpenItems().inFlight.length === 0;
+  const isIdle = async () => (await books.refresh()) && books.listOpenItems().inFlight.length === 0;
   await waits.poll(isIdle, { timeoutMs: idleTimeoutMs, holdsClock: true, signal });
   books.ignoreOpenItems();
   const path = new HappyPath(settings, deps);

@@ -155,10 +155,9 @@ export class TrialRunner {
    */
   async #recover(): Promise<readonly Finding[]> {
     const { books, waits, points, realClock, signal } = this.#deps;
-    await waits.poll(() => books.activeChannelCount >= this.#baseline.activeChannelCount, {
-      timeoutMs: reconnectTimeoutMs,
-      signal,
-    });
+    const isConnected = async () =>
+      (await books.refresh()) && books.activeChannelCount >= this.#baseline.activeChannelCount;
+    await waits.poll(isConnected, { timeoutMs: reconnectTimeoutMs, signal });
     const untilMs = realClock.now() + this.#settings.patienceMs;
     const runOnce = async () => {
       // A run can take longer than the patience, so the last one has to start after the deadline.

@@ -32,6 +32,8 @@ export class FakeSweepLab {
   readonly books = {
     worthMsat: 0,
     activeChannelCount: 1,
+    refresh: async () => true,
+    describeUnknowns: (): string | undefined => undefined,
     ignoreOpenItems: () => {
       this.openItems = { missed: [], held: [], inFlight: [] };
     },
@@ -69,7 +71,7 @@ export class FakeSweepLab {
         log: (line) => this.lines.push(line),
         ...options,
       },
-      { releases: [latestRelease], hasChannels: true },
+      { releases: [latestRelease], hasChannels: true, program: "simulated lnd" },
     );
     const { points, books, clock: realClock } = this;
     const [waits, { signal }] = [{ poll: async () => undefined }, new AbortController()];

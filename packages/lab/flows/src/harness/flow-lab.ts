@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { request } from "node:https";
 import { text } from "node:stream/consumers";
-import { type Lab, type LabOptions, startLab } from "@leaderlab/lab-core";
+import { findRealFolder, type Lab, type LabOptions, startLab } from "@leaderlab/lab-core";
 import { Watchdog } from "./watchdog.ts";
 
 /** How many invoices or payments lnd lists by default. */
@@ -35,7 +35,7 @@ export interface FlowLab {
  */
 export async function startFlowLab(options: LabOptions): Promise<FlowLab> {
   const lab = await startLab({
-    nodes: 2,
+    nodes: findRealFolder(options) === undefined ? 2 : 1,
     peers,
     channels: ["lnd:alice=16000000,15000000", "alice:bob=16000000"],
     ...options,

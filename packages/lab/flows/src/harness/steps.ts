@@ -58,6 +58,8 @@ export interface StandardFlow extends Flow<Steps> {
    * counts only if the app accepts that one, and then even if it is refused.
    */
   readonly control?: string;
+  /** What the flow needs, if real nodes cannot do it. It completes "a lab on real lnd cannot …". */
+  readonly needsSimulation?: string;
   /** Whether the flow finds its bug only if two requests overlap, so that lnd has to answer more slowly. */
   readonly isRace?: boolean;
   /** Returns the mistake that a failure of the flow's run without faults points to, if it can tell. */

@@ -1,7 +1,7 @@
 /** Flows for deposits whose preimage is released but whose payment is not collected yet, which lnd 0.22 reports. */
 import { poll } from "@leaderlab/clock";
 import { type Lab, usualFixes, watchInvoice } from "@leaderlab/lab-core";
-import { hasChange, parseLndRelease } from "@leaderlab/lnd-node";
+import { findClosestRelease, hasChange } from "@leaderlab/lnd-node/release";
 import { listAppCalls } from "../harness/flow-lab.ts";
 import { clock, mayFail } from "../harness/real-time.ts";
 import type { StandardFlow, Steps } from "../harness/steps.ts";
@@ -23,16 +23,20 @@ export const releasedFlows: Readonly<Record<string, StandardFlow>> = {
     usualFixes.awaitFinalInvoice,
     outlastExpiry,
   ),
-  "deposit that is released, then lost": createFlow(0, usualFixes.bookCollected, async (steps) => {
-    const invoice = await steps.user.deposit(10_000);
-    using watch = await watchApp(steps, invoice);
-    const collect = await steps.sendReleased(invoice);
-    await watch.letAppSee("released");
-    await collect("none");
-    // An app that credits nothing would pass before it has heard of the loss.
-    await watch.letAppSee("final");
-  }),
-  "deposit that is collected in part, then paid by another user": createFlow(
+  "deposit that is released, then lost": createLossFlow(
+    0,
+    usualFixes.bookCollected,
+    async (steps) => {
+      const invoice = await steps.user.deposit(10_000);
+      using watch = await watchApp(steps, invoice);
+      const collect = await steps.sendReleased(invoice);
+      await watch.letAppSee("released");
+      await collect("none");
+      // An app that credits nothing would pass before it has heard of the loss.
+      await watch.letAppSee("final");
+    },
+  ),
+  "deposit that is collected in part, then paid by another user": createLossFlow(
     1,
     usualFixes.bookCollected,
     async ({ user, other, sendReleased }) => {
@@ -42,6 +46,10 @@ export const releasedFlows: Readonly<Record<string, StandardFlow>> = {
     },
   ),
 };
+
+function createLossFlow(...args: Parameters<typeof createFlow>): StandardFlow {
+  return { ...createFlow(...args), needsSimulation: "lose a payment after its release" };
+}
 
 function createFlow(
   funded: 0 | 1,
@@ -56,7 +64,7 @@ function createFlow(
       const leader = await steps.lab.waitForLeader();
       const { version = "" } =
         steps.lab.status().nodes.find(({ name }) => name === leader.name) ?? {};
-      const release = parseLndRelease(version);
+      const release = findClosestRelease(version);
       if (release && hasChange(release, "releasedStage")) return run(steps);
       steps.notes.skipReason = `lnd ${version} settles an invoice as it releases the preimage; set lndVersion to 0.22 or newer`;
     },

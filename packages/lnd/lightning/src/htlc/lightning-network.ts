@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import type { Ledger } from "@leaderlab/ledger";
+import type { Channel, Ledger } from "@leaderlab/ledger";
 import { DeliveryTracker } from "../deliveries/delivery-log.ts";
 import { Collections } from "./collections.ts";
 import type { IncomingPayment, PaymentOutcome } from "./incoming-payment.ts";
@@ -21,10 +21,23 @@ export type Reply =
  */
 export type ReceivePayment = (payment: IncomingPayment, signal: AbortSignal) => Promise<Reply>;
 
+/** What a lab reads of its chain and channels. A ledger is one, and real nodes report the same. */
+export interface ChannelGraph {
+  readonly chain: { readonly tip: { readonly height: number; readonly hash: string } };
+  readonly channels: readonly Channel[];
+  /** The nodes that each node is connected to. */
+  readonly peers: { of(identity: string): readonly string[] };
+  channelsOf(identity: string): readonly Channel[];
+  channelAt(point: string): Channel | undefined;
+  isOnline(identity: string): boolean;
+}
+
 /** Carries payments between nodes. */
 export interface LightningNetwork {
   /** The chain and channels that the nodes share, if any. */
   readonly ledger?: Ledger | undefined;
+  /** @internal The ledger, or else what real nodes report. */
+  readonly graph?: ChannelGraph | undefined;
   /**
    * Whether every node can pay every other one, with any amount and no fee, until the network has a
    * channel. Otherwise a payment needs a channel, as in lnd.
@@ -95,6 +108,7 @@ export function createLightningNetwork({
   const nodes = new Map<string, ReceivePayment>();
   return {
     ledger,
+    graph: ledger,
     directPayments: ledger === undefined,
     failures: new PaymentFailures(ledger),
     collections: new Collections(ledger?.released.kept),

@@ -62,6 +62,8 @@ export class NodeActivity {
   readonly succeededPayments: number[] = [];
   /** Reads the balance from the node's latest process. */
   getBalance: (() => WalletBalance) | undefined;
+  /** Reads a real node's side of its channels, with the HTLCs that it has offered. */
+  getChannelMsat: (() => number) | undefined;
   /** Lists the latest deposits to the addresses that this process knows, newest first. */
   listDeposits: (() => readonly Deposit[]) | undefined;
 }

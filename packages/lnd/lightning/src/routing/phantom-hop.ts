@@ -23,6 +23,9 @@ export function readPhantomFee(channelId: string | bigint): bigint | undefined {
   return feeMsat >= 0n && feeMsat <= maxPhantomFeeMsat ? feeMsat : undefined;
 }
 
+/** Returns the private key of the phantom behind the node with this public key. */
+export const getPhantomKey = (pubkey: string) => sha256(`phantom ${pubkey}`);
+
 /** Reissues a node's invoice as one of its phantom, which costs `feeMsat` more to reach. */
 export function toPhantomRequest(
   { destination, ...request }: DecodedRequest,
@@ -35,7 +38,7 @@ export function toPhantomRequest(
     feeProportionalMillionths: 0,
     cltvExpiryDelta: 80,
   };
-  const key = sha256(`phantom ${destination.toString("hex")}`);
+  const key = getPhantomKey(destination.toString("hex"));
   return encodePaymentRequest({ ...request, routeHints: [[hint]] }, (digest) =>
     signDigest(key, digest),
   );

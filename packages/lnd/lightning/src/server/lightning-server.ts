@@ -73,6 +73,7 @@ export function createLightningServer(
     return store;
   };
   const shutdown = new StreamShutdown();
+  const replies = { node: config.cluster.id, trackReply: node.trackReply };
   const getNodeInfo = () => collectNodeInfo(node, lightning, services);
   return {
     createEndpoints: (builtIn) =>
@@ -100,7 +101,7 @@ export function createLightningServer(
         },
         (call) =>
           lightning?.deliveries?.isRecording
-            ? observeCall(call, () => services?.deliveries, node)
+            ? observeCall(call, () => services?.deliveries, replies)
             : undefined,
         ...counters.map((counter) => counter.interceptor),
         ...saveBeforeReplies(lightning),

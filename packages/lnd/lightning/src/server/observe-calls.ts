@@ -153,14 +153,13 @@ const finalStateErrors = (["alreadyPaid", "invoiceSettled", "invoiceCanceled"] a
 export function observeCall(
   call: Call,
   getLog: () => DeliveryLog | undefined,
-  context: NodeContext,
+  context: { readonly node: string; readonly trackReply?: NodeContext["trackReply"] },
 ): Interceptor | undefined {
   const { name: method, kind: callKind } = call.method;
   const rule = rules[method];
   if (rule === undefined || !isAppCall(call)) return undefined;
   const { kind, role, getHash, getClaim, onResponse } = rule;
-  const { config, trackReply = (_peer, onSent) => onSent() } = context;
-  const node = config.cluster.id;
+  const { node, trackReply = (_peer, onSent) => onSent() } = context;
   const note: NoteState = (...state) => {
     const onSent = getLog()?.noteReply(...state);
     if (onSent && !call.signal.aborted) trackReply(call.peer, onSent);

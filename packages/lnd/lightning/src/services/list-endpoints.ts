@@ -16,3 +16,8 @@ export function listSimulatedMethods(release: LndRelease): readonly MethodDefini
     handler && hasMethod(release, method.path) ? method : [],
   );
 }
+
+/** Lists the methods that a real lnd of this release has. */
+export function listMethods(release: LndRelease): readonly MethodDefinition[] {
+  return listEndpoints().flatMap(({ method }) => (hasMethod(release, method.path) ? method : []));
+}

@@ -26,6 +26,20 @@ export function parseLndRelease(text: string): LndRelease | undefined {
   );
 }
 
+/**
+ * Returns the newest release that is not newer than a real program's version, which may be one that
+ * leaderlab does not know. Returns undefined if the version is older than all of them.
+ */
+export function findClosestRelease(version: string): LndRelease | undefined {
+  const [major = 0, minor = 0, patch = 0] = version.match(/\d+/g)?.map(Number) ?? [];
+  return lndReleases.findLast(
+    (release) => (major || minor - release.minor || patch - release.patch) >= 0,
+  );
+}
+
+/** The environment variable that names a folder with real lnd and btcd, on which labs then run. */
+export const realVariable = "LEADERLAB_REAL";
+
 /** Returns the release for a version literal. Throws if there is none, so use `parseLndRelease` for user input. */
 export function getRelease(version: string): LndRelease {
   const release = parseLndRelease(version);

@@ -1,4 +1,4 @@
-import type { ChannelOrder } from "./lab-network.ts";
+import type { ChannelOrder } from "./channel-network.ts";
 
 /**
  * Parses `FROM:TO=SATOSHIS` or `FROM:TO=SATOSHIS,PUSHED`, the notation for a channel on the command

@@ -1,289 +1,46 @@
 import { workInTurns } from "@leaderlab/clock";
-import type { ChainBlock, Channel, Ledger } from "@leaderlab/ledger";
-import { addressToScript, networkParams, setupCallKey } from "@leaderlab/lnd-lightning";
-import * as lnd from "@leaderlab/proto/lnd";
-import type { RpcClient } from "@leaderlab/rpc/client";
-import { formatInput } from "@leaderlab/text";
+import type { ChainBlock, Ledger } from "@leaderlab/ledger";
+import { type CallableNode, ChannelNetwork } from "./channel-network.ts";
 
-/** A node in a lab that can be called over gRPC. */
-export interface CallableNode {
-  readonly name: string;
-  /** The admin macaroon in hex. */
-  readonly macaroon: string;
-  /** Creates a client that connects on its first call. The caller must close it. */
-  connect(): RpcClient;
-}
-
-/** Describes a channel to open between two named nodes. Amounts are in satoshis. */
-export interface ChannelOrder {
-  readonly from: string;
-  readonly to: string;
-  readonly capacity: number;
-  /** The amount pushed to `to` when the channel opens. Default 0. */
-  readonly pushed?: number;
-}
-
-/** How to open a channel. */
-export interface OpenOptions {
-  /** Whether the channel stays unannounced. Default false. */
-  readonly isPrivate?: boolean | undefined;
-  /** With false, the channel stays pending until someone mines. Default true. */
-  readonly confirmed?: boolean | undefined;
-}
-
-/**
- * Returns whether an error means that a node or the ledger rejected a `LabNetwork` request, as
- * opposed to a bug.
- */
-export function isLabRefusal(error: unknown): error is Error {
-  return error instanceof Error && ["LedgerError", "RpcError", "TypeError"].includes(error.name);
-}
-
-/** After this many blocks, a channel of any size is open and announced. */
-const blocksToOpen = 6;
-/** The satoshis that a funder gets on top of the capacity, for fees and its anchor reserve. */
-const extraFunds = 1_000_000;
-/** The channel sizes that lnd accepts by default. */
-const usualCapacity = { min: 20_000, max: 2 ** 24 - 1 };
-/** A lab's chain is always regtest. */
-const network = networkParams("regtest");
-
-/** Runs a request against a named node. */
-type CallNode = <T>(
-  name: string,
-  request: (client: RpcClient, metadata: { readonly macaroon: string }) => Promise<T>,
-) => Promise<T>;
-
-/** Controls a lab's chain and channels, and addresses its nodes by name. */
-export class LabNetwork {
+/** The chain and channels of simulated nodes, which a ledger holds. */
+export class LabNetwork extends ChannelNetwork {
   readonly #ledger: Ledger;
-  readonly #nodes: () => readonly CallableNode[];
-  /** @internal Returns why the chain cannot change now. Whatever would change it then throws a TypeError. */
-  findObstacle: () => string | undefined = () => undefined;
 
   constructor(ledger: Ledger, nodes: () => readonly CallableNode[]) {
+    super(ledger, nodes);
     this.#ledger = ledger;
-    this.#nodes = nodes;
-  }
-
-  /** The nodes that are currently reachable. */
-  get nodes(): readonly CallableNode[] {
-    return this.#nodes();
-  }
-
-  get height(): number {
-    return this.#ledger.chain.tip.height;
-  }
-
-  /** The best block. */
-  get tip(): Pick<ChainBlock, "height" | "hash"> {
-    const { height, hash } = this.#ledger.chain.tip;
-    return { height, hash };
   }
 
   /** Mines blocks, one by default. Throws a `LedgerError` for an invalid count. */
   mine(blocks = 1): readonly Pick<ChainBlock, "height" | "hash">[] {
-    this.#requireChain("mine");
+    this.requireChain("mine");
     return this.#ledger.mine(blocks).map(({ height, hash }) => ({ height, hash }));
   }
 
-  /**
-   * Like `mine`, but yields to the event loop as it goes. `address` gets the rewards. Resolves with
-   * the new tip.
-   */
-  async mineInTurns(blocks = 1, address?: string): Promise<Pick<ChainBlock, "height" | "hash">> {
-    this.#requireChain("mine");
-    const script = address === undefined ? undefined : tryParseAddress(address);
-    if (address !== undefined && script === undefined) {
-      throw new TypeError(`${address} is not an address on regtest`);
-    }
+  setFeeRate(satPerVbyte: number): void {
+    this.#ledger.fees.setRate(satPerVbyte);
+  }
+
+  protected async mineBlocks(blocks: number, script: string | undefined): Promise<void> {
     await workInTurns(this.#ledger.mineInSteps(blocks, script));
-    return this.tip;
   }
 
-  /**
-   * Pays satoshis to a node or an address, and mines a block unless `confirmed` is false. Resolves
-   * with the txid.
-   */
-  async fund(to: string, amount: number, { confirmed = true } = {}): Promise<string> {
-    this.#requireChain("send coins");
-    if (!Number.isSafeInteger(amount))
-      throw new TypeError(`${amount} is not a whole number of satoshis`);
-    return this.#withClients((callNode) => this.#pay(to, amount, callNode, confirmed));
+  protected send(script: string, amount: bigint, confirmed: boolean): string {
+    return this.#ledger[confirmed ? "fund" : "deposit"](script, amount).txid;
   }
 
-  /** Opens channels one after another, as `openChannel` does. */
-  openChannels(orders: readonly ChannelOrder[]): Promise<readonly Channel[]> {
-    return this.#withClients(async (callNode) => {
-      const channels: Channel[] = [];
-      for (const order of orders) channels.push(await this.#open(order, callNode));
-      return channels;
-    });
-  }
-
-  /** Funds the `from` node, opens a channel, and mines the blocks that confirm it. */
-  openChannel(order: ChannelOrder, options?: OpenOptions): Promise<Channel> {
-    return this.#withClients((callNode) => this.#open(order, callNode, options));
-  }
-
-  /**
-   * Has the node `by` close a channel, and mines the blocks that confirm the close unless
-   * `confirmed` is false. Resolves with the closing txid.
-   */
-  async closeChannel(
-    channel: Channel,
-    by: string,
-    { force = false, confirmed = true } = {},
-  ): Promise<string> {
-    this.#requireChain("close the channel");
-    // lnd closes only a confirmed channel cooperatively.
-    if (channel.status === "pending" && (confirmed || !force)) this.#confirm();
-    const { txid, index } = channel.terms.point;
-    const request = { channel_point: { funding_txid_str: txid, output_index: index }, force };
-    await this.#withClients(async (callNode) => {
-      const close = () =>
-        callNode(by, async (client, metadata) => {
-          const { CloseChannel } = lnd.lightning.methods;
-          for await (const update of client.serverStream(CloseChannel, request, { metadata })) {
-            if (update.close_pending) break;
-          }
-        });
-      await close().catch(async (error: Error) => {
-        // In a split brain, the channel may be active in another process of the closing node.
-        if (!channel.isActive || !error.message.includes("peer is offline")) throw error;
-        await this.#connect(by, channel.peerOf(await readPubkey(by, callNode)), callNode);
-        await close();
-      });
-    });
-    if (channel.closing === undefined) throw new Error("the channel is not closing");
-    if (confirmed) this.#confirm();
-    return channel.closing.txid;
-  }
-
-  #requireChain(action: string): void {
-    const obstacle = this.findObstacle();
-    if (obstacle !== undefined) throw new TypeError(`cannot ${action}: ${obstacle}`);
-  }
-
-  /** Mines enough blocks for any channel to open or close. */
-  #confirm(): void {
-    this.mine(blocksToOpen);
-    this.#catchUp();
-  }
-
-  async #open(
-    { from, to, capacity, pushed = 0 }: ChannelOrder,
-    callNode: CallNode,
-    { isPrivate = false, confirmed = true }: OpenOptions = {},
-  ): Promise<Channel> {
-    this.#requireChain("open the channel");
-    if (!this.nodes.some(({ name }) => name === from)) throw this.#unknownNode(from);
-    if (from === to) throw new TypeError(`${from} cannot open a channel to itself`);
-    const identity = await readPubkey(to, callNode);
-    const open = async () => {
-      await this.#connect(from, identity, callNode);
-      const order = { node_pubkey: Buffer.from(identity, "hex"), push_sat: pushed };
-      const request = { ...order, local_funding_amount: capacity, private: isPrivate };
-      return callNode(from, (client, metadata) =>
-        client.unary(lnd.lightning.methods.OpenChannelSync, request, { metadata }),
-      );
-    };
-    // lnd refuses these amounts unless its flags allow them, and then the funder must not get coins.
-    const isUnusual =
-      capacity < usualCapacity.min || capacity > usualCapacity.max || pushed >= capacity;
-    const early = isUnusual ? await open().catch(ignoreLackOfFunds) : undefined;
-    await this.#pay(from, capacity + extraFunds, callNode);
-    this.#catchUp();
-    const point = early ?? (await open());
-    const txid = Buffer.from(point.funding_txid_bytes ?? [])
-      .reverse()
-      .toString("hex");
-    if (confirmed) this.#confirm();
-    const channel = this.#ledger.channelAt(`${txid}:${point.output_index}`);
-    if (channel === undefined) throw new Error("the new channel is not in the ledger");
-    return channel;
-  }
-
-  /** Connects the node `name` to the peer with this key, unless it is connected already. */
-  #connect(name: string, pubkey: string, callNode: CallNode): Promise<void> {
-    return callNode(name, async (client, metadata) => {
-      const { ListPeers, ConnectPeer } = lnd.lightning.methods;
-      const { peers } = await client.unary(ListPeers, {}, { metadata });
-      if (peers.some(({ pub_key }) => pub_key === pubkey)) return;
-      const addr = { pubkey, host: this.#ledger.nodeOf(pubkey)?.address };
-      await client.unary(ConnectPeer, { addr }, { metadata }).catch((error: Error) => {
-        // The node may have reconnected by itself in the meantime.
-        if (!error.message.includes("already connected")) throw error;
-      });
-    });
+  protected confirm(blocks: number): void {
+    this.mine(blocks);
+    this.catchUp();
   }
 
   /** Ends all lag, so that a lab's channels are ready for payments. Gossip takes one round per hop. */
-  #catchUp(): void {
+  protected catchUp(): void {
     let hadLag = true;
     while (hadLag) hadLag = this.#ledger.nodes.filter((node) => node.catchUp?.()).length > 0;
   }
 
-  async #pay(to: string, amount: number, callNode: CallNode, confirmed = true): Promise<string> {
-    const isNode = this.#nodes().some(({ name }) => name === to);
-    const address = isNode
-      ? await callNode(to, async (client, metadata) => {
-          const request = { type: "TAPROOT_PUBKEY" } as const;
-          const { NewAddress } = lnd.lightning.methods;
-          return (await client.unary(NewAddress, request, { metadata })).address;
-        })
-      : to;
-    const script = tryParseAddress(address);
-    if (script === undefined) {
-      throw new TypeError(`${to} is neither a node (${this.#names()}) nor an address on regtest`);
-    }
-    return this.#ledger[confirmed ? "fund" : "deposit"](script, BigInt(amount)).txid;
-  }
-
-  /** Runs `work` with one shared connection per node, and closes them afterwards. */
-  async #withClients<T>(work: (callNode: CallNode) => Promise<T>): Promise<T> {
-    const clients = new Map<string, RpcClient>();
-    try {
-      return await work(async (name, request) => {
-        const node = this.#nodes().find((node) => node.name === name);
-        if (node === undefined) throw this.#unknownNode(name);
-        const client = clients.get(name) ?? node.connect();
-        clients.set(name, client);
-        const metadata = { macaroon: node.macaroon, [setupCallKey]: "true" };
-        return request(client, metadata);
-      });
-    } finally {
-      for (const client of clients.values()) client.close();
-    }
-  }
-
-  #unknownNode(name: string): TypeError {
-    return new TypeError(`there is no node ${formatInput(name)}, only ${this.#names()}`);
-  }
-
-  #names(): string {
-    return this.#nodes()
-      .map(({ name }) => name)
-      .join(", ");
-  }
-}
-
-function readPubkey(name: string, callNode: CallNode): Promise<string> {
-  return callNode(name, async (client, metadata) => {
-    const info = await client.unary(lnd.lightning.methods.GetInfo, {}, { metadata });
-    return info.identity_pubkey;
-  });
-}
-
-function ignoreLackOfFunds(error: Error): undefined {
-  if (!/not enough witness outputs|insufficient|not fully synced/.test(error.message)) throw error;
-  return undefined;
-}
-
-function tryParseAddress(text: string): string | undefined {
-  try {
-    return addressToScript(text, network);
-  } catch {
-    return undefined;
+  protected getAddress(pubkey: string): string | undefined {
+    return this.#ledger.nodeOf(pubkey)?.address;
   }
 }

@@ -15,7 +15,7 @@ import {
 
 /** Everything needed to turn an HTTP request into a protobuf message. */
 export interface GatewayRequestInput {
-  readonly endpoint: Endpoint;
+  readonly endpoint: Pick<Endpoint, "method">;
   readonly pattern: PathPattern;
   /** The percent-decoded path. */
   readonly path: string;

@@ -29,6 +29,7 @@ import { MemoryNetwork } from "../memory/memory-network.ts";
 import { type EtcdEndpoint, nodeFolder } from "../node-flags.ts";
 import type { ProgramLink } from "../program-link.ts";
 import type { RuntimeProxy, RuntimeProxyOptions } from "../runtime-proxy.ts";
+import type { HostLinks } from "./host-links.ts";
 import { LabCertificate } from "./lab-certificate.ts";
 import type { LinkedPostgres } from "./linked-postgres.ts";
 import { PendingWork } from "./pending-work.ts";
@@ -83,7 +84,7 @@ export class SocketsRuntime implements ClusterRuntime {
   readonly #work = new PendingWork();
   readonly #stopping = new AbortController();
   readonly #certificate = new LabCertificate();
-  readonly #hosts: SocketsHost[] = [];
+  readonly #hosts: (Host & { readonly name: string; readonly machine: HostLinks })[] = [];
   readonly #programs: ProgramLinks;
   /** Lets etcd's members exchange messages while the cluster's clock is paused. */
   readonly #promptClock: Clock;
@@ -226,26 +227,31 @@ export class SocketsRuntime implements ClusterRuntime {
       restAddress:
         listen === undefined ? listenAddress(restPort) : joinHostPort(listen.host, listen.restPort),
     };
-    const host = new SocketsHost(
-      {
-        name,
-        clock,
-        random,
-        isOwnEtcd: (address) =>
-          (this.#members?.members ?? [this.#etcd]).some(
-            (etcd) => etcd?.endpoint.address === address,
-          ),
-        registry: this.#registry,
-        work: this.#work,
-        stopSignal: this.#stopping.signal,
-        certificate: options.hasOwnCertificate ? new LabCertificate() : this.#certificate,
-        openDatabase: options.openDatabase ?? this.#options.openDatabase,
-        postgres: this.#postgres,
-        labEnvironment: options.labEnvironment,
-        hasIdleEtcdLink: options.hasIdleEtcdLink,
-      },
-      paths,
-    );
+    const shared = {
+      name,
+      clock,
+      random,
+      registry: this.#registry,
+      stopSignal: this.#stopping.signal,
+    };
+    const host =
+      options.createHost?.({ ...shared, ...paths }) ??
+      new SocketsHost(
+        {
+          ...shared,
+          isOwnEtcd: (address) =>
+            (this.#members?.members ?? [this.#etcd]).some(
+              (etcd) => etcd?.endpoint.address === address,
+            ),
+          work: this.#work,
+          certificate: options.hasOwnCertificate ? new LabCertificate() : this.#certificate,
+          openDatabase: options.openDatabase ?? this.#options.openDatabase,
+          postgres: this.#postgres,
+          labEnvironment: options.labEnvironment,
+          hasIdleEtcdLink: options.hasIdleEtcdLink,
+        },
+        paths,
+      );
     this.#hosts.push(host);
     return host;
   }
@@ -321,7 +327,7 @@ export class SocketsRuntime implements ClusterRuntime {
     if (this.#options.customEtcd || this.#options.etcdFlags?.length) return;
     const listClocks = () => [
       this.#heartbeatClock,
-      ...this.#hosts.map((host) => host.heartbeatClock),
+      ...this.#hosts.flatMap((host) => (host instanceof SocketsHost ? host.heartbeatClock : [])),
     ];
     this.time.skipHeartbeats(() => (isStable() ? listClocks() : []));
   }

@@ -12,6 +12,7 @@ import {
 import { bitcoindName } from "../../nodes/lab-bitcoind.ts";
 import type { LabLifecycle } from "../../nodes/lab-lifecycle.ts";
 import { queryState } from "../../nodes/query-state.ts";
+import { overrideNode } from "../../running/real-limits.ts";
 import { listOf, object, oneOf, orNull, text } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
 import { describeConnections } from "./describe-connections.ts";
@@ -124,7 +125,7 @@ export const clusterRoutes = [
     reply: ref("Snapshot"),
     errors: [404, 409],
     handle({ cluster, lab, params }, knobs) {
-      requireNode(cluster, params.name).override(parseOverrides(knobs));
+      overrideNode(lab?.nodes, requireNode(cluster, params.name), parseOverrides(knobs));
       return takeSnapshot({ cluster, lab });
     },
   }),

@@ -62,7 +62,7 @@ export function describeConnections(
           },
         ]
       : [];
-  const height = cluster.lightning.ledger?.chain.tip.height ?? null;
+  const height = cluster.lightning.graph?.chain.tip.height ?? null;
   const unixMs = cluster.clock.unixNow();
   return {
     dir,

@@ -2,6 +2,7 @@ import { describeActive, withLeaderName } from "@leaderlab/cluster-core";
 import { faultKinds, faultNames, fieldsOfFault, parseFaultSpec } from "@leaderlab/cluster-faults";
 import * as z from "zod";
 import { notFound } from "../../messages/refusals.ts";
+import { checkFault } from "../../running/real-limits.ts";
 import { listOf } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
 import { route } from "./route.ts";
@@ -29,7 +30,8 @@ export const faultRoutes = [
     reply: ref("Fault"),
     status: 201,
     errors: [409],
-    async handle({ cluster }, { forMs, ...fields }) {
+    async handle({ cluster, lab }, { forMs, ...fields }) {
+      checkFault(lab?.nodes, fields);
       const spec = withLeaderName(parseFaultSpec(fields), cluster);
       return describeActive(await cluster.fault(spec, forMs === undefined ? {} : { forMs }));
     },

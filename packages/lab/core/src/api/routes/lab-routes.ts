@@ -27,8 +27,9 @@ export const labRoutes = [
     summary: "The nodes with their settings and logs, the channels, and hints.",
     reply: ref("Lab"),
     errors: [409],
-    handle({ lab, response }) {
+    async handle({ lab, response }) {
       response.setHeader("Cache-Control", "no-store");
+      await lab?.nodes.deps.real?.refresh();
       return requireLab(lab).status();
     },
   }),
@@ -43,8 +44,9 @@ export const labRoutes = [
     }),
     reply: ref("Network"),
     errors: [404, 409],
-    handle({ lab, response }, { node }) {
+    async handle({ lab, response }, { node }) {
       response.setHeader("Cache-Control", "no-store");
+      await lab?.nodes.deps.real?.refresh();
       return requireLab(lab).describeNetwork(node);
     },
   }),

@@ -1,6 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Cluster, ProgramLink } from "@leaderlab/cluster-core";
-import type { Counterparty, LabNetwork } from "@leaderlab/lnd-sim";
+import type { ChannelNetwork, Counterparty } from "@leaderlab/lnd-sim";
 import type { Request, Response } from "express";
 import type { LimitFunction } from "p-limit";
 import type * as z from "zod";
@@ -17,7 +17,7 @@ import type { EventStreams } from "./event-stream.ts";
 export interface ApiDeps {
   readonly cluster: Cluster;
   readonly clock: Clock;
-  readonly network?: LabNetwork | undefined;
+  readonly network?: ChannelNetwork | undefined;
   readonly connection?: ConnectionOptions | undefined;
   readonly lab?: RunningLab | undefined;
   describeApi(): object;

@@ -28,7 +28,8 @@ export const timeRoutes = [
     bodyName: "TimeAction",
     reply: ref("Time"),
     errors: [409],
-    async handle({ cluster: { time } }, { action, ms, speed }) {
+    async handle({ cluster, lab }, { action, ms, speed }) {
+      const { time } = lab ?? cluster;
       if (action === "advance") await time.advance(requireInRange("ms", ms, maxAdvanceMs));
       else if (action === "speed") time.setSpeed(requireInRange("speed", speed, maxSpeed));
       else await time[action]();

@@ -4,7 +4,7 @@ import { type Collected, invoiceStates, readInvoiceState } from "@leaderlab/lnd-
 import type * as lnd from "@leaderlab/proto/lnd";
 import { invalidArgument } from "./arguments.ts";
 import type { CollectedInvoice } from "./counterparty.ts";
-import { CounterpartyError } from "./errors.ts";
+import { CounterpartyError, unsupported } from "./errors.ts";
 import { type CounterpartyNode, type NodeDirectory, pollIntervalMs } from "./node-directory.ts";
 import {
   describeState,
@@ -32,6 +32,11 @@ export function keepPayment(
   const key = toIncomingKey(invoice);
   if (invoice.payee === undefined)
     throw conflict("only a payment to one of this lab's nodes can be kept released");
+  if (directory.deps.real && !collections.canKeep(key))
+    throw unsupported(
+      "keep this payment released",
+      "Its payee must be your node, on 0.22 or newer.",
+    );
   if (!collections.canKeep(key)) {
     throw conflict(
       `${invoice.payee.name} runs an lnd before 0.22, which settles an invoice as it releases the preimage; start it with --lnd-version 0.22 (lndVersion: "0.22")`,
@@ -84,7 +89,8 @@ export async function collectPayment(
 ): Promise<CollectedInvoice> {
   if (!["all", "part", "none"].includes(outcome))
     throw invalidArgument("outcome", outcome, "all, part or none");
-  const { lightning, timeoutClock } = directory.deps;
+  const { lightning, timeoutClock, real } = directory.deps;
+  if (real && outcome !== "all") throw unsupported("lose a payment after its release");
   const hash = readHash(text) ?? toIncomingKey(parseInvoice(text, directory.deps.network())).hash;
   const kept = lightning.collections
     .listKept()

@@ -4,12 +4,12 @@ import { maxGraceMs } from "@leaderlab/lnd-lightning";
 import { checkOptions, type WithDurations } from "@leaderlab/options";
 import { dropRepeats } from "../call-failures.ts";
 import { maxLoggedCalls } from "../call-log.ts";
-import { isLabRefusal } from "../lab-network.ts";
+import { isLabRefusal } from "../channel-network.ts";
 import { judgeEvents } from "../status/judge-events.ts";
 import { invalidArgument, parseFailure, requireInteger, requireString } from "./arguments.ts";
 import { collectPayment } from "./collect-payment.ts";
 import type { CallFilter, Counterparty, InvoiceOptions, PeerStatus } from "./counterparty.ts";
-import { CounterpartyError, interrupted, unavailable } from "./errors.ts";
+import { CounterpartyError, interrupted, unavailable, unsupported } from "./errors.ts";
 import { createChainOperations } from "./lab-chain.ts";
 import { LabInvoices } from "./lab-invoices.ts";
 import type { LnurlDeps } from "./lnurl/lnurl-service.ts";
@@ -67,6 +67,8 @@ const longTimeoutsMs: Readonly<Record<string, number>> = {
   missedEvents: timeoutMs + maxGraceMs,
 };
 
+const readingOperations = ["lookupInvoice", "createInvoice", "missedEvents"];
+
 /** Creates the counterparty of a lab. This is the one implementation behind every interface. */
 export function createCounterparty(source: CounterpartyDeps | NodeDirectory): Counterparty {
   const directory = source instanceof NodeDirectory ? source : new NodeDirectory(source);
@@ -81,7 +83,8 @@ export function createCounterparty(source: CounterpartyDeps | NodeDirectory): Co
     });
   const readDeliveries = () =>
     run("missedEvents", (signal) => waitForDeliveries(directory, signal));
-  const eventVerdict = async () => judgeEvents(await readDeliveries());
+  const eventVerdict = async () =>
+    judgeEvents(await readDeliveries(), directory.deps.real?.describeUnknowns());
   const wallet: Counterparty = {
     async pay(target, options = {}) {
       checkOptions("pay", options, optionNames.pay);
@@ -159,9 +162,11 @@ function withExpiry({ expirySeconds, ...options }: WithDurations<InvoiceOptions>
 /** Makes the next payment on the lab's network fail or get stuck. */
 export function failNextPayment(
   reason: string | undefined,
-  { lightning: { failures } }: Pick<CounterpartyDeps, "lightning">,
+  { lightning: { failures }, real }: Pick<CounterpartyDeps, "lightning" | "real">,
 ): { readonly code: string } {
   const code = parseFailure(reason ?? "no_route");
+  if (real && code !== "IN_FLIGHT" && code !== "FAILURE_REASON_NO_ROUTE")
+    throw unsupported(`make a payment fail with ${code}`, "It has no_route and stuck.");
   failures.next = code === "IN_FLIGHT" ? undefined : code;
   failures.stuck.isArmed = code === "IN_FLIGHT";
   return { code };
@@ -194,6 +199,8 @@ async function runOperation<T>(
   try {
     const value = await (deps.finish?.(result, name) ?? result);
     await deps.lightning.save?.();
+    // `status` is synchronous, so it shows the result only if the lab has read it by then.
+    if (deps.real && !readingOperations.includes(name)) await deps.real.refresh();
     return value;
   } catch (error) {
     if (deps.signal.aborted && !(error instanceof CounterpartyError))

@@ -33,6 +33,14 @@ export function unavailable(message: string): CounterpartyError {
   return new CounterpartyError("conflict", message, { code: "LAB_UNAVAILABLE" });
 }
 
+/** Returns the error for something that only simulated nodes can do. `action` completes "cannot …". */
+export function unsupported(action: string, advice = ""): CounterpartyError {
+  const message = `a lab on real lnd cannot ${action}. ${advice} Skip this test there, or run it on simulated nodes.`;
+  return new CounterpartyError("conflict", message.replace(".  ", ". "), {
+    code: "LAB_UNSUPPORTED",
+  });
+}
+
 /** Marks the error of a call whose outcome is unknown. */
 export function interrupted<T extends CounterpartyError>(error: T): T {
   return Object.assign(error, { isInterrupted: true });

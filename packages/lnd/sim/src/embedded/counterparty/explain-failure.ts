@@ -1,5 +1,6 @@
 /** Finds the actual cause of a failed payment, which lnd hides from the payer. */
-import type { Channel, Ledger } from "@leaderlab/ledger";
+import type { Channel } from "@leaderlab/ledger";
+import type { ChannelGraph } from "@leaderlab/lnd-lightning";
 import { PaymentError } from "./errors.ts";
 import { type CounterpartyNode, describeOffline, type NodeDirectory } from "./node-directory.ts";
 import { type FoundInvoice, isAmp, isPastExpiry, type ParsedInvoice } from "./read-invoice.ts";
@@ -77,23 +78,23 @@ export async function explainInvoice(
   return new PaymentError("payee_offline", message, code);
 }
 
-const activeChannels = (ledger: Ledger, identity: string): readonly Channel[] =>
-  ledger.channelsOf(identity).filter(({ isActive }) => isActive);
+const activeChannels = (graph: ChannelGraph, identity: string): readonly Channel[] =>
+  graph.channelsOf(identity).filter(({ isActive }) => isActive);
 
 const sum = (channels: readonly Channel[], amount: (channel: Channel) => bigint): bigint =>
   channels.reduce((total, channel) => total + amount(channel), 0n);
 
 /** Returns how much a node can send over its active channels, or only over those with `peer`. */
-export function outboundMsat(ledger: Ledger, identity: string, peer?: string): bigint {
-  const channels = activeChannels(ledger, identity).filter((channel) =>
+export function outboundMsat(graph: ChannelGraph, identity: string, peer?: string): bigint {
+  const channels = activeChannels(graph, identity).filter((channel) =>
     channel.has(peer ?? identity),
   );
   return sum(channels, (channel) => channel.spendableOf(identity));
 }
 
 /** Returns how much a node can receive over its active channels. */
-export function inboundMsat(ledger: Ledger, identity: string): bigint {
-  return sum(activeChannels(ledger, identity), (channel) =>
+export function inboundMsat(graph: ChannelGraph, identity: string): bigint {
+  return sum(activeChannels(graph, identity), (channel) =>
     channel.spendableOf(channel.peerOf(identity)),
   );
 }
@@ -108,18 +109,18 @@ export interface UnroutedPayment {
   readonly code: string;
 }
 
-/** Explains a routing failure from the balances in the ledger. */
+/** Explains a routing failure from the balances of the channels. */
 export async function explainRouting(
   payment: UnroutedPayment,
-  ledger: Ledger,
+  graph: ChannelGraph,
   directory: NodeDirectory,
 ): Promise<PaymentError> {
   const { invoice, payer, payerKey, amountMsat, code } = payment;
   const [from, to] = [payer.name, invoice.payee?.name ?? "the payee"];
   // If the payer is the payee's only neighbour, the payer's other channels cannot help.
-  const lastHops = activeChannels(ledger, invoice.payeeKey);
+  const lastHops = activeChannels(graph, invoice.payeeKey);
   const isOnlyNeighbour = lastHops.length > 0 && lastHops.every((channel) => channel.has(payerKey));
-  const channels = isOnlyNeighbour ? lastHops : activeChannels(ledger, payerKey);
+  const channels = isOnlyNeighbour ? lastHops : activeChannels(graph, payerKey);
   const spendable = sum(channels, (channel) => channel.spendableOf(payerKey));
   if (
     spendable < amountMsat &&
@@ -145,15 +146,15 @@ export async function explainRouting(
     if (!node.isServing || !hasJoined) offline.push(node);
   }
   const hasPending = [payerKey, invoice.payeeKey].some((key) =>
-    ledger.channelsOf(key).some(({ status }) => status === "pending"),
+    graph.channelsOf(key).some(({ status }) => status === "pending"),
   );
   const remedy = [
     ...offline.map((node) => (node.findProblem ? describeOffline(node) : `start ${node.name}`)),
     ...(hasPending ? ["mine 6 blocks to confirm the pending channel"] : []),
     `open a channel from ${from} to ${to} (leaderlab open-channel, or openChannel in a test)`,
-    ...(ledger.channels.length === 0 ? [directPaymentsHint] : []),
+    ...(graph.channels.length === 0 ? [directPaymentsHint] : []),
   ].join(", or ");
-  const inbound = inboundMsat(ledger, invoice.payeeKey);
+  const inbound = inboundMsat(graph, invoice.payeeKey);
   const cause =
     channels.length === 0
       ? `${from} has no active channel`

@@ -43,7 +43,7 @@ export function createChainOperations(
       return { txid: await network.fund(node?.name ?? to, satoshis, { confirmed }) };
     },
     async setFeeRate(satPerVbyte) {
-      requireLedger().fees.setRate(requireInteger("satPerVbyte", satPerVbyte, 1, maxFeeRate));
+      requireNetwork().setFeeRate(requireInteger("satPerVbyte", satPerVbyte, 1, maxFeeRate));
       return { satPerVbyte };
     },
   };

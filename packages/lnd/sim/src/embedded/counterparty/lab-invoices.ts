@@ -5,7 +5,7 @@ import type { CallSettings, RpcClient } from "@leaderlab/rpc/client";
 import pLimit from "p-limit";
 import { invalidArgument, readMsat, requireInteger, requireString } from "./arguments.ts";
 import type { Invoice, InvoiceOptions } from "./counterparty.ts";
-import { CounterpartyError } from "./errors.ts";
+import { CounterpartyError, unsupported } from "./errors.ts";
 import { resolveHeldKeysend } from "./keysend.ts";
 import type { CounterpartyNode, NodeDirectory } from "./node-directory.ts";
 import { waitUntilHeld } from "./pay-invoice.ts";
@@ -53,11 +53,15 @@ export class LabInvoices {
       maxMsat: maxPhantomFeeMsat,
     });
     const payee = await this.#choosePayee(options.payee, signal);
+    if (feeMsat && !payee.isPeer && this.#directory.deps.real)
+      throw unsupported("put a routing fee on an invoice of your node");
     const request = await this.#directory.call(payee, signal, async (client, settings) => {
       if (outcome === "hold") {
         const payeeKey = (await this.#directory.identify(payee, signal)) ?? "";
         return this.#holdQueue(() => addHoldInvoice(client, settings, payeeKey, terms));
       }
+      const realPayee = this.#directory.deps.real?.getPayee(payee.name);
+      if (realPayee && outcome === "settle") return realPayee.add(terms);
       const added = await client.unary(lnd.lightning.methods.AddInvoice, terms, settings);
       if (outcome === "fail") {
         const { CancelInvoice } = lnd.invoices.methods;
@@ -99,20 +103,26 @@ export class LabInvoices {
       );
     }
     await waitUntilHeld(invoice, payee, this.#directory, signal);
-    await this.#directory.call(payee, signal, (client, settings) =>
-      client.unary(lnd.invoices.methods.SettleInvoice, { preimage }, settings),
-    );
+    await (this.#directory.deps.real?.getPayee(payee.name)?.settle(preimage) ??
+      this.#directory.call(payee, signal, (client, settings) =>
+        client.unary(lnd.invoices.methods.SettleInvoice, { preimage }, settings),
+      ));
     return this.lookup(text, signal);
   }
 
   /** Cancels an invoice. With the verb `expire`, its expiry time also moves to the present. */
   async cancel(verb: "cancel" | "expire", text: string, signal: AbortSignal): Promise<Invoice> {
+    const { real } = this.#directory.deps;
+    if (real && verb === "expire")
+      throw unsupported("expire an invoice early", "Give it a short expiry instead.");
     const hash = verb === "cancel" ? readHash(text) : undefined;
     if (hash !== undefined) return this.#releaseByHash(hash, "rejected", signal);
     const states: readonly Invoice["state"][] =
       verb === "expire" ? ["open", "expired"] : ["open", "held", "canceled", "expired"];
     const { invoice, payee } = await this.#findIn(verb, states, text, signal);
-    await this.#directory.call(payee, signal, (client, settings) => {
+    await this.#directory.call<unknown>(payee, signal, (client, settings) => {
+      const realPayee = real?.getPayee(payee.name);
+      if (realPayee) return realPayee.cancel(invoice.decoded.paymentHash.toString("hex"));
       const metadata = {
         ...settings.metadata,
         ...(verb === "expire" && { [expireCallKey]: "true" }),

@@ -28,7 +28,8 @@ export async function waitForDeliveries(
     const message = `the lab has no record of what ${appNode.name} has sent; use simulated nodes, and remove history: false`;
     throw new CounterpartyError("conflict", message);
   }
-  const { timeoutClock } = directory.deps;
+  const { timeoutClock, real } = directory.deps;
+  await real?.refresh();
   const options = { intervalMs: pollIntervalMs, signal };
   // A payment may be about to end, such as one that the new leader has yet to resume.
   await poll(timeoutClock, () => log.unresolvedCount === 0, { ...options, timeoutMs: baseGraceMs });

@@ -5,9 +5,10 @@ import * as lnd from "@leaderlab/proto/lnd";
 import type { CallSettings, RpcClient } from "@leaderlab/rpc/client";
 import { formatInput } from "@leaderlab/text";
 import type { LabCall } from "../call-log.ts";
-import type { CallableNode, LabNetwork } from "../lab-network.ts";
+import type { CallableNode, ChannelNetwork } from "../channel-network.ts";
 import { requireString } from "./arguments.ts";
 import { CounterpartyError, unavailable } from "./errors.ts";
+import type { RealNodes } from "./real-nodes.ts";
 
 /** A Lightning node that the counterparty can act on. A cluster counts as one node. */
 export interface CounterpartyNode extends CallableNode {
@@ -36,7 +37,9 @@ export interface CounterpartyNode extends CallableNode {
 export interface CounterpartyDeps {
   readonly lightning: LightningNetwork;
   /** The chain to mine on and fund from. Default: that of `lightning`. */
-  readonly chain?: LabNetwork | undefined;
+  readonly chain?: ChannelNetwork | undefined;
+  /** @internal Set if the nodes are real programs. */
+  readonly real?: RealNodes | undefined;
   /** The clock by which invoices expire. */
   readonly clock: Pick<Clock, "unixNow">;
   /** The clock for timeouts. Pausing or speeding up the lab must not affect it. */

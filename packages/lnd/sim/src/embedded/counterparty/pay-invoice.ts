@@ -1,20 +1,25 @@
 import { poll } from "@leaderlab/clock";
-import type { Ledger } from "@leaderlab/ledger";
 import { allowsDirectPayments, readInvoiceState } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
 import { invalidArgument, readMsat } from "./arguments.ts";
 import { keepPayment, requireHtlcSlots } from "./collect-payment.ts";
 import type { Payment, PayOptions } from "./counterparty.ts";
-import { CounterpartyError } from "./errors.ts";
+import { CounterpartyError, unsupported } from "./errors.ts";
 import { checkAmount, explainInvoice, outboundMsat } from "./explain-failure.ts";
 import { planKeysend } from "./keysend.ts";
-import { type CounterpartyNode, type NodeDirectory, pollIntervalMs } from "./node-directory.ts";
+import {
+  type CounterpartyDeps,
+  type CounterpartyNode,
+  type NodeDirectory,
+  pollIntervalMs,
+} from "./node-directory.ts";
 import { planOfferPayment, requireEnabled } from "./pay-offer.ts";
 import {
   type FoundInvoice,
   findInvoice,
   type ParsedInvoice,
   parseInvoice,
+  readStoredInvoice,
   toIncomingKey,
 } from "./read-invoice.ts";
 import { findStuckPayments } from "./release-payment.ts";
@@ -55,9 +60,10 @@ export async function pay(
   if (findStuckPayments(invoice, directory).length === 0) collections.forgetAbandoned(key);
   const order = { invoice, amountMsat, payer, isSplit: !collect };
   if (payerKey !== undefined) requireHtlcSlots(order, payerKey, directory);
+  const getsStuck = directory.deps.lightning.failures.stuck.isArmed;
+  if (getsStuck && directory.deps.real && !payee?.isPeer)
+    throw unsupported("make a payment to your node get stuck");
   if (!collect) keepPayment(invoice, directory, signal);
-  const stuck = directory.deps.lightning.failures.stuck;
-  const getsStuck = stuck.isArmed;
   // A held payment outlives this operation. A node keeps it in flight on its own, but a payment
   // from outside has to keep waiting until the lab stops.
   const sending = sendPayment(order, directory, payer ? signal : directory.deps.signal);
@@ -175,18 +181,18 @@ async function choosePayer(
   signal: AbortSignal,
 ): Promise<CounterpartyNode | undefined> {
   const { payeeKey } = invoice;
-  const { ledger } = directory.deps.lightning;
+  const { graph } = directory.deps.lightning;
   const candidates: { readonly node: CounterpartyNode; readonly rank: readonly number[] }[] = [];
   for (const node of directory.deps.nodes()) {
     const key = (await directory.identify(node, signal)) ?? "";
     if (key === payeeKey) continue;
     // Where no channel is needed, a payment from outside is better than a payer that is down.
     if (!node.isServing && allowsDirectPayments(directory.deps.lightning)) continue;
-    const direct = ledger ? outboundMsat(ledger, key, payeeKey) : 0n;
-    const total = ledger ? outboundMsat(ledger, key) : 0n;
+    const direct = graph ? outboundMsat(graph, key, payeeKey) : 0n;
+    const total = graph ? outboundMsat(graph, key) : 0n;
     const canRoute =
       direct >= amountMsat ||
-      (ledger?.isOnline(key) === true && hasRoute(ledger, key, invoice, amountMsat));
+      (graph?.isOnline(key) === true && hasRoute(directory.deps, key, invoice, amountMsat));
     const rank = [node.isServing, node.isPeer, direct >= amountMsat, canRoute, direct > 0n, total];
     candidates.push({ node, rank: rank.map(Number) });
   }
@@ -196,11 +202,19 @@ async function choosePayer(
 }
 
 /** Whether a node knows a route to the payee, or to where one of the invoice's route hints starts. */
-function hasRoute(ledger: Ledger, from: string, invoice: ParsedInvoice, amountMsat: bigint) {
+function hasRoute(
+  { lightning, real }: CounterpartyDeps,
+  from: string,
+  invoice: ParsedInvoice,
+  amountMsat: bigint,
+) {
   const entries = invoice.decoded.routeHints.flatMap(([hop]) => hop?.nodeId.toString("hex") ?? []);
   const order = { from, amountMsat, feeLimitMsat: amountMsat + 1_000_000n, finalExpiry: 0 };
   return [invoice.payeeKey, ...entries].some(
-    (to) => to !== from && typeof ledger.findRoute({ ...order, to }) === "object",
+    (to) =>
+      to !== from &&
+      (real?.canRoute(from, to, amountMsat) ??
+        typeof lightning.ledger?.findRoute({ ...order, to }) === "object"),
   );
 }
 
@@ -227,6 +241,18 @@ export async function waitUntilHeld(
   signal: AbortSignal,
 ): Promise<boolean> {
   try {
+    if (directory.deps.real?.getPayee(payee.name)) {
+      // The peer's own stream does not show what the lab holds for it.
+      const hash = decoded.paymentHash.toString("hex");
+      const find = () =>
+        readStoredInvoice(payee, hash, directory, signal).then(
+          ({ state }) => state !== "OPEN" && state,
+          // A keysend has no invoice until it arrives.
+          (error) => (error.code === "NOT_FOUND" ? undefined : Promise.reject(error)),
+        );
+      const options = { timeoutMs: Number.POSITIVE_INFINITY, intervalMs: pollIntervalMs, signal };
+      return (await poll(directory.deps.timeoutClock, find, options)) === "ACCEPTED";
+    }
     return await directory.call(payee, signal, async (client, settings) => {
       const { SubscribeSingleInvoice } = lnd.invoices.methods;
       const request = { r_hash: decoded.paymentHash };

@@ -13,7 +13,7 @@ import { RpcError } from "@leaderlab/rpc";
 import { readMsat, requireInteger, requireString } from "./arguments.ts";
 import type { PayOptions } from "./counterparty.ts";
 import { derivePayment } from "./derive-payment.ts";
-import { CounterpartyError, PaymentError, rejectOfferOptions } from "./errors.ts";
+import { CounterpartyError, PaymentError, rejectOfferOptions, unsupported } from "./errors.ts";
 import { checkAmount } from "./explain-failure.ts";
 import { type CounterpartyNode, describeOffline, type NodeDirectory } from "./node-directory.ts";
 import { findOfferText, type ParsedInvoice } from "./read-invoice.ts";
@@ -35,6 +35,8 @@ export async function planOfferPayment(
     rejectOfferOptions(options);
     return undefined;
   }
+  if (directory.deps.real)
+    throw unsupported("pay an offer", "Real lnd only receives through offers.");
   const offer = parseOffer(text, directory);
   const quantity = readQuantity(offer, options);
   const note = requireString("note", options.note ?? "");

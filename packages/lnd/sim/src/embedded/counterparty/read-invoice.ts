@@ -113,23 +113,25 @@ export const stateNames = {
 
 /** Converts an invoice from LookupInvoice to the counterparty's state name. */
 export function describeState(stored: lnd.Invoice, { deps }: NodeDirectory): Invoice["state"] {
-  const state = stateNames[readInvoiceState(stored)];
+  // A real lnd may be newer than leaderlab.
+  const state: Invoice["state"] = stateNames[readInvoiceState(stored)] ?? "unknown";
   const expiresAtMs = (Number(stored.creation_date) + Number(stored.expiry)) * 1000;
   const hasExpired = !stored.preimage_released && deps.clock.unixNow() >= expiresAtMs;
   return state === "canceled" && hasExpired ? "expired" : state;
 }
 
 /** Looks an invoice up at a node. */
-export function readStoredInvoice(
+export async function readStoredInvoice(
   node: CounterpartyNode,
   hash: string,
   directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<lnd.Invoice> {
   const request = { r_hash: Buffer.from(hash, "hex") };
-  return directory.call(node, signal, (client, settings) =>
+  const invoice = await directory.call(node, signal, (client, settings) =>
     client.unary(lnd.lightning.methods.LookupInvoice, request, settings),
   );
+  return directory.deps.real?.getPayee(node.name)?.amend(invoice) ?? invoice;
 }
 
 /** Asks an invoice's payee for its state. If it is about to be collected, waits for that. */

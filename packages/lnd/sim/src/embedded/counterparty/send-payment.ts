@@ -68,12 +68,13 @@ export async function sendPayment(
   const invoice = await findInvoice(order.invoice, directory, signal);
   const explained = await explainInvoice(invoice, directory);
   if (explained !== undefined) throw explained;
-  const { ledger, directPayments } = directory.deps.lightning;
+  const { graph, directPayments } = directory.deps.lightning;
   const payerKey = payer && (await directory.identify(payer, signal));
-  if (ledger && payer && payerKey && code !== null && routingCodes.includes(code)) {
-    throw await explainRouting({ ...order, invoice, payer, payerKey, code }, ledger, directory);
+  if (graph && payer && payerKey && code !== null && routingCodes.includes(code)) {
+    await directory.deps.real?.refresh();
+    throw await explainRouting({ ...order, invoice, payer, payerKey, code }, graph, directory);
   }
-  if (!ledger && !directPayments && code !== null && routingCodes.includes(code)) {
+  if (!graph && !directPayments && code !== null && routingCodes.includes(code)) {
     const message = `no route: a payment needs a channel, and there is no chain; ${directory.deps.chainHint}, or ${directPaymentsHint}`;
     throw new PaymentError("no_route", message, code);
   }
@@ -140,7 +141,10 @@ async function sendFromNode(
   directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<Settlement | Failure> {
-  const isInjected = directory.deps.lightning.failures.next !== undefined;
+  const { lightning, real } = directory.deps;
+  const isInjected = lightning.failures.next !== undefined;
+  // A simulated payer takes the failure by itself.
+  if (real && isInjected) return { code: lightning.failures.take() ?? null };
   const send = (maxParts: number, maxPartMsat = 0n) =>
     directory.call(payer, signal, async (client, settings): Promise<Settlement | Failure> => {
       const request = {
@@ -191,12 +195,12 @@ async function canSplit(
   directory: NodeDirectory,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const { ledger } = directory.deps.lightning;
+  const { graph } = directory.deps.lightning;
   const payerKey = await directory.identify(payer, signal);
-  if (ledger === undefined || payerKey === undefined || isKeysend(invoice)) return false;
+  if (graph === undefined || payerKey === undefined || isKeysend(invoice)) return false;
   const { payeeKey } = invoice;
-  const ends = [payerKey, payeeKey].map((key) => ledger.channelsOf(key).length);
-  const liquidity = [outboundMsat(ledger, payerKey), inboundMsat(ledger, payeeKey)];
+  const ends = [payerKey, payeeKey].map((key) => graph.channelsOf(key).length);
+  const liquidity = [outboundMsat(graph, payerKey), inboundMsat(graph, payeeKey)];
   return ends.some((count) => count > 1) && liquidity.every((msat) => msat >= amountMsat);
 }
 

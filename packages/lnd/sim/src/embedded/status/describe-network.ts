@@ -1,5 +1,9 @@
-import { type Channel, type Ledger, pointText } from "@leaderlab/ledger";
-import { allowsDirectPayments, type LightningNetwork } from "@leaderlab/lnd-lightning";
+import { type Channel, pointText } from "@leaderlab/ledger";
+import {
+  allowsDirectPayments,
+  type ChannelGraph,
+  type LightningNetwork,
+} from "@leaderlab/lnd-lightning";
 import { inboundMsat, outboundMsat } from "../counterparty/explain-failure.ts";
 import { escapeReport } from "./escape-report.ts";
 import { listActivity } from "./list-activity.ts";
@@ -22,11 +26,11 @@ export interface DescribeNetworkOptions {
 
 /** Describes a lab's network from memory, in a time that does not grow with its invoices. */
 export function describeNetwork(options: DescribeNetworkOptions): NetworkStatus {
-  const { ledger, failures, deliveries, activity } = options.lightning;
+  const { graph, failures, deliveries, activity } = options.lightning;
   const report = deliveries?.logs.get(options.chosen)?.report();
   return {
     nodes: options.nodes.map((node) => describeNode(node, options)),
-    channels: ledger ? listChannels(ledger, options) : [],
+    channels: graph ? listChannels(graph, options) : [],
     ...listActivity(options),
     deposits: activity?.get(options.chosen)?.listDeposits?.() ?? [],
     missedEvents: report ? escapeReport(report).missed : [],
@@ -46,21 +50,21 @@ export function describeNetwork(options: DescribeNetworkOptions): NetworkStatus 
 const toSatoshis = (msat: bigint) => Number(msat / 1000n);
 
 function describeNode(node: NamedNode, { lightning, names }: DescribeNetworkOptions): NetworkNode {
-  const { ledger, activity } = lightning;
+  const { graph, activity } = lightning;
   const { pubkey, isOnline } = node;
-  if (ledger === undefined || pubkey === null || !isOnline) {
+  if (graph === undefined || pubkey === null || !isOnline) {
     return { ...node, onChain: null, canSend: 0, canReceive: 0, peers: [] };
   }
   return {
     ...node,
     onChain: activity?.get(pubkey)?.getBalance?.() ?? null,
-    canSend: toSatoshis(outboundMsat(ledger, pubkey)),
-    canReceive: toSatoshis(inboundMsat(ledger, pubkey)),
-    peers: ledger.peers.of(pubkey).flatMap((peer) => names.get(peer) ?? []),
+    canSend: toSatoshis(outboundMsat(graph, pubkey)),
+    canReceive: toSatoshis(inboundMsat(graph, pubkey)),
+    peers: graph.peers.of(pubkey).flatMap((peer) => names.get(peer) ?? []),
   };
 }
 
-function listChannels(ledger: Ledger, { nodes, names }: DescribeNetworkOptions) {
+function listChannels(graph: ChannelGraph, { nodes, names }: DescribeNetworkOptions) {
   // A removed peer never sweeps its funds, and neither does a node that has lost the channel.
   const isListed = (channel: Channel) =>
     nodes.some(({ pubkey }) => {
@@ -70,9 +74,9 @@ function listChannels(ledger: Ledger, { nodes, names }: DescribeNetworkOptions) 
       return !isFinished && !isNeverSwept;
     });
   const getName = (pubkey: string) => names.get(pubkey) ?? pubkey.slice(0, 8);
-  return ledger.channels
+  return graph.channels
     .filter(isListed)
-    .map((channel) => describeChannel(channel, ledger.chain.tip.height, getName));
+    .map((channel) => describeChannel(channel, graph.chain.tip.height, getName));
 }
 
 function describeChannel(

@@ -10,8 +10,13 @@ export interface EventVerdict {
 
 const maxMissesShown = 10;
 
-/** Decides the verdict of `status --strict` and of the assertion in the library and the clients. */
-export function judgeEvents(report: DeliveryReport): EventVerdict {
+/**
+ * Decides the verdict of `status --strict` and of the assertion in the library and the clients.
+ * `unknowns` says what a real lnd or its app has used that leaderlab does not know.
+ */
+export function judgeEvents(report: DeliveryReport, unknowns?: string): EventVerdict {
+  if (unknowns !== undefined)
+    return { status: "inconclusive", message: `Inconclusive: ${unknowns}` };
   const { missed, sentCount, untrackedCount } = report;
   const untracked = `${untrackedCount} of your app's invoices and payments were not followed, because too many others were still open or unsent.`;
   if (missed.length > 0) {

@@ -1,5 +1,5 @@
 /**
- * The flags that a scenario may pass to real programs. Any other flag could name a file, an address
+ * The flags that a scenario or a lab may pass to real programs. Any other flag could name a file, an address
  * or a network outside the run, or hide what the lab observes, so new flags are refused by default.
  * A trailing `*` matches the rest of a name. `sim.kdf-time` only tunes a prediction, and is dropped.
  */
@@ -29,8 +29,23 @@ const allowedFlags = {
     snapshot-count strict-reconfig-check unsafe-no-fsync watch-progress-notify-interval`,
 } as const;
 
+/** What a lab's node may have besides. The relay and the lab's own calls work with each. */
+const labFlags = /^--(no-macaroons|restcors=.*|tlsextra(ip|domain)=.*)$/;
+/** What a lab decides by itself, although a scenario may set it. */
+const scenarioFlags = /^--(cluster\..*|db\.(etcd|postgres)\..*|nolisten|sim\..*)$/;
+
 /** These levels keep the log lines that events are read from. */
 const verboseLogFlag = /^--debuglevel=(\w+=)?(info|debug|trace)(,\w+=(info|debug|trace))*$/;
+
+/** Like `findRefusedFlags`, for the node or peer of a lab. Each argument counts as a flag. */
+export function findRefusedLabFlags(args: readonly string[]): readonly string[] {
+  const others = args.filter((arg) => !labFlags.test(arg));
+  const names = others.map((arg) => arg.replace(/=.*/s, ""));
+  const refused = findRefusedFlags("lnd", others);
+  return names.filter(
+    (name) => refused.includes(name) || scenarioFlags.test(name) || !name.startsWith("--"),
+  );
+}
 
 /** Returns the names of the flags that must not reach the real program. */
 export function findRefusedFlags(

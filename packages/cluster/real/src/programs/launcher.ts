@@ -1,9 +1,11 @@
+import type { ChildProcess } from "node:child_process";
+import { mkdirSync } from "node:fs";
 import { constants } from "node:os";
+import { join } from "node:path";
 import { type Clock, ignoreTimeout, poll, withTimeout } from "@leaderlab/clock";
-import { ProcessGroup, type ProcessGroupOptions } from "@leaderlab/processes";
-import { CpuMeter } from "./cpu-meter.ts";
+import { ProcessGroup, type ProcessGroupOptions, startWatchdog } from "@leaderlab/processes";
 import { RealRunError } from "./real-run-error.ts";
-import { startTimeoutMs } from "./wait.ts";
+import { retryDelayMs, startTimeoutMs } from "./wait.ts";
 
 /** Environment variables. */
 export type Environment = ProcessGroupOptions["env"];
@@ -11,9 +13,11 @@ export type Environment = ProcessGroupOptions["env"];
 export interface LauncherOptions {
   readonly clock: Clock;
   readonly env: Environment;
-  /** The folder that the programs get as their home directory. */
-  readonly home: string;
+  /** The run's temporary folder. It is removed if this process is killed before `close`. */
+  readonly folder: string;
   readonly onLog?: ((program: string, line: string) => void) | undefined;
+  /** Called when a program with a log has started. It returns the function to call at its exit. */
+  readonly trackProcess?: ((pid: number) => () => void) | undefined;
 }
 
 export interface LaunchOptions
@@ -27,6 +31,7 @@ export interface LaunchOptions
 
 /** A running program. */
 export interface Program {
+  readonly pid: number;
   /** Resolves with the exit code, or 128 plus the signal's number, after the last line of output. */
   readonly exited: Promise<number>;
   readonly hasExited: boolean;
@@ -39,21 +44,27 @@ const maxLogLines = 200;
 const maxLineLength = 2000;
 /** How long a program may take to obey its `closeSignal`. */
 const closeTimeoutMs = 1000;
-/** These variables would configure etcd, Postgres or a simulated lnd behind the scenario's back. */
+/** These variables would configure etcd, Postgres or a simulated lnd behind the run's back. */
 const droppedVariables = /^(ETCD_|PG|XDG_|LEADERLAB_LND_USAGE$|LEADERLAB_LND_VERSION$)/;
 
 /** Starts the programs of one run, keeps the ends of their logs, and ends them all. */
 export class Launcher {
   /** The last lines of each log, across restarts. */
   readonly logs: Record<string, string[]> = {};
-  readonly cpu: CpuMeter;
+  readonly clock: Clock;
   readonly #options: LauncherOptions;
   readonly #running = new Map<Program, NodeJS.Signals>();
+  /** The home directory of the programs, so that none reads or writes the user's. */
+  readonly #home: string;
+  readonly #watchdog: ChildProcess;
   #isClosed = false;
 
   constructor(options: LauncherOptions) {
     this.#options = options;
-    this.cpu = new CpuMeter(options.clock);
+    this.clock = options.clock;
+    this.#home = join(options.folder, "_home");
+    mkdirSync(this.#home, { mode: 0o700 });
+    this.#watchdog = startWatchdog({ folder: options.folder });
   }
 
   /** Starts a program. Rejects with a RealRunError if it cannot be executed or the run is over. */
@@ -67,7 +78,7 @@ export class Launcher {
     let onExited = (_code: number) => {};
     const group = await ProcessGroup.start({
       ...spawnOptions,
-      env: { ...Object.fromEntries(inherited), HOME: this.#options.home, ...options.env },
+      env: { ...Object.fromEntries(inherited), HOME: this.#home, ...options.env },
       onLine: (line, from) => {
         appendLine(lines, line);
         if (log !== undefined) this.#log(log, line);
@@ -77,8 +88,9 @@ export class Launcher {
     }).catch((error: Error) => {
       throw new RealRunError(error.message);
     });
-    const untrack = log === undefined ? undefined : this.cpu.track(group.pid);
+    const untrack = log === undefined ? undefined : this.#options.trackProcess?.(group.pid);
     const program = {
+      pid: group.pid,
       lines,
       hasExited: false,
       signal: (name: NodeJS.Signals) => group.signal(name),
@@ -87,11 +99,13 @@ export class Launcher {
           untrack?.();
           program.hasExited = true;
           this.#running.delete(program);
+          this.#updateWatchdog();
           resolve(code);
         };
       }),
     };
     this.#running.set(program, closeSignal);
+    this.#updateWatchdog();
     if (this.#isClosed) group.signal("SIGKILL");
     return program;
   }
@@ -115,7 +129,8 @@ export class Launcher {
     isReady: () => boolean | Promise<boolean>,
   ): Promise<void> {
     const isDone = () => program.hasExited || isReady();
-    const isInTime = await poll(this.#options.clock, isDone, { timeoutMs: startTimeoutMs });
+    const options = { timeoutMs: startTimeoutMs, intervalMs: retryDelayMs };
+    const isInTime = await poll(this.#options.clock, isDone, options);
     if (!isInTime || program.hasExited) throw toFailure(`${name} did not start`, program);
   }
 
@@ -131,6 +146,12 @@ export class Launcher {
         await program.exited;
       }),
     );
+    this.#watchdog.kill("SIGKILL");
+  }
+
+  /** The watchdog kills the programs first, because a running one could write to the folder again. */
+  #updateWatchdog(): void {
+    this.#watchdog.stdin?.write(`${[...this.#running.keys()].map(({ pid }) => pid).join(" ")}\n`);
   }
 
   #log(name: string, line: string): void {

@@ -1,0 +1,3 @@
+export type { LndPrograms } from "./programs/lnd-programs.ts";
+export { RealRunError } from "./programs/real-run-error.ts";
+export { RealLab } from "./real-lab.ts";

@@ -1,0 +1,168 @@
+import { type Clock, poll } from "@leaderlab/clock";
+import { type Channel, checkBlockCount, checkFaucetAmount, pointText } from "@leaderlab/ledger";
+import { type CallableNode, ChannelNetwork, unavailable, unsupported } from "@leaderlab/lnd-sim";
+import * as lnd from "@leaderlab/proto/lnd";
+import type { Btcd } from "../programs/btcd.ts";
+import { startTimeoutMs } from "../programs/wait.ts";
+import type { FeeServer } from "./fee-server.ts";
+import { ignoreRpcError } from "./node-client.ts";
+import type { NodeMirror } from "./node-mirror.ts";
+import type { ObservedGraph } from "./observed-graph.ts";
+
+/** How long the wallets get to notice a payment that has not been mined. One that is for none of them takes it all. */
+const mempoolTimeoutMs = 1000;
+/** How long a node gets to dial its peers by itself. lnd tries again only every five seconds. */
+const redialMs = 500;
+const reconnectTimeoutMs = 10_000;
+
+const { ConnectPeer, GetChanInfo, GetInfo, GetTransactions } = lnd.lightning.methods;
+
+export interface RealNetworkDeps {
+  readonly btcd: Btcd;
+  readonly fees: FeeServer;
+  readonly graph: ObservedGraph;
+  readonly clock: Clock;
+  /** Aborts when the lab stops. */
+  readonly signal: AbortSignal;
+  /** Returns the nodes that are online. */
+  listOnline(): readonly NodeMirror[];
+  /** Whether a kept payment makes the peers silent, so that no channel can become active. */
+  isSilent(): boolean;
+}
+
+/** The chain and channels of real nodes. Each change resolves once the nodes have caught up with it. */
+export class RealNetwork extends ChannelNetwork {
+  /** Called after blocks have been mined. */
+  onMined = (_blocks: number, _transactions: number) => {};
+  readonly #deps: RealNetworkDeps;
+
+  constructor(deps: RealNetworkDeps, nodes: () => readonly CallableNode[]) {
+    super(deps.graph, nodes);
+    this.#deps = deps;
+  }
+
+  setFeeRate(satPerVbyte: number): void {
+    this.#deps.fees.satPerVbyte = satPerVbyte;
+  }
+
+  protected async mineBlocks(blocks: number, script: string | undefined): Promise<void> {
+    if (script !== undefined) throw unsupported("mine to an address", "Use fund instead.");
+    const { btcd, graph, listOnline } = this.#deps;
+    checkBlockCount(blocks);
+    const { length: transactions } = await btcd.call<string[]>("getrawmempool");
+    graph.chain.tip = await btcd.mine(blocks);
+    this.onMined(blocks, transactions);
+    const isSynced = async ({ client }: NodeMirror) => {
+      const info = await client.call(GetInfo, {}).catch(ignoreRpcError);
+      return !info || (info.synced_to_chain && info.block_height >= graph.chain.tip.height);
+    };
+    await Promise.all(
+      listOnline().map((node) => this.#require(`${node.name} to sync`, () => isSynced(node))),
+    );
+    await refreshAll(this.#deps);
+  }
+
+  protected async send(script: string, amount: bigint, confirmed: boolean): Promise<string> {
+    const { btcd, clock, signal, graph, listOnline } = this.#deps;
+    checkFaucetAmount(amount);
+    const txid = await btcd.pay(script, amount);
+    if (confirmed) {
+      await this.mineBlocks(1, undefined);
+      return txid;
+    }
+    const hasSeen = async ({ client }: NodeMirror) => {
+      const request = { start_height: graph.chain.tip.height, end_height: -1 };
+      const reply = await client.call(GetTransactions, request).catch(ignoreRpcError);
+      return reply?.transactions.some(({ tx_hash }) => tx_hash === txid) === true;
+    };
+    const isSeen = async () => (await Promise.all(listOnline().map(hasSeen))).includes(true);
+    await poll(clock, isSeen, { timeoutMs: mempoolTimeoutMs, intervalMs: 10, signal });
+    await refreshAll(this.#deps);
+    return txid;
+  }
+
+  protected async confirm(blocks: number): Promise<void> {
+    const { graph, isSilent } = this.#deps;
+    await refreshAll(this.#deps);
+    const changing = graph.channels.filter(
+      ({ status }) => status === "pending" || status === "closing",
+    );
+    await this.mineBlocks(blocks, undefined);
+    const hasSettled = async (channel: Channel) => {
+      const { status, isActive, terms } = channel;
+      const isOnline = graph.isOnline(terms.funder) && graph.isOnline(terms.fundee);
+      if (status === "closed" || !isOnline || isSilent()) return true;
+      return isActive && (await this.#isAnnounced(channel));
+    };
+    for (const channel of changing) {
+      await this.#require(`the channel ${pointText(channel.terms.point)} to confirm`, async () => {
+        await refreshAll(this.#deps);
+        return hasSettled(channel);
+      });
+    }
+  }
+
+  protected async catchUp(): Promise<void> {
+    await refreshAll(this.#deps);
+  }
+
+  protected getAddress(pubkey: string): string | undefined {
+    return this.#deps
+      .listOnline()
+      .find((node) => node.pubkey === pubkey)
+      ?.getPeerAddress();
+  }
+
+  /** Whether every node that can route over a channel knows both of its policies. */
+  async #isAnnounced({ id, terms }: Channel): Promise<boolean> {
+    const { graph, listOnline } = this.#deps;
+    const audience = terms.isPrivate
+      ? new Set([terms.funder, terms.fundee])
+      : graph.listReachable(terms.funder);
+    const edges = listOnline()
+      .filter(({ pubkey }) => audience.has(pubkey))
+      .map(({ client }) => client.call(GetChanInfo, { chan_id: id }).catch(ignoreRpcError));
+    return (await Promise.all(edges)).every((edge) => edge?.node1_policy && edge.node2_policy);
+  }
+
+  async #require(event: string, isDone: () => Promise<boolean>): Promise<void> {
+    const { clock, signal } = this.#deps;
+    const options = { timeoutMs: startTimeoutMs, intervalMs: 10, maxIntervalMs: 50, signal };
+    if (await poll(clock, isDone, options)) return;
+    throw unavailable(`waited ${startTimeoutMs / 1000} s for ${event}; see the nodes' logs`);
+  }
+}
+
+/** Reads every node that is online again. Resolves with false if one does not answer. */
+export async function refreshAll({
+  listOnline,
+}: Pick<RealNetworkDeps, "listOnline">): Promise<boolean> {
+  return !(await Promise.all(listOnline().map((node) => node.refresh()))).includes(false);
+}
+
+/** Waits until a node's channels to the nodes that are online are active, or gives up after 10 s. */
+export async function reconnect(node: NodeMirror, deps: RealNetworkDeps): Promise<void> {
+  const { graph, clock, signal, listOnline, isSilent } = deps;
+  let dialMs = clock.now() + redialMs;
+  const isDone = async () => {
+    const others = listOnline().filter((other) => other !== node);
+    if (isSilent() || !(await node.refresh())) return true;
+    const missing = others.filter(({ pubkey }) =>
+      graph
+        .channelsOf(pubkey)
+        .some((each) => each.has(node.pubkey) && each.status === "open" && !each.isActive),
+    );
+    if (missing.length === 0 || clock.now() < dialMs) return missing.length === 0;
+    dialMs = clock.now() + redialMs;
+    for (const other of missing) {
+      // The app's node gets no call that changes anything.
+      const [from, to] = other.isPeer ? [other, node] : [node, other];
+      const addr = { pubkey: to.pubkey, host: to.getPeerAddress() };
+      void from.client.call(ConnectPeer, { addr }).catch(ignoreRpcError);
+    }
+    return false;
+  };
+  await poll(clock, isDone, { timeoutMs: reconnectTimeoutMs, intervalMs: 20, signal }).catch(
+    () => {},
+  );
+}

@@ -1,0 +1,13 @@
+export { findRefusedFlags } from "./allowed-flags.ts";
+export { Btcd } from "./btcd.ts";
+export {
+  type Environment,
+  Launcher,
+  type LaunchOptions,
+  type Program,
+  toFailure,
+} from "./launcher.ts";
+export { LndProgram, type LndProgramOptions } from "./lnd-program.ts";
+export { findLndPrograms, type LndPrograms, lndVersionPattern } from "./lnd-programs.ts";
+export { RealRunError } from "./real-run-error.ts";
+export { retryDelayMs, startTimeoutMs } from "./wait.ts";

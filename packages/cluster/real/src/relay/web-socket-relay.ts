@@ -1,0 +1,134 @@
+import type { IncomingMessage } from "node:http";
+import type { Socket } from "node:net";
+import { parseQueryString } from "@leaderlab/rpc";
+import { FrameSplitter } from "./frame-splitter.ts";
+import { findRestRoute, type RestRoute } from "./known-methods.ts";
+import type { RelayedCall } from "./relayed-call.ts";
+import { admitReply, formatError, openRestCall } from "./rest-relay.ts";
+import { dial, forward, ignore, type Upstream } from "./upstream.ts";
+
+/** The bits of a frame's first two bytes. See RFC 6455, section 5.2. */
+const bits = { final: 0x80, control: 0x08, text: 0x01, masked: 0x80, length: 0x7f } as const;
+const endOfHeaders = "\r\n\r\n";
+
+/** Returns where a frame's payload starts and ends, or undefined if its header is incomplete. */
+function locatePayload(head: Buffer): { start: number; end: number } | undefined {
+  const [, second = 0] = head;
+  const shortLength = second & bits.length;
+  const lengthBytes = { 126: 2, 127: 8 }[shortLength] ?? 0;
+  const start = 2 + lengthBytes + (second & bits.masked ? 4 : 0);
+  if (head.length < start) return undefined;
+  const length = head.subarray(2, 2 + lengthBytes).reduce((sum, byte) => sum * 256 + byte, 0);
+  return { start, end: start + (lengthBytes > 0 ? length : shortLength) };
+}
+
+function readPayload(frame: Buffer): Uint8Array {
+  const { start = 0 } = locatePayload(frame) ?? {};
+  const payload = frame.subarray(start);
+  if (!(frame.readUInt8(1) & bits.masked)) return payload;
+  return payload.map((byte, index) => byte ^ frame.readUInt8(start - 4 + (index % 4)));
+}
+
+/** A control frame, or the frames of one message with a copy of its content. */
+interface Unit {
+  readonly bytes: Buffer;
+  readonly message?: Buffer;
+}
+
+/** Returns a function that splits one direction of a WebSocket into units. */
+function createSplitter(): (chunk: Buffer) => readonly Unit[] {
+  const splitter = new FrameSplitter((head) => locatePayload(head)?.end);
+  const fragments: Buffer[] = [];
+  return (chunk) =>
+    splitter.push(chunk).flatMap((frame): Unit | [] => {
+      if (frame.readUInt8(0) & bits.control) return { bytes: frame };
+      fragments.push(frame);
+      if (!(frame.readUInt8(0) & bits.final)) return [];
+      const frames = fragments.splice(0);
+      return { bytes: Buffer.concat(frames), message: Buffer.concat(frames.map(readPayload)) };
+    });
+}
+
+/** Creates a text frame of up to 64 KiB. */
+function toTextFrame(text: string): Buffer {
+  const size = Buffer.byteLength(text);
+  const length = size < 126 ? [size] : [126, size >> 8, size & 0xff];
+  return Buffer.concat([Buffer.from([bits.final | bits.text, ...length]), Buffer.from(text)]);
+}
+
+/** Relays a request to upgrade a connection, and then the WebSocket's frames as they are. */
+export function relayWebSocket(request: IncomingMessage, head: Buffer, upstream: Upstream): void {
+  const { method = "GET", url = "/", socket: app } = request;
+  const verb = new URLSearchParams(parseQueryString(url)).get("method") || method;
+  const route = findRestRoute(verb, url);
+  const call = openRestCall(request, route, upstream, (error) =>
+    app.end(toTextFrame(formatError(error, call.isStream))),
+  );
+  const lnd = dial(upstream, "http/1.1").on("error", ignore);
+  app.on("error", ignore).on("close", () => call.close());
+  // The request may wait for a fault, and the socket reports that the app has gone only if it is read.
+  app.on("end", () => app.destroySoon());
+  void call.abandoned.then(() => lnd.destroySoon());
+  relayResponses(lnd, app, call);
+  app.unshift(head);
+  relayRequests(request, lnd, { call, route });
+}
+
+function relayRequests(
+  { method, url, rawHeaders, socket: app }: IncomingMessage,
+  lnd: Socket,
+  { call, route }: { readonly call: RelayedCall; readonly route: RestRoute },
+): void {
+  const headers = rawHeaders.map((text, index) => (index % 2 ? `: ${text}` : `\r\n${text}`));
+  const upgrade = Buffer.from(
+    `${method} ${url} HTTP/1.1${headers.join("")}${endOfHeaders}`,
+    "latin1",
+  );
+  let queue = Promise.resolve();
+  const enqueue = ({ bytes, message }: Unit) => {
+    queue = queue.then(async () => {
+      if (message && !(await call.request(route.decodeRequest(message)))) return;
+      forward(bytes, app, lnd);
+    });
+  };
+  // Without a body, the upgrade itself is the request. Otherwise, each message is one.
+  enqueue({ bytes: upgrade, ...(!route.hasBody && { message: Buffer.alloc(0) }) });
+  const split = createSplitter();
+  app.on("data", (chunk: Buffer) => {
+    try {
+      for (const unit of split(chunk)) enqueue(route.hasBody ? unit : { bytes: unit.bytes });
+    } catch {
+      app.destroy();
+    }
+  });
+}
+
+function relayResponses(lnd: Socket, app: Socket, call: RelayedCall): void {
+  const split = createSplitter();
+  /** lnd's HTTP response, until its headers are complete. */
+  let handshake: Buffer | undefined = Buffer.alloc(0);
+  let isUpgraded = true;
+  let last: { readonly passes: boolean } | undefined;
+  const relayFrames = (chunk: Buffer) => {
+    for (const { bytes, message } of isUpgraded ? split(chunk) : [{ bytes: chunk }]) {
+      const outcome = message && admitReply(call, message);
+      if (outcome?.isLast) last = outcome;
+      if (outcome?.passes !== false) forward(bytes, lnd, app);
+    }
+  };
+  lnd.on("data", (chunk: Buffer) => {
+    if (handshake === undefined) return relayFrames(chunk);
+    const bytes = Buffer.concat([handshake, chunk]);
+    const end = bytes.indexOf(endOfHeaders) + endOfHeaders.length;
+    handshake = end < endOfHeaders.length ? bytes : undefined;
+    if (handshake) return;
+    isUpgraded = bytes.toString("latin1", 0, 12).endsWith(" 101");
+    forward(bytes.subarray(0, end), lnd, app);
+    relayFrames(bytes.subarray(end));
+  });
+  // lnd ends a call by closing its connection. One that the relay has closed reports no end.
+  lnd.on("end", () => {
+    if (last?.passes ?? (!isUpgraded || call.status(undefined))) app.destroySoon();
+  });
+  lnd.on("error", () => app.destroySoon());
+}
