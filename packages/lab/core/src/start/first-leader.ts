@@ -12,6 +12,8 @@ import type { LabLifecycle } from "../nodes/lab-lifecycle.ts";
 import { describesNetwork, type LabSettings } from "../options/lab-settings.ts";
 
 const startTimeoutMs = 30_000;
+/** Real nodes derive their keys with scrypt, and a machine may start several labs at once. */
+const realStartTimeoutMs = 120_000;
 /** Keeps the wait for a leader below the time that `--detach` allows for a start. */
 const maxExtraWaitMs = 240_000;
 
@@ -78,7 +80,7 @@ export async function waitForFirstLeader(
   };
   // On an external etcd, the keys of an earlier run may have to expire first.
   const extraMs = Math.min((isExternal ? sessionTtlSeconds * 1000 : 0) + delayMs, maxExtraWaitMs);
-  const limitMs = extraMs + startTimeoutMs;
+  const limitMs = extraMs + (options.real === undefined ? startTimeoutMs : realStartTimeoutMs);
   const waiting = withTimeout(clock, limitMs, (signal) =>
     awaitEvent(timeline, isFinal, { signal }),
   ).catch(ignoreTimeout);
