@@ -23,6 +23,7 @@ import { renderIgnoredFields, renderLndMethods } from "./fidelity/lnd-methods.ts
 import { renderLndVersions } from "./fidelity/lnd-versions.ts";
 import { mainDifferences } from "./fidelity/main-differences.ts";
 import { minorDifferences } from "./fidelity/minor-differences.ts";
+import { realLabDifferences } from "./fidelity/real-lab-differences.ts";
 import { kubernetesModel, scenarioDifferences } from "./fidelity/scenario-differences.ts";
 import { mapLinks } from "./manual/markdown.ts";
 import { codeList, generatedBy } from "./reference/markdown.ts";
@@ -45,7 +46,7 @@ async function renderFidelity(): Promise<string> {
 
 ${generatedBy("write-fidelity.ts")}
 
-leaderlab imitates etcd 3.6.16, lnd ${latestRelease.version} (you can choose [another version](#lnd-versions)) and Bitcoin Core 30. Our lnd only models the Lightning protocol and the chain: **test against a real lnd before you move real funds.**
+leaderlab imitates etcd 3.6.16, lnd ${latestRelease.version} (you can choose [another version](#lnd-versions)) and Bitcoin Core 30. Our lnd only models the Lightning protocol and the chain: **[run your tests on real lnd](guides/real-lab.md) before you move real funds.**
 
 This page lists what is refused, and the known differences that can change a test's outcome. There will be others. In the repository, \`${minorPage}\` has the minor ones, such as framing, wording and exact fees.
 
@@ -118,6 +119,10 @@ ${renderDifferences(electionDifferences)}
 
 Every flag of etcd and lnd is parsed. \`leaderlab etcd\` and \`leaderlab lnd\` mark those without effect in \`--help\`, and print a notice if you set one.
 etcd refuses ${codeList(refusedFlags)}.
+
+## A lab on real lnd
+
+${renderDifferences(realLabDifferences)}
 
 ## Scenarios
 

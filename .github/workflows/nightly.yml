@@ -1,6 +1,7 @@
 # Runs the randomized tests with new seeds, and every area of `.ci/run --full`. Each log ends with a command that
 # reproduces each failure. It also fails when lnd or etcd has a newer release than the one that we recommend,
-# or when one of our dependencies has a security advisory.
+# when a test's verdict differs between the simulation and lnd's newest release, or when one of our
+# dependencies has a security advisory.
 # GitHub stops the schedule in a public repository after 60 days without activity. Enable it again in the Actions tab.
 name: Nightly
 
@@ -33,6 +34,30 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm run check-releases
+
+  real-lnd:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
+          cache: npm
+      - name: Download the newest releases of lnd and btcd
+        run: |
+          mkdir "$RUNNER_TEMP/real"
+          for repository in lightningnetwork/lnd btcsuite/btcd; do
+            archive="$RUNNER_TEMP/${repository#*/}.tar.gz"
+            gh release download --repo "$repository" --pattern "${repository#*/}-linux-amd64-v*.tar.gz" --output "$archive"
+            tar --extract --file "$archive" --strip-components 1 --directory "$RUNNER_TEMP/real"
+          done
+        env:
+          GH_TOKEN: ${{ github.token }}
+      - run: npm ci
+      - run: npm run compare -- "$RUNNER_TEMP/real"
 
   # Most dependencies are bundled, so a user's own audit cannot see them.
   advisories:

@@ -9,7 +9,7 @@ const skippedFolders = /^(node_modules|dist|\..*)$/;
  * The folders of test/ in which every test starts processes, needs external programs or takes long.
  */
 const slowFolders =
-  /^test\/(browser|e2e|embedding|fuzz|installation|interop|linearizability|platforms|proxies|race|sweep|watch-guarantees)\//;
+  /^test\/(browser|e2e|embedding|fuzz|installation|interop|linearizability|platforms|proxies|race|real-lab|sweep|watch-guarantees)\//;
 
 /**
  * Returns the file at `path`, or every file under it whose name ends with `suffix`. The results are

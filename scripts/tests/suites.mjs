@@ -120,6 +120,7 @@ function listGate() {
     suite("", select(["packages", "apps"], leftOut).filter(isSlow)),
     suite("", select(["test/conformance", "test/compatibility"], leftOut).filter(isSlow)),
     suite("", named("test/e2e", "playground project-lab loaded-code")),
+    suite("", ["test/real-lab"]),
     suite("", named("test/simulation", "bundles.slow")),
     suite(
       "",

@@ -6,7 +6,8 @@
  * - `--etcd` measures only etcd.
  * - `--members` measures only the three-member cluster.
  * - `--simulation` measures only simulations.
- * - `--lab` measures only a sweep and a lab, the latter beside a real cluster if lnd and btcd are on the PATH.
+ * - `--lab [FOLDER]` measures only a sweep and a lab, the latter beside a real cluster if FOLDER has lnd and btcd.
+ * - `--real FOLDER` measures only a lab on those programs.
  * - `--everyday` measures only lnd, `check` and the page.
  * - `--calls [COMMAND]` measures how everyday calls grow with a stored lab. COMMAND is the path of another build.
  * - `--proxy` times the check of a proxy.
@@ -37,6 +38,7 @@ import { buildLoad, doLoad, findCoreLoad } from "./load.ts";
 import { type Measured, type Row, renderPage, replaceRows } from "./performance-page.ts";
 import { drawRatios } from "./performance-picture.ts";
 import { measureProxyCheck } from "./proxy-speed.ts";
+import { measureRealLab } from "./real-lab-speed.ts";
 import { measureSimulation } from "./simulation-speed.ts";
 import { measureSweep } from "./sweep-speed.ts";
 
@@ -50,7 +52,7 @@ if (process.argv.includes("--growth")) {
   process.exit(0);
 }
 if (process.argv.includes("--calls")) {
-  const baseline = readBaseline("--calls");
+  const baseline = readPath("--calls");
   (baseline === undefined ? report : console.log)(await measureCallGrowth(isQuick, baseline));
   process.exit(0);
 }
@@ -59,11 +61,16 @@ if (process.argv.includes("--proxy")) {
   process.exit(0);
 }
 if (process.argv.includes("--commands")) {
-  console.log(await compareCommands(isQuick, readBaseline("--commands")));
+  console.log(await compareCommands(isQuick, readPath("--commands")));
   process.exit(0);
 }
 if (process.argv.includes("--lab")) {
   await reportLabs();
+  process.exit(0);
+}
+const realFolder = readPath("--real");
+if (realFolder !== undefined) {
+  report(await measureRealLab(realFolder, isQuick));
   process.exit(0);
 }
 if (process.argv.includes("--simulation")) {
@@ -95,10 +102,10 @@ if (!isRealThere) {
 const sides: readonly Side[] = isRealThere ? ["ours", "real"] : ["ours"];
 const rows = new Map<string, Row>();
 
-/** Returns the path of an earlier release's command, if one follows `flag`. */
-function readBaseline(flag: string): string | undefined {
+/** Returns the path that follows `flag`, if there is one. */
+function readPath(flag: string): string | undefined {
   const next = process.argv[process.argv.indexOf(flag) + 1];
-  return next?.startsWith("-") ? undefined : next;
+  return !process.argv.includes(flag) || next?.startsWith("-") ? undefined : next;
 }
 
 /** Records one side's result for one repetition. */
@@ -206,7 +213,7 @@ if (!process.argv.includes("--etcd")) {
 }
 
 async function reportLabs(): Promise<void> {
-  const { section, isComplete } = await measureLabs(isQuick);
+  const { section, isComplete } = await measureLabs(isQuick, readPath("--lab"));
   if (isComplete) report(section);
   else console.log(section);
   report(await measureSweep(isQuick));

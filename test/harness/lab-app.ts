@@ -4,7 +4,7 @@ import type { Connection } from "@leaderlab/lab-core";
 
 /** Calls a node over REST as an app does, on a new connection. With a body, it is a POST. */
 export function callRest(
-  node: Connection,
+  node: Pick<Connection, "cert" | "macaroon" | "restUrl">,
   path: string,
   body?: object,
 ): Promise<ReturnType<typeof JSON.parse>> {

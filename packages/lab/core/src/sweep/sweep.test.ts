@@ -26,6 +26,21 @@ test("a sweep plays every fault at the points that move money first, and at plai
   );
 });
 
+test("a sweep has no verdict once a real node has reported something unknown", async () => {
+  for (const isCorrect of [true, false]) {
+    const lab = new FakeSweepLab();
+    let hasFailed = false;
+    lab.books.describeUnknowns = () => (hasFailed ? "lnd reported the invoice state 7" : undefined);
+    const run = () => {
+      if (lab.pass("before:AddInvoice")) hasFailed = true;
+    };
+    await assert.rejects(
+      lab.sweep({ run, check: () => isCorrect || !hasFailed }),
+      inconclusive(/lnd reported the invoice state 7/),
+    );
+  }
+});
+
 test("check gets the current fault, which is also that of the next restart", async () => {
   const lab = new FakeSweepLab();
   const calls: unknown[] = [];

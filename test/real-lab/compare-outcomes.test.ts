@@ -1,0 +1,18 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { compareOutcomes } from "./compare-outcomes.ts";
+import type { Verdict } from "./comparisons.ts";
+
+const toOutcomes = (verdicts: Readonly<Record<string, Verdict>>) =>
+  Object.entries(verdicts).map(([name, verdict]) => ({ name, verdict, details: `${name}'s log` }));
+
+test("only equal verdicts agree, and a test that one side has not reported differs", async () => {
+  const simulated = toOutcomes({ a: "fail", b: "pass", c: "pass", d: "pass" });
+  const real = toOutcomes({ a: "fail", b: "inconclusive", c: "unsupported", e: "pass" });
+  const comparisons = await Array.fromAsync(compareOutcomes(simulated, real));
+  assert.deepEqual(
+    comparisons.map(({ result }) => result),
+    ["same", "different", "unsupported", "different", "different"],
+  );
+  assert.match(comparisons[1]?.text ?? "", /simulated: pass\n +b's log\n +real: inconclusive\n/);
+});
