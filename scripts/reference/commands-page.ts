@@ -35,7 +35,7 @@ ${sections.filter(Boolean).join("\n\n")}
 \`lnd\`, \`etcd\`, \`lncli\` and \`bitcoin-cli\` keep the flags, output and exit codes of the real programs. All other commands follow these rules:
 
 - \`--json\` prints one JSON value, or one per line for events. A verdict is in the field \`status\`. \`timing\` prints a list, with one entry per node.
-- The exit code is 0 for success, 1 if the operation failed, and 2 for bad input. \`pay\` exits with 1 for an invalid invoice too. Commands that judge something have [verdicts](troubleshooting.md#verdicts).
+- The exit code is 0 for success, 1 if the operation failed, and 2 for bad input. It is 77 if [a lab on real lnd](../guides/real-lab.md) cannot do what was asked. \`pay\` exits with 1 for an invalid invoice too. Commands that judge something have [verdicts](troubleshooting.md#verdicts).
 - Errors go to standard error. With \`--json\`, standard output also gets \`{"kind":"error","error":"…","exitCode":2}\`, unless it already has the report.
 - Ctrl-C or SIGTERM ends a command within 2 s. \`race\` can wait 5 s for your program, and \`drill\` restores its node first.
 - Control characters in values from etcd, files and requests are printed as escapes, except in a piped or redirected patch.

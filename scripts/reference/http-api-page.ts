@@ -39,7 +39,7 @@ A body is empty or a JSON object, whatever its \`Content-Type\`. Only \`PUT /api
 
 ## Errors
 
-An error's body is \`{"error": "…"}\`. It also has \`"isInterrupted": true\` if a call of the counterparty, such as a payment, was interrupted and may have taken effect.
+An error's body is \`{"error": "…"}\`. It also has \`"isInterrupted": true\` if a call of the counterparty, such as a payment, was interrupted and may have taken effect. What [real nodes cannot do](../guides/real-lab.md#skip-what-needs-the-simulation) gets status 409 and \`"code": "LAB_UNSUPPORTED"\`.
 
 - 400: The request is invalid, or etcd is down.
 - 403: The request came from another site's page, or used a public DNS name. Use an IP address, this machine's name, a name without a dot, or one under \`.localhost\`, \`.local\`, \`.internal\` or \`.home.arpa\`.

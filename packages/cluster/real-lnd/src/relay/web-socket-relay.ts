@@ -1,7 +1,8 @@
 import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
-import { parseQueryString } from "@leaderlab/rpc";
-import { FrameSplitter } from "./frame-splitter.ts";
+import { parseQueryString, RpcError } from "@leaderlab/rpc";
+import pLimit from "p-limit";
+import { checkSize, FrameSplitter } from "./frame-splitter.ts";
 import { findRestRoute, type RestRoute } from "./known-methods.ts";
 import type { RelayedCall } from "./relayed-call.ts";
 import { admitReply, formatError, openRestCall } from "./rest-relay.ts";
@@ -39,10 +40,12 @@ interface Unit {
 function createSplitter(): (chunk: Buffer) => readonly Unit[] {
   const splitter = new FrameSplitter((head) => locatePayload(head)?.end);
   const fragments: Buffer[] = [];
+  let messageBytes = 0;
   return (chunk) =>
     splitter.push(chunk).flatMap((frame): Unit | [] => {
       if (frame.readUInt8(0) & bits.control) return { bytes: frame };
-      fragments.push(frame);
+      messageBytes = frame.length + (fragments.push(frame) > 1 ? messageBytes : 0);
+      checkSize(messageBytes);
       if (!(frame.readUInt8(0) & bits.final)) return [];
       const frames = fragments.splice(0);
       return { bytes: Buffer.concat(frames), message: Buffer.concat(frames.map(readPayload)) };
@@ -84,21 +87,34 @@ function relayRequests(
     `${method} ${url} HTTP/1.1${headers.join("")}${endOfHeaders}`,
     "latin1",
   );
-  let queue = Promise.resolve();
+  const queue = pLimit(1);
+  let queuedBytes = 0;
   const enqueue = ({ bytes, message }: Unit) => {
-    queue = queue.then(async () => {
-      if (message && !(await call.request(route.decodeRequest(message)))) return;
-      forward(bytes, app, lnd);
+    queuedBytes += bytes.length;
+    checkSize(queuedBytes);
+    void queue(async () => {
+      if (!message || (await call.request(route.decodeRequest(message)))) forward(bytes, app, lnd);
+      queuedBytes -= bytes.length;
     });
   };
   // Without a body, the upgrade itself is the request. Otherwise, each message is one.
   enqueue({ bytes: upgrade, ...(!route.hasBody && { message: Buffer.alloc(0) }) });
   const split = createSplitter();
-  app.on("data", (chunk: Buffer) => {
+  readWithinLimit(app, app, (chunk) => {
+    for (const unit of split(chunk)) enqueue(route.hasBody ? unit : { bytes: unit.bytes });
+  });
+}
+
+/** Passes each chunk from `source` to `read`. If a message is too large, tells the app and hangs up. */
+function readWithinLimit(source: Socket, app: Socket, read: (chunk: Buffer) => void): void {
+  source.on("data", (chunk: Buffer) => {
     try {
-      for (const unit of split(chunk)) enqueue(route.hasBody ? unit : { bytes: unit.bytes });
-    } catch {
-      app.destroy();
+      read(chunk);
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error;
+      source.pause();
+      app.end(toTextFrame(formatError(new RpcError("RESOURCE_EXHAUSTED", error.message), true)));
+      app.destroySoon();
     }
   });
 }
@@ -116,7 +132,7 @@ function relayResponses(lnd: Socket, app: Socket, call: RelayedCall): void {
       if (outcome?.passes !== false) forward(bytes, lnd, app);
     }
   };
-  lnd.on("data", (chunk: Buffer) => {
+  readWithinLimit(lnd, app, (chunk) => {
     if (handshake === undefined) return relayFrames(chunk);
     const bytes = Buffer.concat([handshake, chunk]);
     const end = bytes.indexOf(endOfHeaders) + endOfHeaders.length;

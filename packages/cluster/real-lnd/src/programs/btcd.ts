@@ -6,6 +6,7 @@ import { json } from "node:stream/consumers";
 import { createSystemRandom } from "@leaderlab/clock";
 import { encodeLegacyTransaction } from "@leaderlab/ledger";
 import { findFreePort } from "@leaderlab/rpc/ports";
+import pLimit from "p-limit";
 import type { Launcher } from "./launcher.ts";
 
 /** The P2SH output of the script OP_TRUE, whose coins can be spent without a wallet. */
@@ -42,7 +43,8 @@ export class Btcd {
   /** The faucet's coins, apart from the rewards from `#nextReward` on. */
   #coins: Coin[] = [];
   #nextReward = 1;
-  #lastPayment: Promise<unknown> = Promise.resolve();
+  /** Each payment spends the change of the one before. */
+  readonly #payments = pLimit(1);
 
   private constructor(address: string, password: string, certPath: string) {
     this.#url = `https://lab:${password}@${address}/`;
@@ -99,10 +101,7 @@ export class Btcd {
 
   /** Pays satoshis from the faucet to an output script, without mining. Resolves with the txid. */
   pay(script: string, amount: bigint): Promise<string> {
-    // Each payment spends the change of the one before.
-    const payment = this.#lastPayment.then(() => this.#pay(script, amount));
-    this.#lastPayment = payment.catch(() => {});
-    return payment;
+    return this.#payments(() => this.#pay(script, amount));
   }
 
   async #pay(script: string, amount: bigint): Promise<string> {

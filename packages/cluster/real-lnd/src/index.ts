@@ -1,3 +1,2 @@
-export type { LndPrograms } from "./programs/lnd-programs.ts";
 export { RealRunError } from "./programs/real-run-error.ts";
 export { RealLab } from "./real-lab.ts";

@@ -1,6 +1,12 @@
 /** lnd's limit on the size of a message, and some room for its frame. */
 export const maxFrameBytes = 201 * 1024 * 1024;
 
+/** Throws a RangeError if the relay would have to keep more bytes than one message may have. */
+export function checkSize(bytes: number): void {
+  if (bytes > maxFrameBytes)
+    throw new RangeError(`a message has ${bytes} bytes, and the limit is ${maxFrameBytes}`);
+}
+
 /** The longest header of a frame, which is that of a WebSocket. */
 const maxHeaderBytes = 14;
 
@@ -29,8 +35,7 @@ export class FrameSplitter {
   #next(): Buffer | undefined {
     if (this.#bufferedBytes === 0) return undefined;
     const size = this.#measure(this.#join(maxHeaderBytes));
-    if (size !== undefined && size > maxFrameBytes)
-      throw new RangeError(`a message has ${size} bytes, and the limit is ${maxFrameBytes}`);
+    checkSize(size ?? 0);
     if (size === undefined || size > this.#bufferedBytes) return undefined;
     const first = this.#join(size);
     this.#chunks.splice(0, 1, ...(first.length > size ? [first.subarray(size)] : []));
