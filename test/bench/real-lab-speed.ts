@@ -28,12 +28,12 @@ async function measureRelay(lab: Lab): Promise<number> {
   const { GetDebugInfo, ListChannels } = lnd.lightning.methods;
   const [tls, settings] = [{ ca: Buffer.from(lab.cert) }, { metadata: { macaroon: lab.macaroon } }];
   const relayed = createRpcClient(lab.grpcHost, tls);
-  const { config } = await relayed.call(GetDebugInfo, {}, settings);
+  const { config } = await relayed.unary(GetDebugInfo, {}, settings);
   const direct = createRpcClient(/[\d.]+:\d+/.exec(config["rpclisten"] ?? "")?.[0] ?? "", tls);
   const sides = [relayed, direct].map((client) => ({ client, times: [] as number[] }));
   for (let count = 0; count < callCount; count++) {
     for (const { client, times } of sides)
-      times.push(await time(() => client.call(ListChannels, {}, settings)));
+      times.push(await time(() => client.unary(ListChannels, {}, settings)));
   }
   for (const { client } of sides) client.close();
   const [relayedMs = 0, directMs = 0] = sides.map(({ times }) => median(times));

@@ -77,15 +77,20 @@ export async function callWebSocket(
   return messages;
 }
 
+/** A method with any type of request. */
+export type Method = Pick<MethodDefinition, "path" | "bindings"> & {
+  encodeRequest(request: unknown): Buffer;
+};
+
 /** Calls a method over one transport, and resolves with everything that it was sent as text. */
 export type Send = (
   server: Server,
-  method: MethodDefinition,
+  method: Method,
   request: object,
   signal?: AbortSignal,
 ) => Promise<string>;
 
-const toRoute = ({ bindings: [binding] }: MethodDefinition) => `${binding?.verb} ${binding?.path}`;
+const toRoute = ({ bindings: [binding] }: Method) => `${binding?.verb} ${binding?.path}`;
 
 export const transports: Readonly<Record<string, Send>> = {
   async gRPC(server, method, message, signal) {

@@ -2,14 +2,13 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
-import { createSecureServer } from "node:http2";
+import { createSecureServer, type ServerHttp2Stream } from "node:http2";
 import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { after, describe, test } from "node:test";
 import { startLab } from "@leaderlab/lab-core";
 import type { CallHook } from "@leaderlab/lnd-node";
-import type { MethodDefinition } from "@leaderlab/proto";
 import * as lnd from "@leaderlab/proto/lnd";
 import { type LndRelayOptions, startLndRelay } from "@leaderlab/real-lnd/relay";
 import { RpcError } from "@leaderlab/rpc";
@@ -19,6 +18,7 @@ import {
   callRest,
   callWebSocket,
   frame,
+  type Method,
   type Server,
   transports,
 } from "./relay-clients.ts";
@@ -73,7 +73,7 @@ const createOrder = async (outcome: "settle" | "hold" = "settle") => {
   const { invoice, paymentHash } = await lab.counterparty.createInvoice({ satoshis: 10, outcome });
   return { invoice, paymentHash, order: { payment_request: invoice, timeout_seconds: 60 } };
 };
-const encode = (method: MethodDefinition, request: object) => frame(method.encodeRequest(request));
+const encode = (method: Method, request: object) => frame(method.encodeRequest(request));
 
 describe("the app gets the same reply as without the relay", async () => {
   const { invoice, paymentHash } = await createOrder();
@@ -122,7 +122,8 @@ describe("the app gets the same reply as without the relay", async () => {
 });
 
 test("a field that leaderlab does not know arrives in both directions, in a message of any size", async () => {
-  const echo = createSecureServer({ cert: direct.cert, key }).on("stream", async (stream) => {
+  const echo = createSecureServer({ cert: direct.cert, key });
+  echo.on("stream", async (stream: ServerHttp2Stream) => {
     stream.respond({ ":status": 200 }, { waitForTrailers: true });
     stream.on("wantTrailers", () => stream.sendTrailers({ "grpc-status": 0, "next-year": "yes" }));
     stream.end(await buffer(stream));
@@ -165,7 +166,7 @@ for (const [transport, send] of Object.entries(transports)) {
   /** Makes a call, and gives up on it once a hook has lost that part. */
   async function interrupt(
     part: "request" | "response" | "status",
-    method: MethodDefinition,
+    method: Method,
     request: object,
   ) {
     const app = new AbortController();

@@ -112,6 +112,6 @@ export function canDescribe(error: unknown): error is LabError {
 }
 
 /** Whether a lab on real lnd has refused something that only simulated nodes can do. */
-export function isUnsupported(error: unknown): error is LabError {
+export function isUnsupported(error: unknown): error is LabError & { code: "LAB_UNSUPPORTED" } {
   return error instanceof LabError && error.code === "LAB_UNSUPPORTED";
 }
