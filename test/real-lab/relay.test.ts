@@ -23,7 +23,7 @@ import {
   transports,
 } from "./relay-clients.ts";
 
-const { AddInvoice, DecodePayReq, GetInfo, ListInvoices, LookupInvoice } = lnd.lightning.methods;
+const { AddInvoice, GetInfo, ListInvoices, LookupInvoice, SignMessage } = lnd.lightning.methods;
 const { HtlcInterceptor, SendPaymentV2, TrackPaymentV2 } = lnd.router.methods;
 
 const lab = await startLab({ real: process.env["LEADERLAB_TEST_REAL"] ?? false, web: false });
@@ -82,7 +82,8 @@ describe("the app gets the same reply as without the relay", async () => {
   const track = (bytes: Buffer) => `GET /v2/router/track/${bytes.toString("base64url")}=`;
 
   const grpcCalls: Readonly<Record<string, [string, Buffer]>> = {
-    "a response": [DecodePayReq.path, encode(DecodePayReq, { pay_req: invoice })],
+    // lnd encodes a map in a random order, and this response has none.
+    "a response": [SignMessage.path, encode(SignMessage, { msg: hash })],
     "an error": [LookupInvoice.path, encode(LookupInvoice, { r_hash: unknownHash })],
     "a stream": [TrackPaymentV2.path, encode(TrackPaymentV2, { payment_hash: hash })],
     "a stream's error": [

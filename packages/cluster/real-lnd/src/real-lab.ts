@@ -11,6 +11,7 @@ import { observeApp, RouteBlocker } from "./network/observe-app.ts";
 import { ObservedGraph } from "./network/observed-graph.ts";
 import { PeerPayee } from "./network/peer-payee.ts";
 import {
+  drainHtlcs,
   RealNetwork,
   type RealNetworkDeps,
   reconnect,
@@ -159,6 +160,11 @@ export class RealLab implements RealNodes {
 
   refresh(): Promise<boolean> {
     return refreshAll(this.#deps);
+  }
+
+  /** Like `refresh`, but first lets the channels drop the HTLCs of payments that have just ended. */
+  drain(): Promise<void> {
+    return drainHtlcs(this.#deps);
   }
 
   /** Like `refresh`, for the app's node alone. Resolves with false if it is offline. */

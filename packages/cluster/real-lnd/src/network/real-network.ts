@@ -14,6 +14,7 @@ const mempoolTimeoutMs = 1000;
 /** How long a node gets to dial its peers by itself. lnd tries again only every five seconds. */
 const redialMs = 500;
 const reconnectTimeoutMs = 10_000;
+const drainTimeoutMs = 5000;
 
 const { ConnectPeer, GetChanInfo, GetInfo, GetTransactions } = lnd.lightning.methods;
 
@@ -138,6 +139,19 @@ export async function refreshAll({
   listOnline,
 }: Pick<RealNetworkDeps, "listOnline">): Promise<boolean> {
   return !(await Promise.all(listOnline().map((node) => node.refresh()))).includes(false);
+}
+
+/** Waits until no active channel has an HTLC of a payment that has ended, or gives up after 5 s. */
+export async function drainHtlcs(deps: RealNetworkDeps): Promise<void> {
+  const { graph, clock, signal, listOnline, isSilent } = deps;
+  const isDrained = async () => {
+    await refreshAll(deps);
+    const payments = listOnline().flatMap(({ records }) => records.paymentsInFlight);
+    const hashes = new Set(payments.map(({ hash }) => hash));
+    const htlcs = graph.channels.flatMap(({ isActive, htlcs }) => (isActive ? htlcs : []));
+    return isSilent() || htlcs.every(({ hash }) => hashes.has(hash));
+  };
+  await poll(clock, isDrained, { timeoutMs: drainTimeoutMs, intervalMs: 20, signal });
 }
 
 /** Waits until a node's channels to the nodes that are online are active, or gives up after 10 s. */

@@ -20,6 +20,7 @@ export async function closeChannels(
   options: CloseOptions,
 ): Promise<readonly ClosedChannel[]> {
   const plan = (channel: Channel) => chooseCloser(channel, nodes, options);
+  await nodes.deps.real?.drain();
   for (const channel of channels) {
     // With `lag`, a node that has just started has yet to dial its peers.
     for (const side of listSides(channel)) nodes.deps.lightning.ledger?.nodeOf(side)?.catchUp?.();
