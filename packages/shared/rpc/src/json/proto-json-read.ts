@@ -72,7 +72,9 @@ class MessageReader {
     const seen = new Set<string>();
     for (const member of value.members) {
       const memberName = this.#readString(member.nameAt);
-      const field = fields.find(({ name }) => name === memberName || jsonName(name) === memberName);
+      const field =
+        fields.find(({ name }) => name === memberName) ??
+        fields.find(({ name }) => jsonName(name) === memberName);
       if (field === undefined) this.#options.onUnknown?.("field", `${typeName}.${memberName}`);
       if (field !== undefined) this.#readMember(member, field, { typeName, seen, message });
       else if (this.#options.ignoreUnknown) this.#skip(member.value);
