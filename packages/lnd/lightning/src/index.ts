@@ -6,6 +6,7 @@ export { baseGraceMs, maxGraceMs } from "./deliveries/grace-period.ts";
 export type { MissedEvent } from "./deliveries/tracked-item.ts";
 export type { Collected, Collector } from "./htlc/collections.ts";
 export { keysendType, minCustomType } from "./htlc/custom-records.ts";
+export { DialHold } from "./htlc/dial-hold.ts";
 export {
   allowsDirectPayments,
   type ChannelGraph,
@@ -59,6 +60,7 @@ export {
   paidMsat,
   readInvoiceState,
 } from "./states/invoice-states.ts";
+export { dialingMs } from "./streams/lag.ts";
 export {
   type ApiUsage,
   type ApiUse,

@@ -1,5 +1,6 @@
 import { type Clock, nextTurn, withTimeout } from "@leaderlab/clock";
 import type { ClusterNode } from "@leaderlab/cluster-core";
+import type { DialHold } from "@leaderlab/lnd-lightning";
 import type { CallHook, StateHub } from "@leaderlab/lnd-node";
 import type { Call } from "@leaderlab/rpc";
 import type { AppCall, Cut } from "./app-call.ts";
@@ -39,6 +40,10 @@ export class Injection<Fault extends FaultSettings = FaultSettings> {
   isTraceTruncated = false;
   /** Whether the counterparty has paid while the app's requests were still waiting. */
   wasPaidFirst = false;
+  /** Keeps the next leader's channels inactive. It outlasts the phase `active`. */
+  dialHold: DialHold | undefined;
+  /** Whether the app was told that a payment had failed while those channels were inactive. */
+  hasPaidTooEarly = false;
   /** The payment that is kept in flight, until a node has reported it to the app. */
   unreportedHash: string | undefined;
   /** False if the lab saw no sign that the fault took effect. */
@@ -75,6 +80,7 @@ export class Injection<Fault extends FaultSettings = FaultSettings> {
 
   endEarly(): void {
     this.#endedEarly.abort();
+    this.dialHold?.release();
   }
 
   noteCall(call: AppCall, node: ClusterNode): void {

@@ -9,7 +9,7 @@ import { takesCalls } from "../nodes/takes-calls.ts";
 import { AppCall } from "./app-call.ts";
 import type { ArmedFault } from "./faults/fault-kind.ts";
 import { flushResponses, Injection } from "./injection.ts";
-import { sendsOnChain } from "./point-names.ts";
+import { sendsOnChain, sendsPayment } from "./point-names.ts";
 import { PointRecording } from "./point-recording.ts";
 import type { PointsStatus } from "./points-status.ts";
 import { isSubscription, type TracedCall } from "./traced-call.ts";
@@ -82,8 +82,10 @@ export class LabPoints {
     await this.recovery.catch(() => {});
   }
 
+  /** Disarms the point, and lets the last fault's successor connect to its peers for the next run. */
   disarm(): void {
     this.#armed = undefined;
+    this.injection?.dialHold?.release();
   }
 
   /** Makes the counterparty's `pay` pass the point `unpaid`, and outwait a fault at any point. */
@@ -104,6 +106,7 @@ export class LabPoints {
   #passUnpaid(pay: Counterparty["pay"]): Counterparty["pay"] {
     return (invoice, options) => {
       const send = (wait: boolean) => {
+        this.injection?.dialHold?.release();
         const payment = pay(invoice, wait ? { wait, ...options } : options);
         const forget = () => this.#payments.delete(payment);
         this.#payments.add(payment);
@@ -204,7 +207,8 @@ export class LabPoints {
     injection.phase = "active";
     injection.interrupted = calls.map(({ trace }) => trace);
     try {
-      await injection.fault.kind.run({ injection, lifecycle, realClock, calls, trigger, payments });
+      const deps = { lifecycle, realClock, payments, identity: this.#identity };
+      await injection.fault.kind.run({ ...deps, injection, calls, trigger });
     } finally {
       void injection.resumeService();
     }
@@ -246,6 +250,8 @@ export class LabPoints {
         if (injection === undefined || injection.phase === "pending") return;
         if (updates.some(({ hash }) => hash === injection.unreportedHash))
           injection.unreportedHash = undefined;
+        if (injection.dialHold?.isReleased === false && sendsPayment(call.method.name))
+          injection.hasPaidTooEarly ||= updates.some(({ state }) => state === "FAILED");
       },
       onEnd: () => this.#openCalls.delete(appCall),
     });

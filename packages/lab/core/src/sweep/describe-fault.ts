@@ -10,6 +10,8 @@ export interface FaultDescription {
   readonly fault: Fault;
   /** What the fault did, and when. */
   readonly cause: string;
+  /** Whether a payment has failed because the next leader's channels were not active yet. */
+  readonly hasPaidTooEarly?: boolean;
   /** How the calls ended that the app had open. */
   readonly appSaw: string;
   /** The calls that it made afterwards. */
@@ -29,6 +31,7 @@ export function describeFault(injection: Injection<ArmedFault>): FaultDescriptio
   return {
     fault,
     cause: fault.kind.describe(injection),
+    hasPaidTooEarly: injection.hasPaidTooEarly,
     appSaw: describeCalls(interrupted) ?? "Nothing, because it had no call open.",
     appThen:
       (describeCalls(later) ?? "No further call of this run reached a node.") +

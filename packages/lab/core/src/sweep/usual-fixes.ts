@@ -17,6 +17,8 @@ export const usualFixes = {
     "After each reconnect, look up every invoice that you have not seen SETTLED or CANCELED. Don't rely on a replay from your last settle_index: native SQL replays in the wrong order, and index 0 replays nothing.",
   trackPayment:
     "Call TrackPaymentV2 until the payment is final, and book its fee. If your payment call was interrupted, don't refund on NOT_FOUND. Retry with the same invoice instead, unless it is an AMP invoice, which lnd would pay again.",
+  awaitChannels:
+    "Before you retry an interrupted payment, wait until ListChannels shows your channels as active.",
   spendOnce:
     "An interrupted call can take effect after a lookup has found nothing, so make retries idempotent. For a keysend, reuse the preimage. For SendCoins, pass the same outpoints, which needs lnd 0.18.3.",
   resolveHold:
@@ -31,13 +33,18 @@ export const usualFixes = {
 
 /** Returns the fix for a mistake that the lab has seen the app make, if there is one. */
 export function chooseFix(
-  { fault, calls, allLaterCalls }: FaultDescription,
+  { fault, calls, allLaterCalls, hasPaidTooEarly }: FaultDescription,
   findings: readonly Finding[],
 ): string | undefined {
   const has = (kind: Finding["kind"]) => findings.some((finding) => finding.kind === kind);
   const { usualFix } = fault.kind;
   if (has("spent")) return usualFixes.spendOnce;
   if (has("disconnected")) return usualFixes.reconnect;
+  if (
+    hasPaidTooEarly &&
+    findings.every(({ kind, isInLaterRun }) => kind === "check" && !isInLaterRun)
+  )
+    return usualFixes.awaitChannels;
   // Each fault's fix is about an invoice or a payment that the app has lost track of.
   const wasPending =
     has("invoice") || has("payment") || has("held") || calls.interrupted.some(concernsOneItem);

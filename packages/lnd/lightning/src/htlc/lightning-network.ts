@@ -2,6 +2,7 @@ import type { Clock } from "@leaderlab/clock";
 import type { Channel, Ledger } from "@leaderlab/ledger";
 import { DeliveryTracker } from "../deliveries/delivery-log.ts";
 import { Collections } from "./collections.ts";
+import type { DialHold } from "./dial-hold.ts";
 import type { IncomingPayment, PaymentOutcome } from "./incoming-payment.ts";
 import type { NodeActivity } from "./node-activity.ts";
 import { PaymentFailures } from "./payment-failures.ts";
@@ -55,6 +56,11 @@ export interface LightningNetwork {
    * @internal
    */
   readonly collections: Collections;
+  /**
+   * The next process to start under one of these hex public keys takes its hold out, and obeys it.
+   * @internal
+   */
+  readonly dialHolds?: Map<string, DialHold> | undefined;
   /** If set, each node keeps its recent invoices and payments here, under its hex public key. */
   readonly activity?: Map<string, NodeActivity> | undefined;
   /**
@@ -112,6 +118,7 @@ export function createLightningNetwork({
     directPayments: ledger === undefined,
     failures: new PaymentFailures(ledger),
     collections: new Collections(ledger?.released.kept),
+    dialHolds: new Map(),
     deliveries: new DeliveryTracker(),
     async join(identity, receive) {
       nodes.set(identity, receive);

@@ -109,12 +109,12 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<void> {
     get delayGossip() {
       return lag?.delayGossip ?? (inbox.frozen && inbox.run);
     },
-    catchUp: lag && (() => inbox.frozen === undefined && lag.catchUp()),
+    catchUp: () => inbox.frozen === undefined && connections.catchUp(),
     get frozen() {
       return inbox.frozen;
     },
     dialsLater:
-      lag !== undefined &&
+      connections.dialsLater &&
       !deps.isSettingUp &&
       ledger.channelsOf(identity).some(({ status }) => status !== "closed"),
     stored: await channelStore.read(),

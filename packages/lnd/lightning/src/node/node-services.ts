@@ -133,7 +133,8 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   };
   const channelStore = createChannelStore(store, identity);
   const peerDeps = { ...deps, identity, channelStore, lag: channels.lag, onConnected };
-  const connections = ledger && new PeerConnections({ ...peerDeps, ledger });
+  const connections =
+    ledger && new PeerConnections({ ...peerDeps, ledger, dialHolds: lightning.dialHolds });
   const ledgerDeps = {
     ...channels,
     ...peerDeps,

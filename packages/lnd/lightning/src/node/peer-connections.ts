@@ -2,6 +2,7 @@ import { type Clock, LinkedAbortController, untilResumed } from "@leaderlab/cloc
 import type { Channel, Ledger, LedgerNode } from "@leaderlab/ledger";
 import type { Log } from "@leaderlab/lnd-node";
 import type { ChannelStore } from "../channels/channel-store.ts";
+import type { DialHold } from "../htlc/dial-hold.ts";
 import type { Lag } from "../streams/lag.ts";
 
 /** How long a running node takes to detect that its peers have disconnected. */
@@ -19,6 +20,8 @@ export interface PeerConnectionsDeps {
   readonly clock: Clock;
   readonly log: Log;
   readonly lag: Lag | undefined;
+  /** See `LightningNetwork.dialHolds`. */
+  readonly dialHolds: Map<string, DialHold> | undefined;
   readonly isPartitioned?: (() => boolean) | undefined;
   /** Aborts when the node shuts down. */
   readonly signal: AbortSignal;
@@ -38,6 +41,7 @@ export interface PeerConnectionsDeps {
  */
 export class PeerConnections {
   readonly #deps: PeerConnectionsDeps;
+  readonly #hold: DialHold | undefined;
   #state: "dialing" | "connected" | "halfOpen" | "closed" | "idle" = "dialing";
   #node: LedgerNode | undefined;
   /** Aborts on the next connect or disconnect. */
@@ -48,6 +52,13 @@ export class PeerConnections {
 
   constructor(deps: PeerConnectionsDeps) {
     this.#deps = deps;
+    this.#hold = deps.dialHolds?.get(deps.identity);
+    deps.dialHolds?.delete(deps.identity);
+  }
+
+  /** Whether the process has to serve for a while before it connects to its peers. */
+  get dialsLater(): boolean {
+    return this.#deps.lag !== undefined || this.#hold?.isReleased === false;
   }
 
   /** The peers that this process considers connected. */
@@ -75,13 +86,16 @@ export class PeerConnections {
 
   /** Dials the peers of a node that joined without them. */
   onServing(): void {
-    const { ledger, identity, lag } = this.#deps;
+    const { lag } = this.#deps;
     if (this.#state !== "dialing") return;
-    lag?.delayDialing(() => {
-      if (this.#state !== "dialing") return;
-      ledger.reconnect(identity);
-      this.#onConnected();
-    });
+    const dial = () => (this.#hold ? this.#hold.defer(() => this.#dial()) : this.#dial());
+    if (lag) lag.delayDialing(dial);
+    else dial();
+  }
+
+  /** Ends the process's hold and all its lag, and returns whether anything was delayed. */
+  catchUp(): boolean {
+    return [this.#hold?.release(), this.#deps.lag?.catchUp()].includes(true);
   }
 
   /** Completes the connections and payments that were waiting for a paused process. */
@@ -186,6 +200,22 @@ export class PeerConnections {
     const cause = `Overwrote update ${channel.updates} of channel ${channel.id} with a copy from update ${updates}`;
     log("ERR", "SRVR", `${cause}, before noticing that the peer had hung up. It force closes.`);
     ledger.closeOutdated(channel, identity);
+  }
+
+  #dial(): void {
+    const { ledger, identity, clock, signal } = this.#deps;
+    if (this.#state !== "dialing" || signal.aborted) return;
+    // A hold can end while the process is paused.
+    const resumed = untilResumed(clock, signal);
+    if (resumed) {
+      resumed.then(
+        () => this.#dial(),
+        () => {},
+      );
+      return;
+    }
+    ledger.reconnect(identity);
+    this.#onConnected();
   }
 
   #reconnect(): void {

@@ -12,9 +12,10 @@ const delays = {
   /** For each channel of its route, how long an HTLC stays in flight. */
   transit: [150, 250],
   block: [20, 200],
-  /** From SERVER_ACTIVE to active channels. lnd took 0.2 s, and 1.9 s with etcd 20 ms away. */
-  dialing: [500, 1900],
 } as const;
+
+/** The range from SERVER_ACTIVE to active channels. lnd took 0.2 s, and 1.9 s with etcd 20 ms away. */
+export const dialingMs = [500, 1900] as const;
 
 /** The dependencies of a `Lag`. */
 export interface LagDeps {
@@ -90,7 +91,7 @@ export class Lag {
 
   /** Postpones the connections to the peers, which lnd dials in the background. */
   delayDialing(dial: () => void): void {
-    this.#dials.add(this.#draw(delays.dialing), dial);
+    this.#dials.add(this.#draw(dialingMs), dial);
   }
 
   /** Returns how many milliseconds an HTLC takes over this many channels. */

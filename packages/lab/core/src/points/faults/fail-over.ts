@@ -9,6 +9,7 @@ import { isAboutFunds } from "../traced-call.ts";
 import { describeMoment } from "./describe-moment.ts";
 import { cutCalls, type FaultContext, waitFor } from "./fault-context.ts";
 import type { FaultKind } from "./fault-kind.ts";
+import { endWindow, holdDialing } from "./inactive-channels.ts";
 
 /** How long a payment to the leader may delay its failure. The payment may be waiting for the app. */
 const paymentTimeoutMs = 1000;
@@ -38,18 +39,22 @@ function createFailover<Name extends "kill" | "stop">(name: Name, verb: string):
     isFailover: true,
     outlastsTracking: name === "kill",
     run: (context) => failOver(context, name),
-    describe({ fault, leader, wasPaidFirst }) {
+    describe({ fault, leader, wasPaidFirst, hasPaidTooEarly }) {
       const isInFlight = parsePoint(fault.point).kind === "in-flight";
       const takeover = isInFlight ? ", which the next leader took over" : "";
       const payment = wasPaidFirst ? " The next leader was paid before your app reached it." : "";
-      return `${leader.name} was ${verb} ${describeMoment(fault.point)}${takeover}.${payment}`;
+      const failure = hasPaidTooEarly
+        ? " The next leader's channels were not active yet, so your app's payment failed."
+        : "";
+      return `${leader.name} was ${verb} ${describeMoment(fault.point)}${takeover}.${payment}${failure}`;
     },
   };
 }
 
 /**
  * Kills or stops the leader, brings it back as a standby, and resolves when a successor serves. The
- * counterparty's payments are allowed to finish first, so that they never fail by chance.
+ * counterparty's payments are allowed to finish first, so that they never fail by chance. The
+ * successor's channels may still be inactive.
  */
 async function failOver(context: FaultContext, action: "kill" | "stop"): Promise<void> {
   const { lifecycle, realClock, payments } = context;
@@ -58,8 +63,13 @@ async function failOver(context: FaultContext, action: "kill" | "stop"): Promise
     signal: lifecycle.cluster.peers.signal,
   }).catch(ignoreTimeout);
   await flushResponses();
-  await causeOutage(context, action);
-  await lifecycle.waits.forLeader();
+  holdDialing(context);
+  try {
+    await causeOutage(context, action);
+    await lifecycle.waits.forLeader();
+  } finally {
+    void endWindow(context);
+  }
 }
 
 async function causeOutage(context: FaultContext, action: "kill" | "stop"): Promise<void> {

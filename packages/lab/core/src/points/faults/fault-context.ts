@@ -7,6 +7,8 @@ import { flushResponses, type Injection } from "../injection.ts";
 export interface FaultContext {
   readonly injection: Injection;
   readonly lifecycle: LabLifecycle;
+  /** The hex public key of your node. */
+  readonly identity: string;
   /** A clock that is never paused. */
   readonly realClock: Clock;
   /** The app's calls that the leader had open when the fault began. */
@@ -14,7 +16,7 @@ export interface FaultContext {
   /** The call that has reached the point, unless that is `unpaid`, `released` or `in-flight`. */
   readonly trigger: AppCall | undefined;
   /** The counterparty's payments that are under way. */
-  readonly payments: Iterable<Promise<unknown>>;
+  readonly payments: ReadonlySet<Promise<unknown>>;
 }
 
 /** Loses all further messages of the leader's calls, and of new ones until service is resumed. */
