@@ -119,6 +119,7 @@ test("a sweep still sees an app pay twice after a lost reply", options, async ()
   const sweep = lab.sweep({
     ...quietAndPatient,
     only: "kill lost:SendPaymentV2:SUCCEEDED",
+    patience: "1s",
     async run() {
       while ((await send(lab, await createInvoice(lab))) === undefined);
     },
