@@ -144,3 +144,12 @@ test("a fenced manifest has the shipped scripts, and as many logins as pods", ()
   assert.match(text, /replicas: 2\n.*replicas: "2"\n/s);
   assert.match(generate("haproxy", "--fence").warnings.join(), /--fence is ignored/);
 });
+
+test("the Job comes after its ConfigMaps, so that an upgrade cannot run the previous fence.sql", () => {
+  const { text } = generate("kubernetes");
+  const objects = text.matchAll(/^kind: (?:ConfigMap|Job)\nmetadata:\n {2}name: (.*)/gm);
+  assert.deepEqual(
+    Array.from(objects, ([, name]) => name),
+    ["lnd-settings", "lnd-scripts", "lnd-fence"],
+  );
+});

@@ -23,12 +23,8 @@ COMMIT;
 TABLE lnd_fence.status;
 `;
 
-/** Returns the YAML documents that set up Postgres for this many pods. */
-export function buildFenceObjects(replicas: number): readonly string[] {
-  return [buildSettings(replicas), buildFenceJob()];
-}
-
-function buildSettings(replicas: number): string {
+/** Returns the ConfigMap with Postgres's address and the number of logins to create. */
+export function buildSettings(replicas: number): string {
   return `# A Job's template is immutable, so the values that you edit are here. A container reads them each time it starts.
 apiVersion: v1
 kind: ConfigMap
@@ -42,7 +38,8 @@ data:
 `;
 }
 
-function buildFenceJob(): string {
+/** Returns the Job that installs the fence and creates the logins. */
+export function buildFenceJob(): string {
   return `# Installs the fence, and creates a login for each pod. The pods wait for that.
 # To run it again, which is safe while lnd runs: kubectl delete job lnd-fence --ignore-not-found, then apply this file.
 apiVersion: batch/v1

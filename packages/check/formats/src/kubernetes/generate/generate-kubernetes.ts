@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { type GenerateOptions, getPeerPort } from "@leaderlab/check-proxies";
-import { buildFenceObjects, loginsSql } from "./fence-objects.ts";
+import { buildFenceJob, buildSettings, loginsSql } from "./fence-objects.ts";
 import { type Manifest, onlyIf, type Ports } from "./manifest.ts";
 import { buildPod } from "./pod.ts";
 
@@ -14,8 +14,10 @@ export function generateKubernetes(options: GenerateOptions): string {
   return [
     buildHeader(manifest) + buildServices(ports),
     buildStatefulSet(manifest),
-    ...(isFenced ? buildFenceObjects(nodes.length) : []),
+    ...(isFenced ? [buildSettings(nodes.length)] : []),
     buildScripts(manifest),
+    // kubectl applies objects in order. During an upgrade, an earlier Job could run the previous fence.sql, and succeed.
+    ...(isFenced ? [buildFenceJob()] : []),
   ].join("---\n");
 }
 
