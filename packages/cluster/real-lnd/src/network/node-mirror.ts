@@ -193,7 +193,7 @@ export class NodeMirror {
       this.#readInvoices(),
       this.#readPayments(),
       this.#readDeposits(),
-      ...records.paymentsInFlight.map(({ index }) => this.#listPayments(String(index - 1), 1)),
+      ...records.inFlightIndexes.map((index) => this.#listPayments(String(index - 1), 1)),
       ...[...hashes].map((hash) => this.lookUp(hash)),
     ]);
     records.activity.getBalance = () => ({
@@ -246,7 +246,8 @@ export class NodeMirror {
     for (let count = pageSize; count === pageSize;) {
       const page = await this.#listPayments(this.#listed.payments, pageSize);
       count = page.payments.length;
-      if (count > 0) this.#listed.payments = page.last_index_offset;
+      // The last one is read again, because on SQLite its retry has the same index.
+      if (count > 0) this.#listed.payments = String(Number(page.last_index_offset) - 1);
     }
   }
 

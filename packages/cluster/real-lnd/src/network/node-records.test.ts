@@ -23,8 +23,8 @@ function createRecords() {
       } as lnd.InvoiceInput;
       records.noteInvoice(LookupInvoice.decodeResponse(LookupInvoice.encodeResponse(invoice)));
     },
-    notePayment(status: string | number, index = 1) {
-      const amounts = { value_msat: 5000, fee_msat: 7 };
+    notePayment(status: string | number, index = 1, createdNs = 1000 * index) {
+      const amounts = { value_msat: 5000, fee_msat: 7, creation_time_ns: createdNs };
       const payment = { payment_hash: "ab", payment_index: index, status, ...amounts };
       const bytes = TrackPayments.encodeResponse(payment as lnd.PaymentInput);
       records.notePayment(TrackPayments.decodeResponse(bytes));
@@ -70,6 +70,19 @@ test("a payment that is retried after a failure costs its amount and its fee onc
   notePayment("SUCCEEDED", 2);
   assert.deepEqual(heard, ["IN_FLIGHT", "FAILED", "IN_FLIGHT", "SUCCEEDED"]);
   assert.equal(records.netMsat, -5007);
+});
+
+test("a retry is a new payment although SQLite has given it the index of the failed one", () => {
+  const { records, heard, notePayment } = createRecords();
+  notePayment("FAILED", 7, 1000);
+  const [failed] = records.activity.payments.list();
+  notePayment("IN_FLIGHT", 7, 2000);
+  notePayment("FAILED", 7, 1000);
+  assert.deepEqual(heard, ["FAILED", "IN_FLIGHT"]);
+  assert.deepEqual(records.inFlightIndexes, [7]);
+  notePayment("SUCCEEDED", 7, 2000);
+  assert.deepEqual(records.inFlightIndexes, []);
+  assert.ok(Number(records.activity.succeededPayments[0]) > Number(failed?.index));
 });
 
 test("a state of a newer lnd is reported as unknown, and is not booked", () => {
