@@ -49,6 +49,8 @@ export class NodeMirror {
   readonly refreshPayments = coalesce(() => this.#readPayments().catch(ignoreRpcError));
   readonly #options: NodeMirrorOptions;
   readonly #followed = new Map<string, AbortController>();
+  /** The latest AMP invoices. Each event lists only one payment's HTLCs, so a refresh looks them up. */
+  readonly #ampInvoices = new Set<string>();
   readonly #listed = { invoices: "0", payments: "0" };
   /** The balance of the node's channels, less `records.netMsat`. */
   #baseMsat = 0;
@@ -90,7 +92,10 @@ export class NodeMirror {
     records.deliveries = lightning.deliveries?.open(this.pubkey);
     records.deliveries?.noteServing(session.signal);
     session.signal.addEventListener("abort", () => graph.noteOffline(this.pubkey));
-    void client.follow(rpc.methods.SubscribeInvoices, {}, (each) => this.noteInvoice(each));
+    void client.follow(rpc.methods.SubscribeInvoices, {}, (invoice) => {
+      this.noteInvoice(invoice);
+      if (invoice.is_amp) this.#scheduleRefresh();
+    });
     void client.follow(router.methods.TrackPayments, {}, (each) => records.notePayment(each));
     void client.follow(rpc.methods.SubscribeChannelEvents, {}, () => this.#scheduleRefresh());
     void client.follow(rpc.methods.SubscribeTransactions, {}, () => {
@@ -104,6 +109,9 @@ export class NodeMirror {
   }
 
   noteInvoice(invoice: lnd.Invoice): void {
+    if (invoice.is_amp) this.#ampInvoices.add(invoice.r_hash.toString("hex"));
+    if (this.#ampInvoices.size > maxFollowed)
+      this.#ampInvoices.delete(this.#ampInvoices.values().next().value ?? "");
     this.records.noteInvoice(this.amend(invoice));
   }
 
@@ -188,7 +196,11 @@ export class NodeMirror {
     const incoming = channels.flatMap(({ pending_htlcs }) =>
       pending_htlcs.flatMap((htlc) => (htlc.incoming ? htlc.hash_lock.toString("hex") : [])),
     );
-    const hashes = new Set([...incoming, ...records.unresolvedInvoices.map(({ hash }) => hash)]);
+    const hashes = new Set([
+      ...incoming,
+      ...this.#ampInvoices,
+      ...records.unresolvedInvoices.map(({ hash }) => hash),
+    ]);
     await Promise.all([
       this.#readInvoices(),
       this.#readPayments(),
