@@ -1,11 +1,13 @@
 /** Refuses the calls that only a lab with simulated nodes can take. */
 import type { ClusterNode, TimeControl } from "@leaderlab/cluster-core";
+import { faultKinds } from "@leaderlab/cluster-faults";
 import type { OverrideChanges } from "@leaderlab/lnd-node";
 import { unsupported } from "@leaderlab/lnd-sim";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 
 /** The overrides that the relay in front of a real node applies. */
 const relayedOverrides = ["callDelayMs", "withholdReplies"];
+const etcdName = /^etcd(-\d+)?$/;
 
 /** Throws if the lab runs on real lnd. `action` completes "cannot …". */
 export function requireSimulation(nodes: LabNodes | undefined, action: string): void {
@@ -23,12 +25,16 @@ export function overrideNode(
   node.override(changes);
 }
 
-/** Throws for a fault that real nodes cannot have. Those of etcd and Postgres find no target anyway. */
-export function checkFault(
-  nodes: LabNodes | undefined,
-  { kind }: { readonly kind?: unknown },
-): void {
+/** Throws for a fault that real nodes cannot have. The fault has not been validated yet. */
+export function checkFault(nodes: LabNodes | undefined, fault: object): void {
+  const { kind, link, node } = Object(fault);
   if (kind === "clockDrift") requireSimulation(nodes, "change a node's clock");
+  const target = faultKinds[kind as keyof typeof faultKinds]?.on;
+  const namesEtcd = [link?.to, node].some(
+    (name) => typeof name === "string" && etcdName.test(name),
+  );
+  if (target === "etcd" || namesEtcd) requireSimulation(nodes, "have a fault of etcd");
+  if (target === "postgres") requireSimulation(nodes, "have a fault of Postgres");
 }
 
 const refuseTime = () => {
