@@ -84,7 +84,8 @@ async function attemptStart(
     if (etcdProblem !== undefined) throw new LabError(etcdProblem, { code: "LAB_UNAVAILABLE" });
 
     const deps = { ...context, realClock, clock: createScaledClock(hostClock), folder };
-    const hasFolder = settings.defaults.isStored && findExternalState(given) === undefined;
+    const hasFolder =
+      settings.real !== undefined || (defaults.isStored && findExternalState(given) === undefined);
     const dir = given.dir ?? (hasFolder ? join(folder, "lab") : undefined);
     await refuseReopening(settings);
     const real = await prepareReal(settings, dir, { folder, clock: hostClock }, cleanup);
