@@ -64,6 +64,8 @@ export function startWatchdog({ groupId, variable = "", folder = "" }: Leftovers
   const group = groupId === undefined ? "" : `-${groupId}`;
   const watchdog = spawn("/bin/sh", ["-c", watchdogScript, "sh", variable, folder, group], {
     detached: true,
+    // With the marker of a group that this process is in, it would be killed before it has cleaned up.
+    env: { PATH: process.env["PATH"] },
     stdio: ["pipe", "ignore", "ignore"],
   });
   // The watchdog is only a fallback, so the program can run without it.
