@@ -16,6 +16,7 @@ export { CounterpartyError, PaymentError } from "@leaderlab/lnd-sim";
 
 export type { Lnd, LndOptions, Network, NetworkOptions } from "@leaderlab/cluster-core/standalone";
 export type {
+  ApiRefusal,
   ApiUsage,
   ApiUse,
   DecidePayment,

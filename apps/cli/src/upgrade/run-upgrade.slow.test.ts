@@ -65,3 +65,20 @@ test("upgrade accepts an lnd flag that the lab sets itself, and says that it ign
   assert.match(stderr, /ignoring --noseedbackup.*ignoring --db\.backend,/s);
   assert.match(stdout, /lnd 0\.21\.8: passed/);
 });
+
+test("a version's run is simulated, also for the program, even if LEADERLAB_REAL is set", async (t) => {
+  const env = { LEADERLAB_REAL: "no-such-folder" };
+  Object.assign(process.env, env);
+  t.after(() => delete process.env["LEADERLAB_REAL"]);
+  const program = [process.execPath, "-e", "process.exit(+('LEADERLAB_REAL' in process.env))"];
+  const { stdout } = await runAt(
+    [..."upgrade --from 0.21 --to 0.22 --json --".split(" "), ...program],
+    {
+      env,
+      clock: createRealClock(),
+    },
+  );
+  const { from, to } = JSON.parse(stdout);
+  assert.deepEqual([from.passed, to.passed, to.isReal], [true, true, false]);
+  assert.equal(from.program, "simulated lnd 0.21.8");
+});

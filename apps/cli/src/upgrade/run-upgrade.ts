@@ -1,9 +1,9 @@
 import { rm } from "node:fs/promises";
-import { isSetByLab, launchLabWith } from "@leaderlab/lab-core";
-import { spellFlag } from "@leaderlab/lab-core/messages";
+import { isSetByLab, type LaunchedLab, launchLabWith } from "@leaderlab/lab-core";
+import { isUnsupported, spellFlag } from "@leaderlab/lab-core/messages";
 import { labDefaults } from "@leaderlab/lab-core/options";
 import { readUsage, usageVariable } from "@leaderlab/lnd-lightning/usage-files";
-import { type LndRelease, versionVariable } from "@leaderlab/lnd-node/release";
+import { realVariable, versionVariable } from "@leaderlab/lnd-node/release";
 import { createRunFolder, removeRunFolders } from "@leaderlab/lnd-node/run-folder";
 import { InputError } from "@leaderlab/options";
 import { killAllGroups, ProcessGroup, SpawnError } from "@leaderlab/processes";
@@ -22,6 +22,7 @@ import { defaultVariables, fillPlaceholders } from "./node-placeholders.ts";
 import { listOtherChanges, withMethodChanges } from "./table-changes.ts";
 import type { UpgradeOptions } from "./upgrade-options.ts";
 import { compareRuns, renderUpgrade, type VersionRun } from "./upgrade-report.ts";
+import { identifyTargets, type UpgradeTarget } from "./upgrade-target.ts";
 
 const statuses = { works: "pass", breaks: "fail", inconclusive: "inconclusive" } as const;
 
@@ -48,19 +49,27 @@ export async function testUpgrade(
     signal = received;
   });
   const context = { options, terminal, interrupted };
-  const oldRun = await runOnVersion(options.from, context);
+  const { from, to } = await identifyTargets(options, terminal);
+  // A start that a signal has cut short is no error.
+  const run = (target: UpgradeTarget) =>
+    runOnVersion(target, context).catch((error) => {
+      if (signal === undefined) throw error;
+      return { version: target.version, failure: signal, nodes: [] } as VersionRun;
+    });
+  const oldRun = await run(from);
   if (signal !== undefined) return { signal };
   if (oldRun.startError !== undefined)
-    throw new InputError(`cannot start lnd: ${oldRun.startError}`);
-  const newRun = await runOnVersion(options.to, context);
+    throw new InputError(`cannot start ${from.program}: ${oldRun.startError}`);
+  const newRun = await run(to);
   if (signal !== undefined) return { signal };
+  const path = { from: from.release, to: to.release };
   const annotate = (run: VersionRun) => ({
     ...run,
-    nodes: run.nodes.map((usage) => withMethodChanges(usage, options)),
+    nodes: run.nodes.map((usage) => withMethodChanges(usage, path)),
   });
   const report = {
     ...compareRuns(annotate(oldRun), annotate(newRun)),
-    otherChanges: listOtherChanges(options),
+    otherChanges: listOtherChanges(path),
   };
   const status = statuses[report.verdict];
   terminal.out(
@@ -71,24 +80,46 @@ export async function testUpgrade(
   return { code: verdictCodes[status] };
 }
 
-async function runOnVersion({ version }: LndRelease, context: UpgradeContext): Promise<VersionRun> {
-  const { options, terminal } = context;
+/** Starts the lab of one run. Resolves with lnd's error instead if it rejects the user's flags. */
+async function startRunLab(
+  { version, folder, program }: UpgradeTarget,
+  { options, terminal, interrupted }: UpgradeContext,
+): Promise<LaunchedLab | string> {
   const { clock, random } = terminal;
   const defaults = { ...labDefaults.test, alias: "lnd" };
   // The report explains the calls that fail, so the lab's own hints would only repeat it.
   const labContext = { defaults, clock, random, spell: spellFlag, warn() {}, isUnattended: true };
-  const labOptions = {
-    lndVersion: version,
-    lndFlags: options.lndFlags.filter((flag) => !isSetByLab(flag)),
-  };
-  const lab = await launchLabWith(labOptions, labContext).catch((error) => {
+  const lndFlags = options.lndFlags.filter((flag) => !isSetByLab(flag));
+  const lnd =
+    folder === undefined ? { real: false as const, lndVersion: version } : { real: folder };
+  if (folder !== undefined) terminal.err(`Starting ${program} …\n`);
+  return launchLabWith({ ...lnd, lndFlags }, { ...labContext, interrupted }).catch((error) => {
+    if (isUnsupported(error)) throw toCommandError(error);
     const { message } = toCommandError(error) as Error;
-    const [reason] = /failed to load config.*/s.exec(message) ?? [];
+    const reason = findFlagError(message, lndFlags);
     if (reason !== undefined) return reason;
-    throw new InputError(`cannot start lnd: ${message}`);
+    throw new InputError(`cannot start ${program}: ${message}`);
   });
+}
+
+/**
+ * Returns lnd's complaint about its config, unless the user's flags cannot be the cause. A release
+ * that leaderlab does not know may reject one of the lab's own, which says nothing about the upgrade.
+ */
+export function findFlagError(message: string, lndFlags: readonly string[]): string | undefined {
+  const [reason] = /failed to load config.*/s.exec(message) ?? [];
+  const [, unknown] = /unknown flag `(.*?)'/.exec(message) ?? [];
+  const isSuspect = (flag: string) => !unknown || flag.replace(/^-+|=.*/gs, "") === unknown;
+  return lndFlags.some(isSuspect) ? reason : undefined;
+}
+
+async function runOnVersion(target: UpgradeTarget, context: UpgradeContext): Promise<VersionRun> {
+  const { options, terminal } = context;
+  const { version, program } = target;
+  const lnd = { version, program, isReal: target.folder !== undefined };
+  const lab = await startRunLab(target, context);
   if (typeof lab === "string") {
-    return { version, failure: "lnd did not start", nodes: [], startError: lab };
+    return { ...lnd, failure: "lnd did not start", nodes: [], startError: lab };
   }
   const folder = createRunFolder("upgrade");
   try {
@@ -101,19 +132,20 @@ async function runOnVersion({ version }: LndRelease, context: UpgradeContext): P
       ...terminal.env,
       ...lab.env,
       ...Object.fromEntries(variables),
-      [versionVariable]: version,
+      [versionVariable]: target.release.version,
+      [realVariable]: target.folder,
       [usageVariable]: folder,
     };
-    terminal.err(`Running ${options.command[0]} against lnd ${version} …\n`);
+    terminal.err(`Running ${options.command[0]} against ${program} …\n`);
     const failure = await runProgram(env, context);
     const providedNodeUsage = [...new Set([...nodes, ...lab.cluster.peers.nodes])].map((node) =>
       node.history.usage(),
     );
     try {
-      return { version, failure, nodes: [...providedNodeUsage, ...readUsage(folder)] };
+      return { ...lnd, failure, nodes: [...providedNodeUsage, ...readUsage(folder)] };
     } catch (error) {
       return {
-        version,
+        ...lnd,
         failure,
         nodes: providedNodeUsage,
         usageError: (error as Error).message,

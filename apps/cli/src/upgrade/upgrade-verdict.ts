@@ -1,8 +1,15 @@
 import type { MethodUsage } from "@leaderlab/lnd-lightning";
+import { visibleText } from "@leaderlab/text";
+import type { UpgradeRefusal } from "./refusals.ts";
 
 /** The outcome of one run, and the calls it made to nodes of that run's version. */
 export interface RunSummary {
   readonly version: string;
+  /** Such as `simulated lnd 0.22.0`, or `real lnd 0.22.0 (PATH)`. */
+  readonly program: string;
+  readonly isReal: boolean;
+  /** False for a real lnd whose release leaderlab does not know. */
+  readonly hasApiHistory: boolean;
   readonly passed: boolean;
   /** How the program failed, such as `exit code 1`. */
   readonly failure: string | undefined;
@@ -10,8 +17,8 @@ export interface RunSummary {
   readonly succeeded: number;
   readonly methods: readonly MethodUsage[];
   /**
-   * Calls to nodes that the program pinned to another version. They prove nothing about this run's
-   * version.
+   * Calls to nodes that the program pinned to another version, or that it simulated in a run on
+   * real lnd. They prove nothing about this run's lnd.
    */
   readonly otherVersionCalls: number;
   /** The error from reading the usage reports of nodes that the program started itself. */
@@ -29,6 +36,7 @@ export interface Verdict {
 interface Runs {
   readonly from: RunSummary;
   readonly to: RunSummary;
+  readonly refusals: readonly UpgradeRefusal[];
 }
 
 const disableCacheAdvice =
@@ -48,6 +56,9 @@ const evidenceChecks = {
         calls === 0 || (otherVersionCalls > 0 && methods.every(isReadinessCheck)),
     );
     if (idleRun === undefined) return undefined;
+    if (idleRun.otherVersionCalls > 0 && idleRun.isReal) {
+      return `The run on real lnd ${idleRun.version} only called other nodes. Start the program's nodes with startLab or leaderlab up, and do not set their option real.`;
+    }
     if (idleRun.otherVersionCalls > 0) {
       return `The run on lnd ${idleRun.version} only called nodes of other versions. Remove the version option from startLab, startLnd or leaderlab lnd.`;
     }
@@ -58,14 +69,15 @@ const evidenceChecks = {
   notSimulated({ from, to }: Runs) {
     // A rejection that the program survived on the old version does not explain a new failure.
     const toleratedMethods = from.passed && !to.passed ? from.methods.filter(isNotSimulated) : [];
+    // Beside a real lnd, the simulation's gaps can only explain a failure of the first run.
     const names = listMethods(
-      to.methods.filter(
+      (to.isReal && !from.passed ? from : to).methods.filter(
         (method) =>
           isNotSimulated(method) && !toleratedMethods.some(({ name }) => name === method.name),
       ),
     );
     if (names === "") return undefined;
-    return `leaderlab does not simulate some of the program's calls to ${names} (see docs/fidelity.md). Skip the tests that make them, and run those against a real lnd.`;
+    return `leaderlab does not simulate some of the program's calls to ${names} (see docs/fidelity.md). Skip the tests that make them, or give --from and --to folders with real lnd.`;
   },
   noSuccessfulCalls({ to }: Runs) {
     // State and WalletUnlocker need no macaroon, so they succeed even if all other calls are rejected.
@@ -76,7 +88,10 @@ const evidenceChecks = {
     if (!to.passed || relevantMethods.some(({ succeeded }) => succeeded > 0)) return undefined;
     return `The program passed, but none of its calls to ${listMethods(relevantMethods) || "a node"} succeeded on lnd ${to.version}. Check that it sends LND_MACAROON_HEX, and that it does not ignore errors.`;
   },
-  ignoredErrors({ from, to }: Runs) {
+  ignoredErrors({ from, to, refusals }: Runs) {
+    const refused = refusals.find(({ isNew }) => isNew);
+    if (to.passed && refused !== undefined)
+      return `The program passed, but lnd ${to.version} refused ${visibleText(refused.name)}, which ${from.version} did not. Stop using that, or make the tests check the result.`;
     const regressedMethods = to.methods.filter(
       ({ name, succeeded, failed }) => succeeded === 0 && failed > 0 && hasSucceeded(from, name),
     );
@@ -93,19 +108,23 @@ const evidenceChecks = {
   },
 };
 
-/** Decides whether the upgrade is safe. `usesRemovedApi` is true if the second run used something that was removed. */
+/** Decides whether the upgrade is safe. `usesRemovedApi` is true if, by the API history, the second run used something that was removed. */
 export function decideVerdict(runs: Runs, usesRemovedApi: boolean): Verdict {
   const { from, to } = runs;
   const breaks = {
     verdict: "breaks",
     summary: `The upgrade to lnd ${to.version} breaks the program.`,
   } as const;
-  if (usesRemovedApi) {
+  const hasLostMethod = runs.refusals.some(
+    ({ kind, method = "", isNew }) => isNew && kind !== "field" && hasSucceeded(from, method),
+  );
+  if (usesRemovedApi || hasLostMethod) {
     if (from.passed && !to.passed) return breaks;
-    return {
-      verdict: "breaks",
-      summary: `The program uses something that lnd ${to.version} no longer has.`,
-    };
+    const loss =
+      hasLostMethod || to.hasApiHistory
+        ? `lnd ${to.version} no longer has`
+        : "an earlier release of lnd removed";
+    return { verdict: "breaks", summary: `The program uses something that ${loss}.` };
   }
   for (const reason of Object.keys(evidenceChecks) as (keyof typeof evidenceChecks)[]) {
     const problem = evidenceChecks[reason](runs);
@@ -127,7 +146,7 @@ function describePass({ from, to }: Runs): string {
   const exercisedMethods = to.methods.filter(({ succeeded }) => succeeded > 0);
   const failedMethods = to.methods.filter(({ succeeded }) => succeeded === 0);
   return [
-    `The program works on lnd ${to.version}: ${to.succeeded} of ${to.calls} calls succeeded, to ${listMethods(exercisedMethods)}.`,
+    `The program ${to.hasApiHistory ? "works" : "passed"} on lnd ${to.version}: ${to.succeeded} of ${to.calls} calls succeeded, to ${listMethods(exercisedMethods)}.`,
     ...(failedMethods.length > 0 ? [`No call to ${listMethods(failedMethods)} succeeded.`] : []),
     // Polling and retries make the counts vary, so a large drop is only a hint.
     ...(from.calls > 2 * to.calls

@@ -68,8 +68,8 @@ test("the report lists findings by change and name, each with its counts and wha
   assert.equal(
     renderUpgrade(report),
     `
-lnd 0.18: failed (exit code 1), 1 call
-lnd 0.20: passed, 2 calls
+simulated lnd 0.18: failed (exit code 1), 1 call
+simulated lnd 0.20: passed, 2 calls
 
 Changed
   fee  (1× on 0.18, 2× on 0.20)

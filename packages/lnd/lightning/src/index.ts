@@ -74,4 +74,5 @@ export {
   type MethodNotice,
   methodNotice,
 } from "./versions/method-notice.ts";
+export type { ApiRefusal } from "./versions/refusals.ts";
 export { readUsage, reportingCounters, usageVariable } from "./versions/usage-files.ts";

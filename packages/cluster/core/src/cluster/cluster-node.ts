@@ -57,7 +57,9 @@ export class ClusterNode extends ConnectableNode {
     this.#overrides = this.config.knobs;
     const options = { node: flags.name, clock: deps.clock, limits: deps.history };
     const onCall = deps.monitor?.onCall;
-    this.recorder = createCallRecorder({ ...options, onCall, getRelease: () => this.lndRelease });
+    const isReal = deps.host.version !== undefined;
+    const getRelease = () => this.lndRelease;
+    this.recorder = createCallRecorder({ ...options, onCall, isReal, getRelease });
   }
 
   protected readFile(path: string): Buffer {

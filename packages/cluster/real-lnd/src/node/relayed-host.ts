@@ -78,7 +78,7 @@ export class RelayedHost extends DiskHost implements Host {
 
   async start(options: StartNodeOptions): Promise<NodeProcess> {
     const { launcher, programs, defaultFlags, observer } = this.#options;
-    const { simulation, config } = options;
+    const { simulation } = options;
     mkdirSync(this.folder, { recursive: true, mode: 0o700 });
     this.clock = createHostClock(this.#parts.clock);
     const first = await findFreePort({ count: 3, preferred: this.#firstPort });
@@ -98,7 +98,8 @@ export class RelayedHost extends DiskHost implements Host {
       ...[`--listen=127.0.0.1:${getPort()}`, `--externalip=${this.peerAddress}`],
     ];
     // Under `leaderlab upgrade`, a test's own nodes report the calls that they get.
-    const counters = [...(simulation.counters ?? []), ...reportingCounters(config.release)];
+    const reporting = reportingCounters({ version: programs.version, isReal: true });
+    const counters = [...(simulation.counters ?? []), ...reporting];
     this.#process = new RelayedProcess({
       ...options,
       simulation: { ...simulation, counters },

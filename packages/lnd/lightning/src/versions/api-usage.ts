@@ -9,11 +9,12 @@ import {
   lndReleases,
   methodKey,
 } from "@leaderlab/proto/lnd-history";
-import type { Call, CreateInterceptor } from "@leaderlab/rpc";
+import type { Call, CreateInterceptor, RpcError } from "@leaderlab/rpc";
 import { listPopulatedFields } from "../fields/set-fields.ts";
 import { hasMethod } from "./as-version.ts";
 import { behaviourChanges } from "./behaviour-changes.ts";
 import { findMethod } from "./method-notice.ts";
+import { type ApiRefusal, readRefusal } from "./refusals.ts";
 import { fieldReplacements, methodReplacements } from "./replacements.ts";
 
 /**
@@ -61,24 +62,42 @@ export interface ApiUsage {
   readonly methods?: readonly MethodUsage[];
   /** The node's version, such as `0.20.8`. Set only in reports to `leaderlab upgrade`. */
   readonly version?: string;
+  /** True for a real lnd. Otherwise absent. */
+  readonly isReal?: boolean;
+  /** The first 200 methods, routes and JSON fields that a real lnd said it lacks. Absent until there is one. */
+  readonly refusals?: readonly ApiRefusal[];
 }
 
 export { setupCallKey };
 
 type Outcome = "succeeded" | "failed" | "notSimulated";
 
+/** Options of a `UsageCounter`. */
+export interface UsageCounterOptions {
+  /** Whether the node is a real lnd, which answers UNIMPLEMENTED only for what it lacks. */
+  readonly isReal?: boolean | undefined;
+  /** Called after each count. */
+  readonly onChange?: () => void;
+}
+
+/** The names of refusals come from clients. */
+const maxRefusals = 200;
+const maxNameLength = 200;
+
 /**
  * Counts API usage. Memory is bounded, because there is one entry per method and one per change in
- * lnd's API history.
+ * lnd's API history, and a limit on refusals.
  */
 export class UsageCounter {
   readonly #uses = new Map<string, ApiUse>();
   readonly #methods = new Map<string, MethodUsage>();
+  readonly #refusals = new Map<string, ApiRefusal>();
   #calls = 0;
+  readonly #isReal: boolean;
   readonly #onChange: () => void;
 
-  /** `onChange` is called after each count. */
-  constructor(onChange = () => {}) {
+  constructor({ isReal = false, onChange = () => {} }: UsageCounterOptions = {}) {
+    this.#isReal = isReal;
     this.#onChange = onChange;
   }
 
@@ -88,12 +107,15 @@ export class UsageCounter {
       calls: this.#calls,
       uses: [...this.#uses.values()],
       ...(methods.length > 0 && { methods }),
+      ...(this.#isReal && { isReal: true }),
+      ...(this.#refusals.size > 0 && { refusals: [...this.#refusals.values()] }),
     };
   }
 
   clear(): void {
     this.#uses.clear();
     this.#methods.clear();
+    this.#refusals.clear();
     this.#calls = 0;
   }
 
@@ -112,8 +134,10 @@ export class UsageCounter {
         return "pass";
       },
       end: (error) => {
+        if (this.#isReal && error !== undefined) this.#countIfRefused(call, error);
         // A stream may reach something that is not simulated after its first response.
-        if (error?.code === "UNIMPLEMENTED") this.#countOutcome(call.method, "notSimulated");
+        if (error?.code === "UNIMPLEMENTED" && !this.#isReal)
+          this.#countOutcome(call.method, "notSimulated");
         else if (!hasResponded && error?.code !== "CANCELLED") {
           this.#countOutcome(call.method, error === undefined ? "succeeded" : "failed");
         }
@@ -129,9 +153,29 @@ export class UsageCounter {
       return;
     }
     const method = findMethod(name);
-    if (method === undefined) return;
+    if (method === undefined) {
+      if (!this.#isReal) return;
+      const shown = kind === "method" ? methodName({ path: name }) : name;
+      this.#countRefusal({ kind, name: shown.slice(0, maxNameLength) });
+      return;
+    }
     this.#countCall(method, kind === "route" ? "json" : "grpc");
     this.#countOutcome(method, hasMethod(release, method.path) ? "notSimulated" : "failed");
+  }
+
+  #countIfRefused({ method, transport }: Call, error: RpcError): void {
+    const { kind, field } = readRefusal(transport, error) ?? {};
+    if (kind === undefined) return;
+    const called = kind === "method" ? methodName(method) : routeName(method);
+    const name = field === undefined ? called : `${called} with ${field}`;
+    this.#countRefusal({ kind, name, method: methodName(method) });
+  }
+
+  #countRefusal(refusal: Omit<ApiRefusal, "count">): void {
+    const { count = 0 } = this.#refusals.get(refusal.name) ?? {};
+    if (count === 0 && this.#refusals.size >= maxRefusals) return;
+    this.#refusals.set(refusal.name, { ...refusal, count: count + 1 });
+    this.#onChange();
   }
 
   #increment(method: MethodDefinition, field: "calls" | Outcome): void {

@@ -9,7 +9,6 @@ import {
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
-import type { LndRelease } from "@leaderlab/lnd-node";
 import { type ApiUsage, UsageCounter } from "./api-usage.ts";
 
 /**
@@ -27,7 +26,13 @@ const maxReportBytes = 4 * 1024 * 1024;
  * was not started by that command. The report is rewritten on every change, because test runners
  * often kill their worker processes.
  */
-export function reportingCounters({ version }: LndRelease): readonly UsageCounter[] {
+export function reportingCounters({
+  version,
+  isReal,
+}: {
+  readonly version: string;
+  readonly isReal?: boolean;
+}): readonly UsageCounter[] {
   const parent = process.env[usageVariable];
   if (parent === undefined || !existsSync(parent)) return [];
   const path = join(mkdtempSync(join(parent, "node-")), fileName);
@@ -41,7 +46,7 @@ export function reportingCounters({ version }: LndRelease): readonly UsageCounte
       discard(path);
     }
   };
-  const counter = new UsageCounter(write);
+  const counter = new UsageCounter({ isReal, onChange: write });
   write();
   return [counter];
 }

@@ -27,13 +27,15 @@ export interface CallRecorderOptions extends CallLogOptions {
   readonly clock: Clock;
   /** Limits for the history, or false to keep neither a history nor a call log. */
   readonly limits?: HistoryLimits | false | undefined;
+  /** Whether the node is a real lnd. */
+  readonly isReal?: boolean;
 }
 
 /** Creates a recorder. It ignores the lab's own calls. */
 export function createCallRecorder(options: CallRecorderOptions): CallRecorder {
   const { clock, limits } = options;
   const history = createRequestHistory({ clock, limits, secrets: secretFields });
-  const counter = new UsageCounter();
+  const counter = new UsageCounter({ isReal: options.isReal });
   const log = new CallLog(options);
   const interceptors = history.interceptors.map(
     (create): CreateInterceptor =>
