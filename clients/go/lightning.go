@@ -19,7 +19,8 @@ import (
 )
 
 // LightningLab is a funded lnd node with a channel to its peer alice, and lets the test act as the other party. It stops
-// when the test ends. Except for Pay and Redeem, its methods fail the test if the lab rejects a request.
+// when the test ends. Except for Pay and Redeem, its methods fail the test if the lab rejects a request. If
+// the lab runs on real lnd and cannot do something, they skip the test instead: see CodeUnsupported.
 type LightningLab struct {
 	GRPCHost     string   // localhost:PORT
 	RESTURL      string   // https://127.0.0.1:PORT
@@ -133,6 +134,9 @@ func StartLightning(t testing.TB, flags ...string) *LightningLab {
 		content, _ = os.ReadFile(filepath.Join(dir, ".env"))
 		return len(content) > 0 || server.process.finished.Load()
 	})
+	if server.process.finished.Load() && server.process.exitCode == unsupportedExitCode {
+		skipUnsupported(t, server.lastLines())
+	}
 	if len(content) == 0 {
 		t.Fatalf("leaderlab up did not start. Is leaderlab on PATH, or installed for this directory?\n%s", server.lastLines())
 	}
@@ -360,5 +364,8 @@ func (lab *LightningLab) send(client *http.Client, method, address string, body 
 	defer response.Body.Close()
 	content, err = io.ReadAll(io.LimitReader(response.Body, maxResponseBytes))
 	check(err)
+	if response.StatusCode == http.StatusConflict {
+		skipIfRefused(lab.t, content)
+	}
 	return content, response.StatusCode == http.StatusOK || response.StatusCode == http.StatusCreated
 }

@@ -80,6 +80,9 @@ func runCommand[Reply any](lab *LightningLab, words []string, flags map[string]s
 	cmd := exec.CommandContext(ctx, command[0], command[1:]...)
 	cmd.Stderr, cmd.WaitDelay = &stderr, time.Second
 	output, err := cmd.Output()
+	if err != nil {
+		skipIfRefused(lab.t, output)
+	}
 	var failure PaymentError
 	if err != nil && json.Unmarshal(output, &failure) == nil && failure.Reason != "" {
 		return reply, &failure

@@ -30,6 +30,7 @@ type processGroup struct {
 	pid      int
 	marker   string // The name of a variable that every descendant inherits.
 	exitedAt atomic.Pointer[time.Time]
+	exitCode int         // Read it only once finished is set.
 	finished atomic.Bool // Set once the process has exited and its output has been read.
 }
 
@@ -65,6 +66,7 @@ func startProcess(t testing.TB, cmd *exec.Cmd, record func(event)) *processGroup
 	}()
 	go func() {
 		_ = cmd.Wait()
+		group.exitCode = cmd.ProcessState.ExitCode()
 		exitedAt := time.Now()
 		group.exitedAt.Store(&exitedAt)
 		group.signalAll(syscall.SIGKILL)

@@ -90,6 +90,7 @@ func (lab *LightningLab) Sweep(options SweepOptions) SweepReport {
 
 	path := fmt.Sprintf("sweeps/%d", started.ID)
 	var step sweepStep
+	skips := make(chan skipError, 1) // Only the test's own goroutine may skip it.
 	defer func() {
 		if step.Action != "end" {
 			lab.sendBestEffort(http.MethodDelete, path, nil)
@@ -97,18 +98,23 @@ func (lab *LightningLab) Sweep(options SweepOptions) SweepReport {
 	}()
 	for step.Action != "end" {
 		step = request[sweepStep](lab, path+"/next", struct{}{})
+		select {
+		case reason := <-skips:
+			lab.t.Skipf("%s", reason)
+		default:
+		}
 		switch step.Action {
 		case "setup":
-			lab.startStep(path, step.ID, options.Setup)
+			lab.startStep(path, step.ID, skips, options.Setup)
 		case "crash":
-			lab.startStep(path, step.ID, options.Crash)
+			lab.startStep(path, step.ID, skips, options.Crash)
 		case "run":
-			lab.startStep(path, step.ID, options.Run)
+			lab.startStep(path, step.ID, skips, options.Run)
 		case "check":
 			gain := step.SweepGain
-			lab.startStep(path, step.ID, func(lab *LightningLab) error { return options.Check(lab, gain) })
+			lab.startStep(path, step.ID, skips, func(lab *LightningLab) error { return options.Check(lab, gain) })
 		case "restart":
-			lab.startStep(path, step.ID, options.Restart)
+			lab.startStep(path, step.ID, skips, options.Restart)
 		case "log":
 			lab.t.Logf("leaderlab: %s", step.Message)
 		}
@@ -126,11 +132,17 @@ func (lab *LightningLab) GainedMsat() int64 {
 }
 
 // startStep calls a function in the background and posts its result. The lab decides how long to wait for that.
-func (lab *LightningLab) startStep(path string, id int, call func(*LightningLab) error) {
+func (lab *LightningLab) startStep(path string, id int, skips chan<- skipError, call func(*LightningLab) error) {
 	handle := *lab
 	go func() {
 		result := map[string]any{"id": id}
 		if err := handle.isolate(call); err != nil {
+			if reason, isSkip := errors.AsType[skipError](err); isSkip {
+				select {
+				case skips <- reason:
+				default:
+				}
+			}
 			result["error"] = fmt.Sprintf("%.*s", maxErrorRunes, fmt.Sprint(err))
 		}
 		// An abandoned call may end after its sweep, or after the test.
@@ -167,7 +179,7 @@ func (lab *LightningLab) isolate(call func(*LightningLab) error) error {
 	return <-t.result
 }
 
-// isolatedTB intercepts Fatalf, which is the only way in which a LightningLab fails its test.
+// isolatedTB intercepts Fatalf and Skipf, which are the only ways in which a LightningLab ends its test.
 type isolatedTB struct {
 	testing.TB
 	result chan error
@@ -175,6 +187,16 @@ type isolatedTB struct {
 
 func (t *isolatedTB) Fatalf(format string, args ...any) {
 	t.record(fmt.Errorf(format, args...))
+	runtime.Goexit()
+}
+
+// skipError is the reason of a Skipf that was intercepted.
+type skipError string
+
+func (e skipError) Error() string { return string(e) }
+
+func (t *isolatedTB) Skipf(format string, args ...any) {
+	t.record(skipError(fmt.Sprintf(format, args...)))
 	runtime.Goexit()
 }
 

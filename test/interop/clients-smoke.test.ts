@@ -16,17 +16,17 @@ async function runInClient(language: "go" | "python", command: readonly [string,
   return child.output;
 }
 
-test("the Go client gets an invoice paid, and fails a leader over", {
+test("the Go client gets an invoice paid, fails a leader over, and skips on a refusal", {
   ...needs(parts.go),
   timeout,
 }, async () => {
-  const names = ["TestLightningLab", "TestTheLeaderFailsAtAPoint"];
+  const names = ["TestLightningLab", "TestTheLeaderFailsAtAPoint", "TestARefusedStartSkips", "TestARefusedRequestSkips"];
   const selection = `-run=^(${names.join("|")})$`;
   const output = await runInClient("go", ["go", "test", "-count=1", "-v", selection, "."]);
   for (const name of names) assert.ok(output.includes(`--- PASS: ${name} `), output);
 });
 
-test("the Python client gets an invoice paid, and fails a leader over", {
+test("the Python client gets an invoice paid, fails a leader over, and skips on a refusal", {
   ...needs(parts.python),
   timeout,
 }, async () => {
@@ -36,6 +36,7 @@ test("the Python client gets an invoice paid, and fails a leader over", {
     ...["-p", "leaderlab.pytest_plugin", "-p", "no:cacheprovider"],
     "tests/test_lightning.py::test_an_invoice_is_paid",
     "tests/test_sweep.py::test_the_leader_fails_at_a_point",
+    "tests/test_unsupported.py",
   ]);
-  assert.match(output, /\b2 passed\b/);
+  assert.match(output, /\b5 passed\b/);
 });

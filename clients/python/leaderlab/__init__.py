@@ -22,7 +22,7 @@ from ._backend import BackendLink, check_reachable, split_backend_flag
 from ._process import ProcessGroup
 from ._verdict import MIN_OVERLAP_SECONDS, Event, History, InconclusiveError, Rules, judge
 
-__all__ = ["Copy", "InconclusiveError", "Lab", "LabError"]
+__all__ = ["Copy", "InconclusiveError", "Lab", "LabError", "UnsupportedError"]
 
 # The older half of a process's output is dropped once it exceeds either limit.
 _MAX_LINES = 200_000
@@ -34,6 +34,12 @@ _opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 class LabError(Exception):
     """The lab did not start, or rejected a request."""
+
+
+class UnsupportedError(LabError):
+    """The lab runs on real lnd, and only simulated nodes can do that. The pytest plugin skips the test."""
+
+    code = "LAB_UNSUPPORTED"
 
 
 class _Recording:

@@ -5,7 +5,7 @@ import subprocess
 from collections.abc import Mapping
 from typing import Any
 
-from . import LabError, _leaderlab_command
+from . import LabError, UnsupportedError, _leaderlab_command
 
 # Longer than two requests to the app and a payment that waits for a failover.
 _COMMAND_TIMEOUT_SECONDS = 240
@@ -22,6 +22,8 @@ class PaymentError(LabError):
 
 def to_error(reply: Any) -> LabError:
     """Convert an error of the HTTP API or of a command."""
+    if reply.get("code") == UnsupportedError.code:
+        return UnsupportedError(reply["error"])
     if "reason" in reply:
         return PaymentError(reply["error"], reply["reason"], reply["code"])
     return LabError(reply["error"])

@@ -52,6 +52,10 @@ class ProcessGroup:
         self._reader.start()
         threading.Thread(target=self._wait, daemon=True).start()
 
+    @property
+    def exit_code(self) -> int | None:
+        return self._popen.returncode
+
     def signal(self, number: int) -> None:
         if self._exited_at is None:
             self._signal_group(number)

@@ -11,6 +11,7 @@ import traceback
 from collections.abc import Callable
 from typing import Any
 
+from . import UnsupportedError
 from ._verdict import InconclusiveError
 
 # A character takes up to 12 bytes in JSON, and the API accepts 16 kB. The lab shows only the first 600 characters.
@@ -39,7 +40,7 @@ class Sweep:
         self._path = ""
         self._callbacks = {"log": _log_to_stderr, **callbacks}
         # Either thread may set this, and the calling thread raises it.
-        self._usage_error: TypeError | None = None
+        self._fatal_error: TypeError | UnsupportedError | None = None
 
     def play(self, options: dict[str, Any]) -> Any:
         """Start the sweep, and return its report if it passes."""
@@ -67,8 +68,8 @@ class Sweep:
             step = steps.get()
             if isinstance(step, BaseException):
                 raise step
-            if self._usage_error is not None:
-                raise self._usage_error
+            if self._fatal_error is not None:
+                raise self._fatal_error
             action = step["action"]
             if action == "end":
                 return step
@@ -109,12 +110,14 @@ class Sweep:
         except BaseException as error:  # pytest.fail does not raise an Exception.
             if name not in _BACKGROUND_ACTIONS and isinstance(error, (KeyboardInterrupt, SystemExit)):
                 raise
+            if isinstance(error, UnsupportedError):
+                self._fatal_error = error
             return _describe_error(error)
         if inspect.isawaitable(result) or inspect.isasyncgen(result) or inspect.isgenerator(result):
             if inspect.iscoroutine(result):
                 result.close()  # This avoids the warning that it was never awaited.
-            self._usage_error = _create_async_error(name)
-            return str(self._usage_error)
+            self._fatal_error = _create_async_error(name)
+            return str(self._fatal_error)
         return "it returned False" if name == "check" and result is False else None
 
 

@@ -1,4 +1,4 @@
-"""Tests Lightning apps against a simulated lnd, with the test acting as the other party."""
+"""Tests Lightning apps against a simulated or real lnd, with the test acting as the other party."""
 
 import collections
 import json
@@ -13,16 +13,17 @@ import urllib.request
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from . import InconclusiveError, LabError, _leaderlab_command, _opener, _wait_until
+from . import InconclusiveError, LabError, UnsupportedError, _leaderlab_command, _opener, _wait_until
 from ._node import LabNode
 from ._payments import PaymentError, encode_record, format_amount, run_command, to_error
 from ._process import ProcessGroup
 from ._sweep import Sweep, SweepGain
 
-__all__ = ["LabNode", "LightningLab", "PaymentError"]
+__all__ = ["LabNode", "LightningLab", "PaymentError", "UnsupportedError"]
 
 _PORT_FLAGS = ["--port=0", "--rpc-port=0", "--rest-port=0", "--bitcoind-port=0"]
 _CLUSTER_FLAGS = ["--etcd-port=0", "--proxy-ports=0,0,0"]
+_UNSUPPORTED_EXIT_CODE = 77
 
 # How long a node may take to serve once the last leader's lease has expired.
 _START_TIMEOUT_SECONDS = 30
@@ -57,6 +58,8 @@ class LightningLab:
         _wait_until(120, lambda: os.path.exists(env_file) or self._server.finished.is_set())
         if not os.path.exists(env_file):
             self.close()
+            if self._server.exit_code == _UNSUPPORTED_EXIT_CODE:
+                raise UnsupportedError("\n".join(output).strip())
             raise LabError("\n".join([failure, *output]))
         with open(env_file, encoding="utf-8") as file:
             self.env: dict[str, str] = _parse_env(file.read())

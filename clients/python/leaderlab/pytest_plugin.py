@@ -1,8 +1,8 @@
-"""The `lab` and `lightning_lab` fixtures for pytest."""
+"""The `lab` and `lightning_lab` fixtures for pytest, and a skip for what real lnd cannot do."""
 
 import pytest
 
-from leaderlab import Lab
+from leaderlab import Lab, UnsupportedError
 from leaderlab.lightning import LightningLab
 
 
@@ -18,3 +18,20 @@ def lightning_lab():
     """A funded lnd node with a channel to a peer, for which the test acts. It stops when the test ends."""
     with LightningLab() as started:
         yield started
+
+
+def _skip_if_unsupported():
+    try:
+        return (yield)
+    except UnsupportedError as error:
+        pytest.skip(f"{error.code}: {error}")
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_setup():
+    return (yield from _skip_if_unsupported())
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_call():
+    return (yield from _skip_if_unsupported())
