@@ -140,6 +140,9 @@ test("flags that conflict or are incomplete are refused by name", async () => {
     "up --etcd http://a:1 --etcd-members 2": /--etcd-members applies only to the in-memory etcd/,
     "up --nodes 0 --proxy": /--proxy needs nodes/,
     "up --nodes 0 --db postgres": /--db postgres needs nodes/,
+    "up --real=": /--real takes the folder that has lnd and btcd/,
+    "up --real lnd --nodes 2": /real lnd cannot have --nodes 2/,
+    "up --lnd-version 0.99": /--lnd-version takes a release from/,
     "up --fresh": /--fresh needs --dir/,
     "up --dir lab --db etcd": /--db etcd cannot be combined with --dir/,
     "up --listen 0.0.0.0:10009": /--listen takes an IP address without a port/,
@@ -154,6 +157,13 @@ test("flags that conflict or are incomplete are refused by name", async () => {
   };
   for (const [text, message] of Object.entries(refused))
     await assert.rejects(optionsOf(text), message, text);
+});
+
+test("with --real, --lnd-version is left for the program to confirm", async () => {
+  for (const lndVersion of ["0.21", "0.99.0"]) {
+    const options = await optionsOf(`up --real lnd --lnd-version ${lndVersion}`);
+    assert.partialDeepStrictEqual(options, { given: { lndVersion }, lndFlags: [] });
+  }
 });
 
 test("the proxy reads etcd's CA, and a client certificate only together with its key", async (t) => {

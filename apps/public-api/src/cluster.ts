@@ -7,12 +7,18 @@
  * @module
  */
 
+import {
+  type Cluster,
+  type StartClusterOptions,
+  startCluster as startSimulatedCluster,
+} from "@leaderlab/cluster-core";
+import { refuseIfReal } from "@leaderlab/lab-core/messages";
+
 export {
   awaitEvent,
   MissingPackageError,
   NodeStateError,
   parseTimeline,
-  startCluster,
   startInvoiceWorkload,
   startMemoryCluster,
   startReadinessProbes,
@@ -28,6 +34,21 @@ export {
   scenarioCluster,
   simulate,
 } from "@leaderlab/experiments";
+
+/**
+ * Starts etcd and then the simulated nodes, in order, so that `lnd-1` becomes the leader. If a port
+ * is in use, rejects with Node's error (such as EADDRINUSE) or a ListenError, and leaves nothing
+ * running. While LEADERLAB_REAL is set, it rejects with the code `LAB_UNSUPPORTED`, unless `nodes` is 0.
+ *
+ * @example
+ * await using cluster = await startCluster({ nodes: 3, clock: "virtual" });
+ * await cluster.link("lnd-1", "etcd").partition();
+ * await cluster.advance("1m");
+ */
+export async function startCluster(options?: StartClusterOptions): Promise<Cluster> {
+  if (options?.nodes !== 0) refuseIfReal("startCluster");
+  return startSimulatedCluster(options);
+}
 export { namedScenario, readScenario } from "@leaderlab/experiments/scenarios";
 export { OverrideError } from "@leaderlab/lnd-node";
 export { CounterpartyError, PaymentError } from "@leaderlab/lnd-sim";

@@ -7,10 +7,42 @@
  * @module
  */
 
-export { startLnd, startNetwork } from "@leaderlab/cluster-core/standalone";
+import * as standalone from "@leaderlab/cluster-core/standalone";
+import { refuseIfReal } from "@leaderlab/lab-core/messages";
+
 export { createLightningNetwork } from "@leaderlab/lnd-lightning";
 export { OverrideError } from "@leaderlab/lnd-node";
 export { CounterpartyError, PaymentError } from "@leaderlab/lnd-sim";
+
+/**
+ * Starts a simulated lnd with a new wallet on free ports, without leader election. Resolves when it
+ * is serving or held. Rejects if a flag is invalid, and with the code `LAB_UNSUPPORTED` while
+ * LEADERLAB_REAL is set.
+ *
+ * @example
+ * await using lnd = await startLnd({ lndFlags: ["--alias=alice"] });
+ * console.log(lnd.restUrl, lnd.macaroon);
+ */
+export async function startLnd(options?: standalone.LndOptions): Promise<standalone.Lnd> {
+  refuseIfReal("startLnd");
+  return standalone.startLnd(options);
+}
+
+/**
+ * Starts simulated nodes that share a regtest chain and a Lightning network, funds them, and opens
+ * their channels. If it rejects, nothing is left running. It rejects with the code
+ * `LAB_UNSUPPORTED` while LEADERLAB_REAL is set.
+ *
+ * @example
+ * await using network = await startNetwork({ nodes: ["alice", "bob", "carol"] });
+ * const { restUrl, macaroon } = network.node("alice");
+ */
+export async function startNetwork(
+  options?: standalone.StartNetworkOptions,
+): Promise<standalone.Network> {
+  refuseIfReal("startNetwork");
+  return standalone.startNetwork(options);
+}
 
 // The types of their arguments and results.
 

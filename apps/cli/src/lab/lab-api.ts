@@ -3,6 +3,7 @@ import { readBody } from "@leaderlab/files/streams";
 import { splitLabId } from "@leaderlab/lab-core/folder";
 import { CommandError } from "@leaderlab/options";
 import { program } from "@leaderlab/text";
+import { unsupportedExitCode } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 
 const maxResponseBytes = 64 * 1024 * 1024;
@@ -81,10 +82,11 @@ export class LabApi {
     }
     if (this.escapesText) reply = escapeStrings(reply);
     if (status >= 200 && status < 300) return reply as Reply;
-    const { error, reason } = (reply ?? {}) as Readonly<Record<string, unknown>>;
+    const { error, reason, code } = (reply ?? {}) as Readonly<Record<string, unknown>>;
     const message = typeof error === "string" ? error : `it returned HTTP ${status}`;
-    const exitCode = badInputStatuses.has(status) ? 2 : undefined;
-    const details = reason === undefined ? undefined : (reply as object);
+    const isRefusal = code === "LAB_UNSUPPORTED";
+    const exitCode = isRefusal ? unsupportedExitCode : badInputStatuses.has(status) ? 2 : undefined;
+    const details = reason !== undefined || isRefusal ? (reply as object) : undefined;
     throw Object.assign(new LabError(message, exitCode, details), { httpStatus: status });
   }
 

@@ -45,13 +45,14 @@ test("a refusal, another server and no server are each reported", async () => {
   }
 });
 
-test("input that the lab refuses exits with 2, and a failed operation with 1", async () => {
+test("input that the lab refuses exits with 2, a failed operation with 1, and what real lnd cannot do with 77", async () => {
   const failure = { reason: "no_route", code: "FAILURE_REASON_NO_ROUTE" };
   for (const [status, details, exitCode] of [
     [400, {}, 2],
     [404, {}, 2],
     [409, {}, 1],
     [409, failure, 1],
+    [409, { code: "LAB_UNSUPPORTED" }, 77],
   ] as const) {
     const reply = () => Response.json({ error: "no", ...details }, { status });
     const { stdout, stderr, ending } = await lab("pay lnbc --json", reply);
@@ -239,12 +240,12 @@ test("a cluster's status is compact only on a terminal, and its JSON is never wr
 });
 
 test("status --strict prints the lab's details only with --verbose", async () => {
-  const status = { ...emptyStatus, hints: ["a"] };
+  const status = { ...emptyStatus, hints: ["a"], program: "real lnd 0.22.0 (/bin/lnd)" };
   const { seen } = await lab("status --strict", status);
   assert.match(seen, /^Inconclusive: .*hint: a\n$/s);
   assert.equal(
     (await lab("status --strict --verbose", status)).seen,
-    `the lab is running as process 7\nAPI     http://lab/\n\n${seen}`,
+    `the lab is running as process 7\nprogram ${status.program}\nAPI     http://lab/\n\n${seen}`,
   );
 });
 

@@ -18,7 +18,7 @@ function requireInvoice(args: readonly string[]): string {
 
 /** A payment that fails with a reason exits with 1, even if the reason is an invalid invoice. */
 function rethrowPaymentError(error: unknown): never {
-  const hasReason = error instanceof LabError && error.details !== undefined;
+  const hasReason = error instanceof LabError && "reason" in (error.details ?? {});
   throw hasReason ? new LabError(error.message, 1, error.details) : error;
 }
 

@@ -51,6 +51,7 @@ export const statusCommand: LabCommand<typeof statusFlags> = {
     const details = [
       [
         `the lab${formatFolder(dir)} is running as process ${pid}`,
+        `program ${status.program}`,
         `API     ${api.url}`,
         ...(logPath === undefined ? [] : [`logs    ${dirname(logPath)}`]),
         ...(envPath ? [`env     ${envPath}`] : []),

@@ -1,4 +1,7 @@
 import assert from "node:assert/strict";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { test } from "node:test";
 import { createFakeTerminal } from "@leaderlab/lncli/testing";
 import { runCommand } from "../run-command.ts";
@@ -27,6 +30,18 @@ for (const [args, message] of Object.entries(errors)) {
     assert.equal(terminal.stdout, "");
   });
 }
+
+test("lnd is also looked up in the folder of LEADERLAB_REAL", {
+  skip: process.platform === "win32",
+}, async (context) => {
+  const folder = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
+  context.after(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, "lnd"), "", { mode: 0o755 });
+  const env = { PATH: "", LEADERLAB_REAL: folder };
+  const terminal = Object.assign(createFakeTerminal(), { env });
+  await runCommand(["scenario", "run", "killed-leader", "--real"], terminal);
+  assert.match(terminal.stderr, /etcd is not on PATH/);
+});
 
 test("a command is split at spaces outside quotes", () => {
   const values = { real: true, lnd: undefined, postgres: undefined, logs: undefined };

@@ -17,7 +17,7 @@ export const realFlags = {
   ),
   lnd: flag({
     placeholder: "COMMAND",
-    help: 'With --real: lnd\'s path, or a command such as "leaderlab lnd". Default: lnd on PATH.',
+    help: 'With --real: lnd\'s path, or a command such as "leaderlab lnd". Default: lnd in $LEADERLAB_REAL, or else on PATH.',
     read: splitCommand,
   }),
   postgres: flag({

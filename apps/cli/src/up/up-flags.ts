@@ -8,7 +8,7 @@ import {
   type ProxyPorts,
   usualPorts,
 } from "@leaderlab/lab-core/options";
-import { latestRelease, realVariable } from "@leaderlab/lnd-node/release";
+import { latestRelease, realVariable, versionChoices } from "@leaderlab/lnd-node/release";
 import { UsageError } from "@leaderlab/options";
 import { quoteInput } from "@leaderlab/text";
 import { etcdUrlsFlag, etcdUserFlag } from "../command-line/etcd-user.ts";
@@ -23,7 +23,6 @@ import {
   secondsBetween,
   toggle,
 } from "../command-line/flag.ts";
-import { versionFlag } from "../lnd/version-flag.ts";
 import { nodePortsFlag } from "./node-ports-flag.ts";
 
 const { maxFeeRate, maxMembers, maxNodes, maxPort, maxSeed, maxSpeed, maxTtlSeconds } = labLimits;
@@ -38,7 +37,13 @@ export const upFlags = {
   real: flag({
     placeholder: "FOLDER",
     help: `Run one real node and real peers on regtest, with the lnd and btcd in this folder. Default: $${realVariable}, or else simulated nodes.`,
-    read: anyString,
+    read(text) {
+      // An unset shell variable must not turn a test on real lnd into a simulated one.
+      if (text !== "") return text;
+      throw new UsageError(
+        "--real takes the folder that has lnd and btcd, such as --real ~/lnd-0.22",
+      );
+    },
   }),
   fresh: toggle("With --dir: delete the stored lab and start over. Other files stay."),
   seed: flag({
@@ -196,9 +201,12 @@ export const upFlags = {
     help: "Make payments take time, and balances, chain sync and gossip lag realistically. Default: 0 (off).",
     read: integerBetween(0, maxSeed),
   }),
-  "lnd-version": versionFlag(
-    `Every node's and peer's lnd version, by default ${latestRelease.version}`,
-  ),
+  "lnd-version": flag({
+    placeholder: "VERSION",
+    help: `Every node's and peer's lnd version, by default ${latestRelease.version}: ${versionChoices}. A minor version, such as 0.21, means its latest patch. With --real, the version that the program must have.`,
+    // The lab checks it, because a real lnd may have a release that leaderlab does not know.
+    read: anyString,
+  }),
   "lnd-flag": repeatedFlag({
     placeholder: "FLAG",
     help: "An lnd flag for every node and peer, such as --lnd-flag=--requireinterceptor.",

@@ -1,10 +1,12 @@
 import {
+  findRealFolder,
   type LabOptions,
   type LabSettings,
   labDefaults,
   resolveSettings,
   toOptionName,
 } from "@leaderlab/lab-core/options";
+import { parseLndRelease } from "@leaderlab/lnd-node/release";
 import { UsageError } from "@leaderlab/options";
 import type { CommandLine, GivenFlags } from "../command-line/command-line.ts";
 import { readEtcdUser } from "../command-line/etcd-user.ts";
@@ -129,7 +131,10 @@ function toLabOptions(
   { "etcd-user": _name, ...values }: FlagValues<typeof flags>,
   givenFlags: GivenFlags,
 ): LabOptions {
-  const plainValues = { ...values, "lnd-version": values["lnd-version"]?.version };
+  const text = values["lnd-version"];
+  // For a real lnd, 0.21 means any patch, and not only the latest.
+  const release = findRealFolder(values) === undefined ? parseLndRelease(text ?? "") : undefined;
+  const plainValues = { ...values, "lnd-version": release?.version ?? text };
   const entries = Object.entries(plainValues).flatMap(([flag, value]) => {
     const name = givenFlags.has(flag) ? toOptionName(flag) : undefined;
     return name === undefined ? [] : [[name, flag.startsWith("no-") ? false : value]];

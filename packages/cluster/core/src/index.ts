@@ -24,7 +24,11 @@ export { type ClusterOptions, startCluster } from "./cluster/cluster.ts";
 export type { Cluster } from "./cluster/cluster-api.ts";
 export { createClusterCounterparty, toCounterpartyDeps } from "./cluster/cluster-counterparty.ts";
 export { ClusterNode } from "./cluster/cluster-node.ts";
-export type { MemoryClusterOptions, SocketsClusterOptions } from "./cluster/cluster-options.ts";
+export type {
+  MemoryClusterOptions,
+  SocketsClusterOptions,
+  StartClusterOptions,
+} from "./cluster/cluster-options.ts";
 export type { ClusterProcess } from "./cluster/cluster-process.ts";
 export { ClusterProxy, type ProxySnapshot } from "./cluster/cluster-proxy.ts";
 export { controlEtcd } from "./cluster/control-etcd.ts";

@@ -27,7 +27,7 @@ export interface NetworkOptions
   readonly channels?: readonly ChannelOrder[];
 }
 
-interface StartNetworkOptions extends Omit<NetworkOptions, "nodes" | "channels"> {
+export interface StartNetworkOptions extends Omit<NetworkOptions, "nodes" | "channels"> {
   /** The channels, each an object or a text such as "alice:bob=1000000". Default: one from each node to the next. */
   readonly channels?: readonly (ChannelOrder | string)[];
   /** The node names, or a number of nodes named alice, bob, carol and so on. Default: 2. */

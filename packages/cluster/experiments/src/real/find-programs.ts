@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { findProgram, requirePosix } from "@leaderlab/files/system";
+import { realVariable } from "@leaderlab/lnd-node/release";
 import type { Environment, Launcher } from "@leaderlab/real-lnd/programs";
 import { lndVersionPattern, RealRunError } from "@leaderlab/real-lnd/programs";
 import type { Scenario } from "../scenarios/scenario.ts";
@@ -8,7 +9,7 @@ import type { Scenario } from "../scenarios/scenario.ts";
 /** A program and its first arguments. */
 export type Command = readonly string[];
 
-/** The commands that start the real programs. By default, each is looked up on PATH. */
+/** The commands that start the real programs. By default, each is looked up on PATH, and lnd first in $LEADERLAB_REAL. */
 export interface ProgramCommands {
   readonly lnd?: Command | undefined;
   readonly etcd?: Command | undefined;
@@ -53,7 +54,8 @@ export function findPrograms(
 ): FoundPrograms {
   requirePosix("--real");
   const folders = (env["PATH"] ?? "").split(delimiter).filter(Boolean);
-  const lnd = findCommand("lnd", commands.lnd, folders);
+  const real = env[realVariable];
+  const lnd = findCommand("lnd", commands.lnd, real ? [resolve(real), ...folders] : folders);
   const etcd = findCommand("etcd", commands.etcd, folders);
   if (scenario.database !== "postgres") return { lnd, etcd };
   const server = findCommand("postgres", commands.postgres, [...folders, ...listPostgresFolders()]);

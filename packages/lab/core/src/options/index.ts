@@ -9,3 +9,4 @@ export {
   toOptionName,
 } from "./lab-options.ts";
 export { type LabSettings, resolveSettings } from "./lab-settings.ts";
+export { findRealFolder } from "./real-options.ts";
