@@ -15,6 +15,8 @@ const faucet = {
   script: "a914da1745e9b549bd0bfa1a569971c77eba30cd5a4b87",
   inputScript: "0151",
 } as const;
+/** The address to which a `Btcd` mines. */
+export const miningAddress = faucet.address;
 /** How many confirmations a block's reward needs before it can be spent. */
 const maturity = 100;
 /** About 5 sat/vbyte, in satoshis. */
@@ -56,8 +58,13 @@ export class Btcd {
     ];
   }
 
-  /** Starts btcd in a new folder, and mines until the faucet has coins. Rejects with a RealRunError. */
-  static async start(launcher: Launcher, path: string, folder: string): Promise<Btcd> {
+  /** Starts btcd in a new folder, and mines `blocks`, by default until the faucet has coins. Rejects with a RealRunError. */
+  static async start(
+    launcher: Launcher,
+    path: string,
+    folder: string,
+    blocks = maturity,
+  ): Promise<Btcd> {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     const address = `127.0.0.1:${await findFreePort()}`;
     const password = Buffer.from(createSystemRandom().nextBytes(16)).toString("hex");
@@ -74,7 +81,7 @@ export class Btcd {
     });
     const btcd = new Btcd(address, password, join(folder, "rpccert"));
     await launcher.awaitReady("btcd", program, () => btcd.getTip().then(Boolean, () => false));
-    await btcd.mine(maturity);
+    if (blocks > 0) await btcd.mine(blocks);
     return btcd;
   }
 

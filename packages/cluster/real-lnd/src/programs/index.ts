@@ -1,5 +1,5 @@
 export { findRefusedFlags } from "./allowed-flags.ts";
-export { Btcd } from "./btcd.ts";
+export { Btcd, miningAddress } from "./btcd.ts";
 export {
   type Environment,
   Launcher,
