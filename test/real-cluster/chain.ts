@@ -1,19 +1,42 @@
-import { type Btcd, fund, startBtcd } from "../harness/real-btcd.ts";
+import { join } from "node:path";
+import { Btcd } from "@leaderlab/real-lnd/programs";
+import { createLauncher } from "./launcher.ts";
 import type { LndClient } from "./lnd-client.ts";
 import { programs } from "./programs.ts";
+import type { Json } from "./request-json.ts";
 import { retry, waitFor } from "./wait-for.ts";
 
-/** A chain backend on regtest. */
-export type Chain = Btcd;
+/** A chain backend on regtest: btcd or bitcoind. */
+export interface Chain extends AsyncDisposable {
+  readonly lndFlags: readonly string[];
+  call(method: string, ...params: readonly unknown[]): Promise<Json>;
+}
 
 /** btcd 0.25 activates segwit only at height 432, and can't confirm a channel before that. */
 export const initialBlocks = 450;
 
-/** Starts a btcd, and waits until it accepts calls. */
+/** Starts a btcd without blocks, because a snapshot or a story brings its own. */
 export async function startChain(folder: string): Promise<Chain> {
-  const btcd = await startBtcd(folder, programs.btcd);
-  await retry("btcd", () => btcd.call("getbestblockhash"));
-  return btcd;
+  const btcdFolder = join(folder, "btcd");
+  const launcher = createLauncher(btcdFolder);
+  const btcd = await Btcd.start(launcher, programs.btcd, btcdFolder, 0).catch(async (error) => {
+    await launcher.close();
+    throw error;
+  });
+  return Object.assign(btcd, { [Symbol.asyncDispose]: () => launcher.close() });
+}
+
+/**
+ * Sends the reward of the block at `height` to `address`, and mines a block. Unlike `Btcd.pay`, it
+ * works on bitcoind too. btcd's createrawtransaction refuses native segwit addresses.
+ */
+async function fund(chain: Chain, address: string, height: number): Promise<void> {
+  const { tx } = await chain.call("getblock", await chain.call("getblockhash", height));
+  const input = { txid: tx[0], vout: 0, sequence: 0xffffffff };
+  const unsigned = await chain.call("createrawtransaction", [input], { [address]: 49.9999 });
+  // The input's empty script, which precedes its sequence number, becomes a push of OP_TRUE.
+  await chain.call("sendrawtransaction", unsigned.replace("00ffffffff", "020151ffffffff"));
+  await chain.call("generate", 1);
 }
 
 /** Waits until a node serves. It keeps mining, because a new wallet's initial sync can stall otherwise. */

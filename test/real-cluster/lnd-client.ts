@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { TestProcess } from "../harness/child-process.ts";
 import { freePort } from "../harness/free-port.ts";
+import type { LndRun } from "./launcher.ts";
 import { type Json, requestJson } from "./request-json.ts";
 import { waitFor } from "./wait-for.ts";
 
@@ -54,6 +54,14 @@ export class LndClient implements Wallet {
     return readFileSync(this.#macaroonPath, "hex");
   }
 
+  /** Where the latest `listFlags` has put lnd's ports. */
+  protected get addresses() {
+    return {
+      rpcAddress: `127.0.0.1:${this.#grpcPort}`,
+      restAddress: `127.0.0.1:${this.#restPort}`,
+    };
+  }
+
   /** The flags with which lncli reaches this node, except for its certificate. */
   protected get lncliFlags(): string[] {
     return [`--rpcserver=127.0.0.1:${this.#grpcPort}`, `--macaroonpath=${this.#macaroonPath}`];
@@ -97,7 +105,7 @@ export class LndClient implements Wallet {
   }
 
   /** Waits for SERVER_ACTIVE. Rejects with the tail of lnd's log if `process` exits first. */
-  async awaitServing(process: TestProcess): Promise<void> {
+  async awaitServing(process: Pick<LndRun, "name" | "hasEnded" | "output">): Promise<void> {
     await waitFor(
       `${process.name} to serve`,
       () => process.hasEnded || this.isActive(),

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
-import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { runToEnd, TestProcess } from "../harness/child-process.ts";
+import type { Launcher } from "@leaderlab/real-lnd/programs";
+import { runToEnd } from "../harness/child-process.ts";
 import { freePort } from "../harness/free-port.ts";
+import { createLauncher, type LndRun, launchLnd } from "./launcher.ts";
 import { LndClient, writePasswordFile } from "./lnd-client.ts";
 import { programs } from "./programs.ts";
 import type { Json } from "./request-json.ts";
@@ -13,18 +14,19 @@ export class LndPeer extends LndClient implements AsyncDisposable {
   /** The folder with its `tls.cert` and `tls.key`. */
   readonly lndDir: string;
   readonly #flags: readonly string[];
-  #process: TestProcess | undefined;
+  readonly #launcher: Launcher;
+  #process: LndRun | undefined;
 
   private constructor(folder: string, flags: readonly string[]) {
     super(folder);
     this.lndDir = join(folder, "lnd");
-    this.#flags = flags;
+    this.#launcher = createLauncher(folder);
+    this.#flags = [...writePasswordFile(folder), ...flags];
   }
 
   /** Starts lnd, and creates its wallet. */
   static async start(folder: string, flags: readonly string[]): Promise<LndPeer> {
-    mkdirSync(folder);
-    const peer = new LndPeer(folder, [...writePasswordFile(folder), ...flags]);
+    const peer = new LndPeer(folder, flags);
     await peer.launch();
     await peer.createWallet();
     return peer;
@@ -32,17 +34,17 @@ export class LndPeer extends LndClient implements AsyncDisposable {
 
   /** Starts lnd on new ports, with the data that it had, and with `flags` after its own. */
   async launch(flags: readonly string[] = []): Promise<void> {
-    this.#process = new TestProcess([
-      programs.lnd,
+    const allFlags = [
       ...["--watchtower.active", `--watchtower.listen=127.0.0.1:${await freePort()}`],
       // Otherwise it would avoid its only route after an interrupted payment.
       "--routerrpc.apriori.penaltyhalflife=1ms",
       ...[...(await this.listFlags("lnd")), ...this.#flags, ...flags],
-    ]);
+    ];
+    this.#process = await launchLnd(this.#launcher, { name: "lnd", ...this.addresses }, allFlags);
   }
 
   /** The current or most recent process. */
-  get process(): TestProcess {
+  get process(): LndRun {
     return this.#process ?? assert.fail("lnd has not been started.");
   }
 
@@ -90,6 +92,6 @@ export class LndPeer extends LndClient implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.kill("SIGKILL");
+    await this.#launcher.close();
   }
 }

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { mkdirSync } from "node:fs";
+import { miningAddress } from "@leaderlab/real-lnd/programs";
 import { TestProcess } from "../harness/child-process.ts";
 import { freePort } from "../harness/free-port.ts";
-import { miningAddress } from "../harness/real-btcd.ts";
 import type { Chain } from "./chain.ts";
 import { programs } from "./programs.ts";
 import type { Json } from "./request-json.ts";

@@ -5,12 +5,11 @@ import { createRpcClient } from "@leaderlab/rpc/client";
 import type { StoryDefinition } from "../conformance/stories/play-story.ts";
 import type { StoryNetwork } from "../conformance/stories/story-network.ts";
 import { type NodeName, nodeNames } from "../conformance/stories/values.ts";
-import { TestProcess } from "../harness/child-process.ts";
 import { freePort } from "../harness/free-port.ts";
 import { startRealPostgres } from "../harness/real-postgres.ts";
 import type { Resources } from "./environment.ts";
 import { query } from "./fenced-database.ts";
-import { programs } from "./programs.ts";
+import { createLauncher, type LndRun, launchLnd } from "./launcher.ts";
 import { requestJson } from "./request-json.ts";
 import { startStoryBitcoind, startStoryBtcd } from "./story-chains.ts";
 import { clock, waitFor } from "./wait-for.ts";
@@ -49,18 +48,17 @@ export async function startRealNetwork(
   const usesPostgres = story.flags.includes("--db.backend=postgres");
   const dsn = usesPostgres ? defer(await startRealPostgres(folder)).dsn : undefined;
   const nodes = {} as Record<NodeName, RealNode>;
-  const processes = {} as Record<NodeName, TestProcess>;
+  const launcher = defer(createLauncher(join(folder, "launcher")));
+  const processes = {} as Record<NodeName, LndRun>;
   const launch = async (name: NodeName, flags: readonly string[] = []) => {
     const { rest, grpc, peer } = nodes[name];
-    processes[name] = defer(
-      new TestProcess([
-        ...([programs.lnd, `--lnddir=${join(folder, name)}`, `--alias=${name}`] as const),
-        ...[`--restlisten=${rest}`, `--rpclisten=${grpc}`],
-        ...[`--listen=${peer}`, `--externalip=${peer}`],
-        ...[...commonFlags, ...lndFlags, ...story.flags, ...flags],
-        ...(dsn ? [`--db.postgres.dsn=${dsn.replace("/postgres?", `/${name}?`)}`] : []),
-      ]),
-    );
+    processes[name] = await launchLnd(launcher, { name, rpcAddress: grpc, restAddress: rest }, [
+      ...[`--lnddir=${join(folder, name)}`, `--alias=${name}`],
+      ...[`--restlisten=${rest}`, `--rpclisten=${grpc}`],
+      ...[`--listen=${peer}`, `--externalip=${peer}`],
+      ...[...commonFlags, ...lndFlags, ...story.flags, ...flags],
+      ...(dsn ? [`--db.postgres.dsn=${dsn.replace("/postgres?", `/${name}?`)}`] : []),
+    ]);
     await waitUntilActive(nodes[name], processes[name]);
   };
   if (story.programs !== "bitcoind") {
@@ -77,8 +75,8 @@ export async function startRealNetwork(
     ...connectToNodes(nodes),
     nodes,
     closedAddress: await freeAddress(),
-    stop: async (name) => void (await processes[name].kill("SIGTERM")),
-    kill: async (name) => void (await processes[name].kill("SIGKILL")),
+    stop: (name) => processes[name].kill("SIGTERM"),
+    kill: (name) => processes[name].kill("SIGKILL"),
     start: (name) => launch(name, restartFlags),
     wait: (ms) => clock.sleep(ms),
     [Symbol.asyncDispose]: async () => {},
@@ -91,7 +89,7 @@ async function planNode(lndDir: string): Promise<RealNode> {
   return { rest, grpc, peer, cert: join(lndDir, "tls.cert"), macaroon };
 }
 
-async function waitUntilActive({ rest, macaroon }: RealNode, lnd: TestProcess): Promise<void> {
+async function waitUntilActive({ rest, macaroon }: RealNode, lnd: LndRun): Promise<void> {
   const port = Number(rest.split(":")[1]);
   await waitFor("lnd", async () => {
     if (lnd.hasEnded) throw new Error(`lnd exited:\n${lnd.output}`);
