@@ -130,7 +130,8 @@ func StartLightning(t testing.TB, flags ...string) *LightningLab {
 	server.process = startProcess(t, exec.Command(command[0], append(command[1:], flags...)...), server.record)
 	t.Cleanup(server.Terminate)
 	var content []byte
-	waitUntil(2*time.Minute, func() bool {
+	// Real nodes take over a minute on a busy machine. A start that fails ends the wait at once.
+	waitUntil(5*time.Minute, func() bool {
 		content, _ = os.ReadFile(filepath.Join(dir, ".env"))
 		return len(content) > 0 || server.process.finished.Load()
 	})

@@ -34,7 +34,7 @@ test("up refuses a bad value with what the flag takes", async () => {
     ["--etcd ftp://x", /--etcd takes a URL such as http:\/\/127\.0\.0\.1:2379, not "ftp:\/\/x"/],
     ["--mine-every 5ms", /--mine-every takes 10ms or longer, such as 10s/],
     ["--nosuch", /Unknown option '--nosuch'/],
-    ["--etcd", /argument missing/],
+    ["--etcd", /--etcd needs a value, as in --etcd URL/],
   ] as const) {
     const { stderr, ending } = await runAt(["up", ...flags.split(" ")]);
     assert.deepEqual(ending, { code: 2 }, flags);

@@ -55,7 +55,8 @@ class LightningLab:
             self._folder.cleanup()
             raise LabError(f"{failure}\n{error}") from None
         env_file = os.path.join(self._folder.name, ".env")
-        _wait_until(120, lambda: os.path.exists(env_file) or self._server.finished.is_set())
+        # Real nodes take over a minute on a busy machine. A start that fails ends the wait at once.
+        _wait_until(300, lambda: os.path.exists(env_file) or self._server.finished.is_set())
         if not os.path.exists(env_file):
             self.close()
             if self._server.exit_code == _UNSUPPORTED_EXIT_CODE:

@@ -105,6 +105,15 @@ function rejectMistypedFlag(
   }
 }
 
+/** Says what a flag without its value takes. Node's other complaints about a value are clear as they are. */
+function explainValueError(message: string, flags: Flags): string {
+  const [, name = ""] = /--([\w-]+) <value>' argument missing/.exec(message) ?? [];
+  const flag = flags[name];
+  return flag
+    ? `--${name} needs a value, as in --${name} ${flag.placeholder}: ${flag.help}`
+    : message;
+}
+
 function parse(flags: Flags, argv: readonly string[], allowPositionals: boolean) {
   const rows = Object.entries(flags).map(([name, { placeholder, short }]) => {
     const type = placeholder === undefined ? ("boolean" as const) : ("string" as const);
@@ -123,7 +132,8 @@ function parse(flags: Flags, argv: readonly string[], allowPositionals: boolean)
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     // Node's other messages quote the argument, which may be a password that was split off its flag.
-    if (code === "ERR_PARSE_ARGS_INVALID_OPTION_VALUE") throw new UsageError(message);
+    if (code === "ERR_PARSE_ARGS_INVALID_OPTION_VALUE")
+      throw new UsageError(explainValueError(message, flags));
     for (const token of parseArgs({ ...config, strict: false, allowPositionals: true }).tokens) {
       const position = `argument ${token.index + 1}`;
       if (token.kind === "positional" && !allowPositionals) {
