@@ -1,5 +1,6 @@
 import { runBitcoinCli } from "@leaderlab/bitcoind/cli";
 import { type Clock, withTimeout } from "@leaderlab/clock";
+import type { LabStatus } from "@leaderlab/lab-core";
 import {
   type BitcoindInfo,
   defaultBitcoind,
@@ -11,7 +12,7 @@ import {
 } from "@leaderlab/lab-core/folder";
 import { spellFlag } from "@leaderlab/lab-core/messages";
 import { CommandError } from "@leaderlab/options";
-import { toCommandError } from "../command-line/usage-error.ts";
+import { toCommandError, unsupportedExitCode } from "../command-line/usage-error.ts";
 import { requireRunningLab } from "../lab/find-lab.ts";
 import { LabApi, LabError } from "../lab/lab-api.ts";
 import { findEnvLab, locateLab, readNamedApi } from "../lab/locate-lab.ts";
@@ -33,7 +34,7 @@ export async function runBitcoinCliCommand(
     const error = toCommandError(thrown);
     if (!(error instanceof CommandError)) throw error;
     terminal.err(`error: ${error.message}\n`);
-    return { code: 1 };
+    return { code: error.exitCode === unsupportedExitCode ? unsupportedExitCode : 1 };
   }
 }
 
@@ -53,6 +54,7 @@ async function findBitcoind(
     (error) => {
       // Another lab has refused the URL, and may have bitcoind's port too.
       if (error instanceof LabError && error.httpStatus === 421) throw error;
+      if (error instanceof CommandError && error.exitCode === unsupportedExitCode) throw error;
       return readEnvironment(terminal);
     },
   );
@@ -80,7 +82,15 @@ async function hasOwnTarget(args: readonly string[], terminal: Terminal): Promis
 async function askLab(url: string, signal?: AbortSignal): Promise<BitcoindInfo> {
   const { bitcoind } = await new LabApi(url).get<Pick<LabInfo, "bitcoind">>("connections", signal);
   if (bitcoind) return bitcoind;
-  throw new CommandError("the lab serves no JSON-RPC; restart it without --no-bitcoind");
+  const { program } = await new LabApi(url).get<Partial<LabStatus>>("lab", signal);
+  throw explainNoBitcoind("the lab", program?.startsWith("real ") === true);
+}
+
+function explainNoBitcoind(lab: string, isReal: boolean): CommandError {
+  if (!isReal)
+    return new CommandError(`${lab} serves no JSON-RPC; restart it without --no-bitcoind`);
+  const message = `${lab} runs on real lnd and btcd, and has no bitcoind. Use the commands mine and fund, or simulate the nodes.`;
+  return new CommandError(message, unsupportedExitCode);
 }
 
 function readEnvironment({ env }: Terminal): BitcoindInfo {
@@ -101,8 +111,6 @@ function watchLab(dir: string, clock: Clock): () => Promise<BitcoindInfo | strin
     });
     if (typeof lab === "string") return lab;
     if (lab.info.bitcoind) return lab.info.bitcoind;
-    throw new CommandError(
-      `the lab in ${dir} serves no JSON-RPC; restart it without --no-bitcoind`,
-    );
+    throw explainNoBitcoind(`the lab in ${dir}`, lab.info.real !== undefined);
   };
 }

@@ -3,6 +3,7 @@ import { dirname } from "node:path";
 import { poll } from "@leaderlab/clock";
 import type { LabStatus, NodeDetails } from "@leaderlab/lab-core";
 import {
+  formatStartCommand,
   getLabPaths,
   isLabRunning,
   type NodeInfo,
@@ -11,7 +12,7 @@ import {
 } from "@leaderlab/lab-core/folder";
 import { judgeEvents } from "@leaderlab/lnd-sim/judge-events";
 import { CommandError, UsageError } from "@leaderlab/options";
-import { formatTable, pluralize, program, quoteForShell } from "@leaderlab/text";
+import { formatTable, pluralize } from "@leaderlab/text";
 import { toggle } from "../command-line/flag.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";
@@ -79,7 +80,7 @@ export const statusCommand: LabCommand<typeof statusFlags> = {
     const nodes = (readLabInfo(paths)?.nodes ?? []).map((node) => ({ ...node, state: null }));
     const exitReason = escapeStrings(readExitReason(paths));
     const summary = [
-      `the lab in ${paths.dir} is stopped; start it with \`${program} up --dir ${quoteForShell(dir)}\``,
+      `the lab in ${paths.dir} is stopped; start it with \`${formatStartCommand(dir)}\``,
       ...(exitReason === undefined ? [] : [`reason  ${exitReason}`]),
       ...(existsSync(paths.logs) ? [`logs    ${paths.logs}`] : []),
     ];

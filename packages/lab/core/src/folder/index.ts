@@ -4,6 +4,7 @@ export {
   type BitcoindInfo,
   defaultBitcoind,
   defaultBitcoindPort,
+  formatStartCommand,
   getDefaultNode,
   hasLab,
   isLabRunning,

@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import { dirname } from "node:path";
 import { isLocked, realPathForWriting } from "@leaderlab/files";
 import { formatCommand } from "@leaderlab/text";
 import { readJsonObject } from "./lab-manifest.ts";
@@ -83,7 +84,7 @@ export async function readRunningLab(dir: string): Promise<LabInfo> {
   const paths = getLabPaths(dir);
   if (!(await isLabRunning(dir))) {
     throw new LabFolderError(
-      `the lab in ${paths.dir} is not running; start it with \`${formatCommand(["up", "--dir", dir])}\``,
+      `the lab in ${paths.dir} is not running; start it with \`${formatStartCommand(dir)}\``,
     );
   }
   const info = readLabInfo(paths);
@@ -105,6 +106,13 @@ export const hasStoredLab = ({ manifest, database }: LabPaths) =>
 
 /** Whether a folder's last lab ran on real lnd. It has only that lab's connection details and logs. */
 export const hasRealLab = (paths: LabPaths) => readLabInfo(paths)?.real !== undefined;
+
+/** Returns the command that starts a folder's stopped lab. One on real lnd can only start afresh. */
+export function formatStartCommand(dir: string): string {
+  const lnd = readLabInfo(getLabPaths(dir))?.real;
+  const flags = typeof lnd === "string" ? ["--fresh", "--real", dirname(lnd)] : [];
+  return formatCommand(["up", "--dir", dir, ...flags]);
+}
 
 /** Whether a process holds the lab in `dir`. Rejects with a LabFolderError if there is no lab. */
 export async function isLabRunning(dir: string): Promise<boolean> {
