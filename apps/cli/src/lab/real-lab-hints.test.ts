@@ -1,6 +1,6 @@
 /** Commands must not give a lab on real lnd the advice that suits a simulated one. */
 import assert from "node:assert/strict";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -13,6 +13,7 @@ const { lab } = await startScriptedLab();
 test("a stopped lab is to be started afresh, on the same programs", async (context) => {
   const dir = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
   context.after(() => rmSync(dir, { recursive: true }));
+  mkdirSync(join(dir, "state"));
   const info = { format: "leaderlab lab", apiUrl: "", nodes: [], real: "programs/lnd" };
   writeFileSync(join(dir, "lab.json"), JSON.stringify(info));
   for (const command of ["status", "mine"]) {

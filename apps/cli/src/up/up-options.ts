@@ -133,7 +133,8 @@ function toLabOptions(
 ): LabOptions {
   const text = values["lnd-version"];
   // For a real lnd, 0.21 means any patch, and not only the latest.
-  const release = findRealFolder(values) === undefined ? parseLndRelease(text ?? "") : undefined;
+  const isReal = (values.real ?? findRealFolder({})) !== undefined;
+  const release = isReal ? undefined : parseLndRelease(text ?? "");
   const plainValues = { ...values, "lnd-version": release?.version ?? text };
   const entries = Object.entries(plainValues).flatMap(([flag, value]) => {
     const name = givenFlags.has(flag) ? toOptionName(flag) : undefined;

@@ -118,7 +118,8 @@ test("a folder that cannot be rehearsed is reported before the first run", {
 }, async (context) => {
   const [next, empty] = [createPrograms(context, "0.100.0-beta"), createPrograms(context)];
   for (const [flags, code, message] of [
-    [["--from=0.21", `--to=${join(empty, "missing")}`], 2, /or a folder with the real lnd/],
+    [["--from=0.21", `--to=${join(empty, "missing")}`], 2, /--to: .*missing is not a folder/],
+    [["--from=0.21", "--to=0.99"], 2, /or a folder with the real lnd/],
     [["--from=0.21", `--to=${empty}`], 2, /--to: .* has no executable file named lnd/],
     [[`--from=${next}`, "--to=0.22"], 2, /older than the 0\.100\.0 of --from/],
     [[`--from=${next}`, `--to=${next}`, "--lnd-flag=tor.active"], 77, /cannot have lnd's --tor/],

@@ -166,7 +166,7 @@ function describePass({ from, to }: Runs): string {
  */
 function findUnreplacedMethods(
   skippedMethods: readonly MethodUsage[],
-  { from, to }: Runs,
+  { from, to }: Pick<Runs, "from" | "to">,
 ): readonly MethodUsage[] {
   const isReplaced = ({ replacement = "" }: MethodUsage) =>
     countSuccesses(to, replacement) > countSuccesses(from, replacement);

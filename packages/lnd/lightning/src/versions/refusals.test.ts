@@ -1,13 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { latestRelease } from "@leaderlab/lnd-node";
+import type { MethodDefinition } from "@leaderlab/proto";
 import { lightning } from "@leaderlab/proto/lnd";
 import { type Call, RpcError } from "@leaderlab/rpc";
 import { UsageCounter } from "./api-usage.ts";
 
 function failCall(counter: UsageCounter, transport: Call["transport"], error: RpcError): void {
   const { signal } = new AbortController();
-  const call = { method: lightning.methods.AddInvoice, transport, peer: "", metadata: () => [] };
+  const method = lightning.methods.AddInvoice as MethodDefinition;
+  const call = { method, transport, peer: "", metadata: () => [] };
   counter.interceptor({ ...call, signal })?.end?.(error);
 }
 
