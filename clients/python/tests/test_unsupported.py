@@ -1,7 +1,6 @@
 """What real lnd cannot do skips a test. A start is refused before the lab looks for the programs."""
 
 import pytest
-
 from leaderlab import Lab, UnsupportedError
 from leaderlab._payments import to_error
 from leaderlab.lightning import LightningLab
