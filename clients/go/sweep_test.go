@@ -3,6 +3,7 @@ package leaderlab
 import (
 	"errors"
 	"fmt"
+	"os"
 	"runtime"
 	"slices"
 	"strconv"
@@ -118,6 +119,9 @@ func TestASweepPlaysTheOptionalFaults(t *testing.T) {
 		Only:    "unpaid", Stall: 200 * time.Millisecond, KeepGoing: true, Patience: time.Minute,
 	})
 	want := []string{"kill unpaid", "stop unpaid", "reboot unpaid", "stall unpaid", "outage unpaid", "crash unpaid"}
+	if os.Getenv("LEADERLAB_REAL") != "" { // A real lnd sends a restart's errors itself, so reboot is left out.
+		want = slices.DeleteFunc(want, func(fault string) bool { return fault == "reboot unpaid" })
+	}
 	if !slices.Equal(report.Played, want) || crashes.Load() != 1 || setups.Load() == 0 {
 		t.Errorf("got %+v, after %d setups and %d crashes", report, setups.Load(), crashes.Load())
 	}
