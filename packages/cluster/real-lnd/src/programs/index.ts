@@ -8,6 +8,6 @@ export {
   toFailure,
 } from "./launcher.ts";
 export { LndProgram, type LndProgramOptions } from "./lnd-program.ts";
-export { findLndPrograms, type LndPrograms, lndVersionPattern } from "./lnd-programs.ts";
+export { findLndPrograms, lndVersionPattern } from "./lnd-programs.ts";
 export { RealRunError } from "./real-run-error.ts";
 export { retryDelayMs, startTimeoutMs } from "./wait.ts";
