@@ -11,6 +11,9 @@ export const realLabDifferences: Differences = {
   "Held payments":
     "While a payment to your node is kept released, no peer's messages reach your node. While a fault holds a payment to an invoice that you created on a peer yourself, that peer accepts no other payment.",
   "No route": "`no_route` resets your node's mission control.",
+  "Home folder": "btcd creates an empty `~/.btcd`, and keeps nothing in it.",
+  "An unknown release":
+    "`upgrade` sees only the methods, routes and JSON fields that it refuses, and your program's exit code. It cannot see a field that gRPC now ignores.",
   Database:
     "Your node runs on bolt, or on SQLite with `--db.use-native-sql`. The standard flows use SQLite.",
 };

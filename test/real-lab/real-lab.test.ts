@@ -226,6 +226,8 @@ test("real nodes refuse what they cannot do with one code", { skip: !real }, asy
     () => lab.sweep({ run() {}, check() {}, only: "reboot" }),
     () => lab.node("lnd").override({ holdIn: "LOCKED" }),
     () => lab.node("bitcoind").stop(),
+    () => lab.node("etcd"),
+    () => lab.node("postgres"),
     () => lab.fault({ kind: "clockDrift", node: "lnd", partsPerMillion: 100 }),
     () => lab.setNode("alice", { lndVersion: "0.17" }),
     () => lab.setNode("alice", { lndFlags: ["--tor.active"] }),

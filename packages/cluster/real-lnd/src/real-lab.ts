@@ -167,7 +167,6 @@ export class RealLab implements RealNodes {
     return drainHtlcs(this.#deps);
   }
 
-  /** Like `refresh`, for the app's node alone. Resolves with false if it is offline. */
   async refreshOwnNode(): Promise<boolean> {
     return (await this.#own?.mirror.refresh()) === true;
   }

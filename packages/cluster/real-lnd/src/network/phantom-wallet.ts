@@ -28,6 +28,9 @@ export interface PhantomWalletDeps {
   admit(hash: string): Promise<boolean>;
 }
 
+/** How many payments are remembered. The invoice of an older one reads as open again. */
+const maxPayments = 100_000;
+
 const formatKey = ({ incoming_circuit_key: key }: Htlc) => `${key?.chan_id} ${key?.htlc_id}`;
 
 /**
@@ -102,6 +105,8 @@ export class PhantomWallet {
     if (invoice?.state !== "OPEN") return answer(this.#reject(htlc));
     const payment = this.#payments.get(hash) ?? { state: "OPEN", parts: new Map() };
     this.#payments.set(hash, payment);
+    if (this.#payments.size > maxPayments)
+      this.#payments.delete(this.#payments.keys().next().value ?? "");
     payment.parts.set(formatKey(htlc), { htlc, answer });
     const amounts = [...payment.parts.values()].map((each) => each.htlc.outgoing_amount_msat);
     if (amounts.reduce((sum, msat) => sum + Number(msat), 0) < Number(invoice.value_msat))

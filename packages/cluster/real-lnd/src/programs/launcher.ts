@@ -54,7 +54,7 @@ export class Launcher {
   readonly clock: Clock;
   readonly #options: LauncherOptions;
   readonly #running = new Map<Program, NodeJS.Signals>();
-  /** The home directory of the programs, so that none reads or writes the user's. */
+  /** The programs' `HOME`. lnd and btcd ask the system for the user's, so they also get every path as a flag. */
   readonly #home: string;
   readonly #watchdog: ChildProcess;
   #isClosed = false;

@@ -88,7 +88,9 @@ class GrpcExchange {
     app.on("error", ignore).on("close", () => this.#call.close());
     const hasOneRequest = method?.kind === "unary" || method?.kind === "serverStream";
     this.#relayRequests(hasOneRequest).catch((error) => {
-      if (error instanceof RangeError) fail(new RpcError("RESOURCE_EXHAUSTED", error.message));
+      // lnd's connection takes no new stream after a GOAWAY.
+      const code = error instanceof RangeError ? "RESOURCE_EXHAUSTED" : "UNAVAILABLE";
+      fail(new RpcError(code, error.message));
     });
   }
 

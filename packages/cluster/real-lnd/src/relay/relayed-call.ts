@@ -154,6 +154,8 @@ export class RelayedCall {
   #end(error: RpcError | undefined): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
+    // lnd may have carried out a call that was cut off before its answer.
+    this.#reportUnknown(undefined);
     const { hook, interceptors } = this.#observers;
     for (const observer of [...interceptors, hook]) observer?.end?.(error);
   }

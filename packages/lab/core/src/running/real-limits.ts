@@ -7,7 +7,7 @@ import type { LabNodes } from "../nodes/lab-nodes.ts";
 
 /** The overrides that the relay in front of a real node applies. */
 const relayedOverrides = ["callDelayMs", "withholdReplies"];
-const etcdName = /^etcd(-\d+)?$/;
+const serverName = /^(etcd(-\d+)?|postgres)$/;
 
 /** Throws if the lab runs on real lnd. `action` completes "cannot …". */
 export function requireSimulation(nodes: LabNodes | undefined, action: string): void {
@@ -30,11 +30,12 @@ export function checkFault(nodes: LabNodes | undefined, fault: object): void {
   const { kind, link, node } = Object(fault);
   if (kind === "clockDrift") requireSimulation(nodes, "change a node's clock");
   const target = faultKinds[kind as keyof typeof faultKinds]?.on;
-  const namesEtcd = [link?.to, node].some(
-    (name) => typeof name === "string" && etcdName.test(name),
-  );
-  if (target === "etcd" || namesEtcd) requireSimulation(nodes, "have a fault of etcd");
-  if (target === "postgres") requireSimulation(nodes, "have a fault of Postgres");
+  for (const name of [target, link?.to, node]) checkServer(nodes, name);
+}
+
+/** Throws if a name is that of etcd, of one of its members or of Postgres, which a real lab lacks. */
+export function checkServer(nodes: LabNodes | undefined, name: unknown): void {
+  if (typeof name === "string" && serverName.test(name)) requireSimulation(nodes, `have ${name}`);
 }
 
 const refuseTime = () => {

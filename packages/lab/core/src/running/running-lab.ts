@@ -40,7 +40,7 @@ import { createLabCounterparty } from "./lab-counterparty.ts";
 import { listFaults } from "./lab-faults.ts";
 import { createLabNode, createLabProcess } from "./lab-node.ts";
 import type { LaunchedLab } from "./launched-lab.ts";
-import { checkFault, realTime, requireSimulation } from "./real-limits.ts";
+import { checkFault, checkServer, realTime, requireSimulation } from "./real-limits.ts";
 
 /** The dependencies of `RunningLab`. */
 export interface RunningLabDeps {
@@ -160,6 +160,7 @@ export class RunningLab implements LaunchedLab {
       this.#handles.set(node, handle);
       return handle;
     }
+    checkServer(nodes, name);
     if (name === bitcoindName)
       return createLabProcess(name, (action) => this.controlBitcoind(action));
     const servers =

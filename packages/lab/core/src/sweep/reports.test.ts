@@ -46,7 +46,8 @@ test("a pass names the faults that were off", async () => {
   assert.equal(
     (await sweepWithdrawal({})).message,
     `Your app survived 6 failovers and 5 other faults, at 2 of its 2 points.
-  Not tested: a crash of your app (set \`crash\`), stalls longer than 3.5 s, outages longer than 3.5 s, a second fault, and split brain.`,
+  Not tested: a crash of your app (set \`crash\`), stalls longer than 3.5 s, outages longer than 3.5 s, a second fault, and split brain.
+  It ran on simulated lnd.`,
   );
 });
 

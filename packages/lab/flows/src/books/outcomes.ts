@@ -11,6 +11,8 @@ export interface InvoiceEntry {
   readonly payers: number[];
   /** What customers have paid to it over Lightning. */
   receivedSats: number;
+  /** The amount of a customer's payment that a fault has interrupted, until the invoice is settled. */
+  interruptedSats?: number | undefined;
   /** What it costs the app's node to pay a foreign invoice. */
   readonly routingFeeSats?: number;
   isReportedPaid?: boolean;

@@ -82,7 +82,14 @@ export class Accounts {
     const options = { amountMsat: sats === undefined ? undefined : toMsat(sats), wait: true };
     const text = `a customer pays ${sats ?? entry.sats} sat to ${this.#describe(entry)}`;
     const { counterparty } = this.#context.lab;
-    const payment = await this.log.take("pay", text, () => counterparty.pay(invoice, options));
+    const payment = await this.log.take("pay", text, () =>
+      counterparty.pay(invoice, options).catch((error) => {
+        if (error.isInterrupted && entry.receivedSats === 0)
+          entry.interruptedSats = sats ?? entry.sats;
+        throw error;
+      }),
+    );
+    entry.interruptedSats = undefined;
     entry.receivedSats = round(entry.receivedSats + (sats ?? payment.satoshis));
   }
 
@@ -137,11 +144,18 @@ export class Accounts {
     await eventually(requireCredit, settings.patienceMs ?? creditTimeoutMs, app.signal);
   }
 
-  /** Asks the payees which of the foreign invoices have been paid. */
+  /** Asks the payees which of the foreign invoices have been paid, and which interrupted deposits. */
   async lookUpInvoices(): Promise<void> {
     const { counterparty } = this.#context.lab;
-    for (const [invoice, entry] of this.#listUnpaid())
-      entry.isSettled = (await counterparty.lookupInvoice(invoice)).state === "settled";
+    const isSettled = async (invoice: string) =>
+      (await counterparty.lookupInvoice(invoice)).state === "settled";
+    for (const [invoice, entry] of this.#listUnpaid()) entry.isSettled = await isSettled(invoice);
+    for (const [invoice, entry] of this.invoices) {
+      const sats = entry.interruptedSats;
+      if (sats === undefined || !(await isSettled(invoice))) continue;
+      entry.receivedSats = sats;
+      entry.interruptedSats = undefined;
+    }
   }
 
   /** Cancels the foreign invoices, so that a payment that a failure has left behind cannot hit a later run. */

@@ -12,7 +12,7 @@ import {
 import { bitcoindName } from "../../nodes/lab-bitcoind.ts";
 import type { LabLifecycle } from "../../nodes/lab-lifecycle.ts";
 import { queryState } from "../../nodes/query-state.ts";
-import { overrideNode } from "../../running/real-limits.ts";
+import { checkServer, overrideNode } from "../../running/real-limits.ts";
 import { listOf, object, oneOf, orNull, text } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
 import { describeConnections } from "./describe-connections.ts";
@@ -106,6 +106,7 @@ export const clusterRoutes = [
         await lab.controlBitcoind(toNodeAction(action));
         return { ...takeSnapshot({ cluster, lab }), node: name };
       }
+      if (node === undefined) checkServer(lab?.nodes, name);
       await runNodeAction(lifecycle, node ?? name, action);
       return { ...takeSnapshot({ cluster, lab }), node: node?.name ?? name };
     },

@@ -1,7 +1,7 @@
 import { poll } from "@leaderlab/clock";
 import { baseGraceMs, type DeliveryReport } from "@leaderlab/lnd-lightning";
 import { escapeReport } from "../status/escape-report.ts";
-import { CounterpartyError } from "./errors.ts";
+import { CounterpartyError, unavailable } from "./errors.ts";
 import { type NodeDirectory, pollIntervalMs } from "./node-directory.ts";
 
 const emptyReport: DeliveryReport = {
@@ -29,7 +29,8 @@ export async function waitForDeliveries(
     throw new CounterpartyError("conflict", message);
   }
   const { timeoutClock, real } = directory.deps;
-  await real?.refresh();
+  if ((await real?.refreshOwnNode()) === false)
+    throw unavailable(`${appNode.name} did not answer, so its events cannot be checked; try again`);
   const options = { intervalMs: pollIntervalMs, signal };
   // A payment may be about to end, such as one that the new leader has yet to resume.
   await poll(timeoutClock, () => log.unresolvedCount === 0, { ...options, timeoutMs: baseGraceMs });

@@ -4,6 +4,8 @@ import type * as lnd from "@leaderlab/proto/lnd";
 export interface RealNodes {
   /** Reads the nodes' records and channels again. Resolves with false if one does not answer. */
   refresh(): Promise<boolean>;
+  /** Like `refresh`, for the app's node alone. Resolves with false if it is offline, too. */
+  refreshOwnNode(): Promise<boolean>;
   /** Returns the invoices of the peer with this name. */
   getPayee(name: string): RealPayee | undefined;
   /** Whether active channels lead from one public key to another, and can each carry the amount. */
