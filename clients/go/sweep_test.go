@@ -75,7 +75,7 @@ func runNothing(*LightningLab) error              { return nil }
 func checkNothing(*LightningLab, SweepGain) error { return nil }
 
 func TestACorrectAppPassesASweep(t *testing.T) {
-	lab, app := StartLightningCluster(t, 2), newShop()
+	lab, app := StartLightning(t), newShop()
 	var last SweepGain
 	report := lab.Sweep(SweepOptions{
 		Run: app.sellWithoutRetry,

@@ -47,8 +47,8 @@ class Shop:
 
 
 @pytest.fixture(scope="module")
-def cluster():
-    with LightningLab(nodes=2) as lab:
+def shared_lab():
+    with LightningLab() as lab:
         yield lab
 
 
@@ -56,15 +56,15 @@ def do_nothing(*_):
     pass
 
 
-def test_a_correct_app_passes(cluster, capsys):
-    shop, gains = Shop(cluster), []
+def test_a_correct_app_passes(shared_lab, capsys):
+    shop, gains = Shop(shared_lab), []
 
     def check(gain):
         gains.append(gain)
         assert threading.current_thread() is threading.main_thread()
         assert shop.revenue_msat() == gain.gained_msat
 
-    report = cluster.sweep(lambda: cluster.pay(shop.checkout()), check, only="kill", outage=0.2, patience=60)
+    report = shared_lab.sweep(lambda: shared_lab.pay(shop.checkout()), check, only="kill", outage=0.2, patience=60)
     assert {"kill unpaid", LOST_SETTLEMENT} <= set(report["played"])
     assert report["late"] == []
     assert "longer than 0.2 s" in report["message"]
@@ -72,19 +72,19 @@ def test_a_correct_app_passes(cluster, capsys):
     assert gains[-1].gained_msat > gains[-1].gained_in_run_msat == 21_000
 
 
-def test_a_faulty_app_fails_with_the_story(cluster):
-    shop = Shop(cluster)
+def test_a_faulty_app_fails_with_the_story(shared_lab):
+    shop = Shop(shared_lab)
     with pytest.raises(AssertionError, match=f'did not survive the failover "{LOST_SETTLEMENT}"') as failure:
-        cluster.sweep(shop.sell_without_retry, shop.check_books, only=LOST_SETTLEMENT, patience=2)
+        shared_lab.sweep(shop.sell_without_retry, shop.check_books, only=LOST_SETTLEMENT, patience=2)
     assert failure.type is AssertionError
     assert f"{failure.value.fault} {failure.value.point}" == LOST_SETTLEMENT
     assert [finding["kind"] for finding in failure.value.findings] == ["check", "invoice"]
     failure.match(r"AssertionError at test_sweep.py:\d+ in `assert sum\(")
 
 
-def test_an_app_that_needs_a_restart_is_late(cluster):
-    shop, lines = Shop(cluster), []
-    report = cluster.sweep(
+def test_an_app_that_needs_a_restart_is_late(shared_lab):
+    shop, lines = Shop(shared_lab), []
+    report = shared_lab.sweep(
         shop.sell_without_retry, shop.check_books, restart=shop.reconcile, only=LOST_SETTLEMENT, patience=2, log=lines.append
     )
     assert report["late"] == [LOST_SETTLEMENT]
@@ -93,10 +93,10 @@ def test_an_app_that_needs_a_restart_is_late(cluster):
     assert outcome.startswith("  late, until the restart: check failed")
 
 
-def test_the_optional_faults_are_played(cluster):
-    shop, calls, initial_msat = Shop(cluster), [], cluster.gained_msat()
-    report = cluster.sweep(
-        lambda: cluster.pay(shop.checkout()),
+def test_the_optional_faults_are_played(shared_lab):
+    shop, calls, initial_msat = Shop(shared_lab), [], shared_lab.gained_msat()
+    report = shared_lab.sweep(
+        lambda: shared_lab.pay(shop.checkout()),
         lambda gain: shop.revenue_msat() == gain.gained_msat,
         setup=lambda: calls.append("setup"),
         crash=lambda: calls.append("crash"),
@@ -108,7 +108,7 @@ def test_the_optional_faults_are_played(cluster):
     )
     assert report["played"] == [f"{fault} unpaid" for fault in ["kill", "stop", "reboot", "stall", "outage", "crash"]]
     assert calls[-4:] == ["setup", "crash", "restart", "setup"]
-    assert cluster.gained_msat() - initial_msat == shop.revenue_msat() > 0
+    assert shared_lab.gained_msat() - initial_msat == shop.revenue_msat() > 0
 
 
 def test_an_abandoned_run_may_outlive_the_lab(lightning_lab):
@@ -137,12 +137,12 @@ def test_an_abandoned_run_may_outlive_the_lab(lightning_lab):
         (lambda: pytest.fail("sold out"), do_nothing, "run failed: Failed .*: sold out"),
     ],
 )
-def test_a_sweep_that_proves_nothing_is_inconclusive(cluster, run, check, reason):
+def test_a_sweep_that_proves_nothing_is_inconclusive(shared_lab, run, check, reason):
     with pytest.raises(InconclusiveError, match=reason):
-        cluster.sweep(run, check, patience=0.1)
+        shared_lab.sweep(run, check, patience=0.1)
 
 
-def test_functions_that_would_not_run_are_refused(cluster):
+def test_functions_that_would_not_run_are_refused(shared_lab):
     async def coroutine(*_):
         pass
 
@@ -151,25 +151,25 @@ def test_functions_that_would_not_run_are_refused(cluster):
 
     for name, function in itertools.product(["run", "check"], [coroutine, lambda *_: coroutine(), generator]):
         with pytest.raises(TypeError, match=f"{name} is async"):
-            cluster.sweep(**{"run": do_nothing, "check": do_nothing, name: function})
+            shared_lab.sweep(**{"run": do_nothing, "check": do_nothing, name: function})
 
 
-def test_an_interrupt_cancels_the_sweep(cluster):
+def test_an_interrupt_cancels_the_sweep(shared_lab):
     def check(_):
         raise KeyboardInterrupt
 
     with pytest.raises(KeyboardInterrupt):
-        cluster.sweep(do_nothing, check)
-    cluster.fail_at(None)  # The lab refuses this during a sweep.
+        shared_lab.sweep(do_nothing, check)
+    shared_lab.fail_at(None)  # The lab refuses this during a sweep.
 
 
-def test_a_refused_start_leaves_the_other_sweep_running(cluster):
+def test_a_refused_start_leaves_the_other_sweep_running(shared_lab):
     def check(_):
         with pytest.raises(LabError, match="a sweep is running"):
-            cluster.sweep(do_nothing, do_nothing)
+            shared_lab.sweep(do_nothing, do_nothing)
 
     with pytest.raises(InconclusiveError, match="passed no point"):
-        cluster.sweep(do_nothing, check)
+        shared_lab.sweep(do_nothing, check)
 
 
 def test_the_leader_fails_at_a_point(lightning_lab):

@@ -13,7 +13,7 @@ const maxFollowed = 200;
 const pageSize = 1000;
 const maxDeposits = 100;
 /** How long a refresh waits for further events. */
-const refreshDelayMs = 50;
+const refreshDelayMs = 250;
 
 const { lightning: rpc, router, invoices } = lnd;
 
