@@ -71,7 +71,7 @@ function Title({ lab, failure }: { lab: Lab | undefined; failure: ApiError | und
       <h1>{isOnline ? describeService(lab) : title}</h1>
       <p class="quiet" role="status">
         {isOnline ? (
-          `Simulated lnd on ${lab.appConnection?.network ?? "regtest"}. No real funds.`
+          `${lab.network.isReal ? "Real" : "Simulated"} lnd on ${lab.appConnection?.network ?? "regtest"}. No real funds.`
         ) : (
           <WithCode text={advice} />
         )}

@@ -69,7 +69,9 @@ function NodeDetails({ node, panel }: { node: NodeView; panel: Panel }) {
     <>
       <dl class="properties">
         {pubkey !== null && <IdFact name="Pubkey" label="Copy pubkey" id={pubkey} />}
-        <Fact name="Version">{[...versions].join(" and ")}, simulated</Fact>
+        <Fact name="Version">
+          {[...versions].join(" and ")}, {network.isReal ? "real" : "simulated"}
+        </Fact>
         {isCurrent && instances.length > 1 && (
           <Fact name="Instances">
             {instances.map((each) => `${each.name}: ${each.role?.toLowerCase()}`).join("\n")}

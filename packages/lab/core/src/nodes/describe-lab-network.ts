@@ -38,5 +38,6 @@ export function describeLabNetwork(lab: LabNodes, name: string | undefined): Net
     );
   const { lightning, clock } = deps;
   const nowUnixMs = clock.unixNow();
-  return describeNetwork({ lightning, nodes, names, chosen: chosen?.pubkey ?? "", nowUnixMs });
+  const options = { lightning, nodes, names, chosen: chosen?.pubkey ?? "", nowUnixMs };
+  return { ...describeNetwork(options), isReal: deps.real !== undefined };
 }

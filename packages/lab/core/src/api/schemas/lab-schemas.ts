@@ -34,6 +34,7 @@ const findings = listOf(object({ kind: text, text, isInLaterRun: boolean }));
 export const labSchemas = {
   Lab: object({
     pid: number,
+    program: { ...text, description: "Such as simulated lnd 0.22.0, or real lnd 0.22.0 (PATH)." },
     dir: orNull(text),
     height: orNull(number),
     leader: orNull(text),

@@ -124,6 +124,7 @@ export const networkSchemas = {
       boolean,
       "Whether nodes can pay each other any amount without a channel.",
     ),
+    isReal: described(boolean, "Whether the nodes are real programs."),
   }),
   MissedEvent: missedEvent,
   NetworkNode: node,

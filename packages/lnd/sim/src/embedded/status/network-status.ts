@@ -121,4 +121,6 @@ export interface NetworkStatus {
   readonly nextFailure: string | null;
   /** Whether nodes can pay each other any amount without a channel. */
   readonly allowsDirectPayments: boolean;
+  /** True if the nodes are real programs. */
+  readonly isReal?: boolean;
 }
