@@ -20,7 +20,12 @@ test("the Go client gets an invoice paid, fails a leader over, and skips on a re
   ...needs(parts.go),
   timeout,
 }, async () => {
-  const names = ["TestLightningLab", "TestTheLeaderFailsAtAPoint", "TestARefusedStartSkips", "TestARefusedRequestSkips"];
+  const names = [
+    "TestLightningLab",
+    "TestTheLeaderFailsAtAPoint",
+    "TestARefusedStartSkips",
+    "TestARefusedRequestSkips",
+  ];
   const selection = `-run=^(${names.join("|")})$`;
   const output = await runInClient("go", ["go", "test", "-count=1", "-v", selection, "."]);
   for (const name of names) assert.ok(output.includes(`--- PASS: ${name} `), output);

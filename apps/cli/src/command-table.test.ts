@@ -38,6 +38,8 @@ const twoMeanings = new Set([
   "to",
   // A fault stops at a time, and a drill stops a node with a command.
   "stop",
+  // Both ask for real programs. A lab needs their folder, and a scenario finds them on the PATH.
+  "real",
 ]);
 
 /** Placeholders that stand for the same kind of value. */

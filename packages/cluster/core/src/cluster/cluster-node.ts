@@ -8,7 +8,6 @@ import {
   type OverrideSettings,
   type WalletState,
 } from "@leaderlab/lnd-node";
-import { type CallRecorder, createCallRecorder } from "@leaderlab/lnd-sim";
 import { is } from "@leaderlab/options";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import { Handover } from "../runtimes/handover.ts";
@@ -20,6 +19,7 @@ import type { EventBody } from "../timeline/timeline-event.ts";
 import type { ClusterNodeDeps } from "./cluster-node-deps.ts";
 import { ConnectableNode } from "./connectable-node.ts";
 import { createFirstWallet } from "./create-first-wallet.ts";
+import { createNodeRecorder } from "./create-node-recorder.ts";
 import { NodeStateError } from "./node-state-error.ts";
 import { Transition } from "./transition.ts";
 
@@ -35,7 +35,7 @@ export class ClusterNode extends ConnectableNode {
   readonly #deps: ClusterNodeDeps;
   #flags: NodeFlagsOptions;
   protected config: LndConfig;
-  protected readonly recorder: CallRecorder;
+  protected readonly recorder;
   #lnd: NodeProcess | undefined;
   #status: NodeStatus = "stopped";
   #isElected = false;
@@ -55,11 +55,7 @@ export class ClusterNode extends ConnectableNode {
     this.handover = flags.hasHandover ? new Handover() : undefined;
     this.config = deps.host.readConfig(nodeFlags(flags));
     this.#overrides = this.config.knobs;
-    const options = { node: flags.name, clock: deps.clock, limits: deps.history };
-    const onCall = deps.monitor?.onCall;
-    const isReal = deps.host.version !== undefined;
-    const getRelease = () => this.lndRelease;
-    this.recorder = createCallRecorder({ ...options, onCall, isReal, getRelease });
+    this.recorder = createNodeRecorder(this, deps);
   }
 
   protected readFile(path: string): Buffer {
