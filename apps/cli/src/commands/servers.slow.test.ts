@@ -238,11 +238,11 @@ test("upgrade runs a program on a fresh node of each version, kills it at its ti
   t.mock.method(ProcessGroup, "start", start);
   const argv = "upgrade --from 0.20 --to 0.21 --env PEER={peer-host}:{peer-port} try".split(" ");
   const { ending, stdout, stderr } = await runAt(argv, { clock: mixed });
-  const run = (version: string) => `Running try against lnd ${version} …\n  lnd has files: true\n`;
+  const run = (version: string) => `Running try against simulated lnd ${version} …\n  lnd has files: true\n`;
   assert.equal(stderr, run("0.20.8") + run("0.21.8"));
   assert.match(
     stdout,
-    /0\.20\.8: passed, 0 calls\nlnd 0\.21\.8: failed \(killed after --timeout\), 0/,
+    /0\.20\.8: passed, 0 calls\nsimulated lnd 0\.21\.8: failed \(killed after --timeout\), 0/,
   );
   assert.deepEqual([ending, virtual.now(), virtual.pending], [{ code: 2 }, 30 * 60_000, 0]);
   const [env = {}] = envs;
@@ -251,7 +251,7 @@ test("upgrade runs a program on a fresh node of each version, kills it at its ti
   assert.equal(existsSync(env["LND_MACAROON_PATH"] ?? ""), false);
   const interrupted = startAt([...argv, "--quiet"], { clock });
   assert.deepEqual(await interrupted.ended, { signal: "SIGINT" });
-  assert.equal(interrupted.terminal.seen, "Running try against lnd 0.20.8 …\n");
+  assert.equal(interrupted.terminal.seen, "Running try against simulated lnd 0.20.8 …\n");
   assert.deepEqual(signals, ["SIGKILL", "SIGINT"]);
   const folder = createRunFolder();
   interrupted.exit();
