@@ -217,7 +217,8 @@ test("the calls are recorded without secrets", async () => {
   assert.ok(!JSON.stringify(await counterparty.calls({ limit: 1000 })).includes(lab.macaroon));
 });
 
-test("real nodes refuse what they cannot do with one code", { skip: !real }, async () => {
+const onlyReal = { skip: !real && "only real nodes refuse these" };
+test("real nodes refuse what they cannot do with one code", onlyReal, async () => {
   const { invoice } = await counterparty.createInvoice({ satoshis: 1 });
   const attempts: readonly (() => unknown)[] = [
     () => lab.advance("1h"),
