@@ -41,7 +41,7 @@ for (const [name, files, expected] of [
     edit(manifest, "[bash, /scripts/watchdog.sh, lnd]", "[lnd]"),
     /ROUTE009/,
   ],
-  ["no Job", edit(manifest, /apiVersion: batch.*?\n---\n/s, ""), /runs logins.sql and fence.sql/],
+  ["no Job", edit(manifest, /apiVersion: batch.*/s, ""), /runs logins.sql and fence.sql/],
   ["a Job without the logins", edit(manifest, /.*--file=\S+logins.*\n/, ""), /runs logins.sql:/],
   [
     "lncli stop",
