@@ -124,7 +124,7 @@ export interface HostOptions {
   ) => Host & { readonly name: string; readonly machine: HostLinks };
 }
 
-/** @internal What the runtime gives a host on real sockets. */
+/** What the runtime gives a host on real sockets. */
 export interface HostParts
   extends HostLinksOptions,
     Pick<Host, "folder" | "passwordFile" | "rpcAddress" | "restAddress"> {
