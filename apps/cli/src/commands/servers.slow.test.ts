@@ -238,7 +238,8 @@ test("upgrade runs a program on a fresh node of each version, kills it at its ti
   t.mock.method(ProcessGroup, "start", start);
   const argv = "upgrade --from 0.20 --to 0.21 --env PEER={peer-host}:{peer-port} try".split(" ");
   const { ending, stdout, stderr } = await runAt(argv, { clock: mixed });
-  const run = (version: string) => `Running try against simulated lnd ${version} …\n  lnd has files: true\n`;
+  const run = (version: string) =>
+    `Running try against simulated lnd ${version} …\n  lnd has files: true\n`;
   assert.equal(stderr, run("0.20.8") + run("0.21.8"));
   assert.match(
     stdout,
