@@ -249,6 +249,14 @@ test("status --strict prints the lab's details only with --verbose", async () =>
   );
 });
 
+test("status --strict has no verdict once a real lnd has reported something unknown", async () => {
+  const status = { ...emptyStatus, eventCounts: { ...emptyStatus.eventCounts, sent: 1 } };
+  const judge = async (reply: object) =>
+    JSON.parse((await lab("status --strict --json", reply)).seen).status;
+  assert.equal(await judge(status), "pass");
+  assert.equal(await judge({ ...status, unknowns: "lnd reported state 7" }), "inconclusive");
+});
+
 test("bad arguments are refused with exit code 2, before any request", async () => {
   const refused: readonly (readonly [RegExp, ...string[]])[] = [
     [/expected one node/, "kill", "kill a b"],

@@ -188,9 +188,9 @@ function withVerdict(
 }
 
 /** Judges whether the app missed any events, and returns the verdict with the lines to print. */
-function describeEvents({ missedEvents, eventCounts }: LabStatus, hasWaited: boolean) {
+function describeEvents({ missedEvents, eventCounts, unknowns }: LabStatus, hasWaited: boolean) {
   const { sent, pending, unresolved, spontaneous, foreign, untracked } = eventCounts;
-  const { status, message } = judgeEvents({
+  const report = {
     missed: missedEvents,
     sentCount: sent,
     pendingCount: pending,
@@ -198,7 +198,8 @@ function describeEvents({ missedEvents, eventCounts }: LabStatus, hasWaited: boo
     spontaneousCount: spontaneous,
     foreignCount: foreign,
     untrackedCount: untracked,
-  });
+  };
+  const { status, message } = judgeEvents(report, unknowns);
   const isDecided =
     hasWaited || untracked > 0 || status === "fail" || (status === "pass" && pending === 0);
   const lines = isDecided ? [message] : [];

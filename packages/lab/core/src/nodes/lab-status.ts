@@ -39,6 +39,8 @@ export interface LabStatus extends Pick<NetworkStatus, "missedEvents" | "eventCo
   readonly pid: number;
   /** What your node runs, such as `simulated lnd 0.22.0` or `real lnd 0.22.0 (PATH)`. */
   readonly program: string;
+  /** Describes any states and methods of a real lnd that leaderlab does not recognize. They make verdicts inconclusive. */
+  readonly unknowns?: string;
   /** The lab's folder, or null if the lab is discarded on exit. */
   readonly dir: string | null;
   /** The block height, or null if the lab has no chain. */

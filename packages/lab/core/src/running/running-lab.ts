@@ -196,6 +196,7 @@ export class RunningLab implements LaunchedLab {
     const chainHint =
       network &&
       describeChainLimit(network.height, this.settings.network.mineEveryMs, this.time.speed);
+    const unknowns = deps.real?.describeUnknowns();
     return {
       pid: process.pid,
       program: this.nodes.program,
@@ -213,8 +214,9 @@ export class RunningLab implements LaunchedLab {
         deps.bitcoind.obstacle ?? [],
         chainHint ?? [],
         deps.logs.hints,
-        deps.real?.describeUnknowns() ?? [],
+        unknowns ?? [],
       ].flat(),
+      ...(unknowns !== undefined && { unknowns }),
       missedEvents,
       eventCounts,
     };
