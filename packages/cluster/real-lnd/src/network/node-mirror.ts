@@ -135,12 +135,10 @@ export class NodeMirror {
   /** Reads an invoice. Resolves with undefined if the node is offline, or has no such invoice. */
   async lookUp(hash: string): Promise<lnd.Invoice | undefined> {
     const { LookupInvoice } = rpc.methods;
-    let hasUnknownField = false;
+    let receivedBytes = 0;
     const decodeResponse = (bytes: Buffer) => {
-      const invoice = LookupInvoice.decodeResponse(bytes);
-      hasUnknownField =
-        LookupInvoice.encodeResponse(invoice as lnd.InvoiceInput).length < bytes.length;
-      return invoice;
+      receivedBytes = bytes.length;
+      return LookupInvoice.decodeResponse(bytes);
     };
     const method: typeof LookupInvoice = { ...LookupInvoice, decodeResponse };
     const invoice = await this.client
@@ -149,7 +147,10 @@ export class NodeMirror {
     if (invoice === undefined) return undefined;
     this.noteInvoice(invoice);
     const isHeld = invoice.state === "ACCEPTED" && !invoice.preimage_released;
-    if (isHeld && hasUnknownField) this.unclearInvoices.add(hash);
+    // Decoding drops unknown fields, so the invoice then encodes to fewer bytes.
+    const hasUnknownField =
+      isHeld && LookupInvoice.encodeResponse(invoice as lnd.InvoiceInput).length < receivedBytes;
+    if (hasUnknownField) this.unclearInvoices.add(hash);
     else this.unclearInvoices.delete(hash);
     return this.amend(invoice);
   }

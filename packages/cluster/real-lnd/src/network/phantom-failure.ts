@@ -1,5 +1,6 @@
-import { createCipheriv, createHash, createHmac } from "node:crypto";
+import { createCipheriv, createHmac } from "node:crypto";
 import { getPhantomKey } from "@leaderlab/lnd-lightning";
+import { sha256 } from "@leaderlab/lnd-node/crypto";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { secp256k1 } from "@noble/curves/secp256k1.js";
 
@@ -19,7 +20,7 @@ export function encryptRejection(
 ): Buffer {
   const ephemeralKey = onion_blob.subarray(1, 34);
   const point = secp256k1.getSharedSecret(getPhantomKey(payeeKey), ephemeralKey, true);
-  const secret = createHash("sha256").update(point).digest();
+  const secret = sha256(point);
   const deriveKey = (type: string) => createHmac("sha256", type).update(secret).digest();
   const payload = Buffer.alloc(2 + paddedBytes + 2);
   payload.writeUInt16BE(failureBytes, 0);

@@ -121,8 +121,10 @@ async function createNetwork(
   options: LabSettings,
   { stored, real, clock, realClock }: StartNodesDeps,
 ): Promise<LightningNetwork> {
-  real?.lightning.deliveries?.start(realClock);
-  if (real !== undefined) return real.lightning;
+  if (real !== undefined) {
+    real.lightning.deliveries?.start(realClock);
+    return real.lightning;
+  }
   const { lightningNetworkDir, isEmpty, directPayments, replaysByCreation, feeRate } = options;
   const base =
     lightningNetworkDir === ""

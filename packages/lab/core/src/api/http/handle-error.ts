@@ -5,7 +5,7 @@ import { CounterpartyError, PaymentError } from "@leaderlab/lnd-sim";
 import { createCommandMasker } from "@leaderlab/secrets";
 import { visibleLines } from "@leaderlab/text";
 import type { ErrorRequestHandler } from "express";
-import { canDescribe, UnsupportedError } from "../../messages/lab-error.ts";
+import { canDescribe, isUnsupported } from "../../messages/lab-error.ts";
 import { type Spelling, spellControl, spellFlag } from "../../messages/lab-message.ts";
 
 /** Sends an error as JSON. Express recognizes error handlers by their four parameters. */
@@ -18,7 +18,7 @@ export const handleError: ErrorRequestHandler = (error, request, response, _next
   response.status(toHttpStatus(error)).json({
     error: error instanceof Error ? maskBody(describeError(error, spell), request.body) : "failed",
     ...(error instanceof PaymentError && { reason: error.reason, code: error.code }),
-    ...(error?.code === "LAB_UNSUPPORTED" && { code: error.code }),
+    ...(isUnsupported(error) && { code: error.code }),
     ...(error instanceof CounterpartyError && { isInterrupted: error.isInterrupted }),
   });
 };
@@ -41,7 +41,7 @@ const counterpartyStatuses = { invalid: 400, notFound: 404, conflict: 409 };
 
 function toHttpStatus(error: unknown): number {
   if (error instanceof CounterpartyError) return counterpartyStatuses[error.kind];
-  if (error instanceof UnsupportedError) return 409;
+  if (isUnsupported(error)) return 409;
   if (error instanceof TimeError || error instanceof NodeStateError) return 409;
   if (error instanceof OverrideError || error instanceof FaultError) return 400;
   if (error instanceof RangeError) return 400;

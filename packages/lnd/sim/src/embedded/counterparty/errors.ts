@@ -35,10 +35,8 @@ export function unavailable(message: string): CounterpartyError {
 
 /** Returns the error for something that only simulated nodes can do. `action` completes "cannot …". */
 export function unsupported(action: string, advice = ""): CounterpartyError {
-  const message = `a lab on real lnd cannot ${action}. ${advice} Skip this test there, or run it on simulated nodes.`;
-  return new CounterpartyError("conflict", message.replace(".  ", ". "), {
-    code: "LAB_UNSUPPORTED",
-  });
+  const message = `a lab on real lnd cannot ${action}. ${advice && `${advice} `}Skip this test there, or run it on simulated nodes.`;
+  return new CounterpartyError("conflict", message, { code: "LAB_UNSUPPORTED" });
 }
 
 /** Marks the error of a call whose outcome is unknown. */
