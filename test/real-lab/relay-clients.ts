@@ -1,4 +1,4 @@
-/** Clients that report what a server has sent without interpreting it. */
+/** Minimal gRPC, REST and WebSocket clients that return raw responses. */
 import { once } from "node:events";
 import { connect } from "node:http2";
 import { request } from "node:https";

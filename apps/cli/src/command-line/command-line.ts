@@ -105,7 +105,7 @@ function rejectMistypedFlag(
   }
 }
 
-/** Says what a flag without its value takes. Node's other complaints about a value are clear as they are. */
+/** Adds the flag's usage to Node's missing-value error. Other messages are returned unchanged. */
 function explainValueError(message: string, flags: Flags): string {
   const [, name = ""] = /--([\w-]+) <value>' argument missing/.exec(message) ?? [];
   const flag = flags[name];

@@ -17,7 +17,7 @@ export function lndChoiceFlag(help: string) {
     read(text, name): LndChoice {
       const release = parseLndRelease(text);
       if (release !== undefined) return release;
-      // A path that is no folder gets its message when the programs are looked up.
+      // An invalid path is reported later, when the programs are looked up.
       if (text.includes("/") || isFolder(text)) return { folder: resolve(text) };
       throw new UsageError(
         `--${name} takes ${versionChoices}, or a folder with the real lnd and btcd of any release. ${quoteInput(text)} is neither.`,

@@ -1,4 +1,4 @@
-/** What the real lnd of the second run said that it does not have. This needs no API history. */
+/** Reports the methods, routes and fields that real lnd rejected in the second run. Needs no API history. */
 import type { ApiRefusal, ApiUsage, MethodUsage } from "@leaderlab/lnd-lightning";
 import { maskSecrets } from "@leaderlab/secrets";
 import { visibleText } from "@leaderlab/text";
@@ -11,7 +11,7 @@ export interface UpgradeRefusal extends Omit<ApiRefusal, "count"> {
   readonly isNew: boolean;
 }
 
-/** The first run, as far as it tells whether a refusal is new. */
+/** The parts of the first run needed to decide whether a refusal is new. */
 interface OldRun {
   readonly isReal: boolean;
   readonly nodes: readonly ApiUsage[];

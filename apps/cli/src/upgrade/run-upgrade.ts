@@ -50,7 +50,7 @@ export async function testUpgrade(
   });
   const context = { options, terminal, interrupted };
   const { from, to } = await identifyTargets(options, terminal);
-  // A start that a signal has cut short is no error.
+  // A start that was interrupted by a signal is not an error.
   const run = (target: UpgradeTarget) =>
     runOnVersion(target, context).catch((error) => {
       if (signal === undefined) throw error;

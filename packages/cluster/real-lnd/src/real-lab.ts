@@ -40,7 +40,7 @@ export interface RealLabOptions {
   checkVersion(programs: LndPrograms): void;
 }
 
-/** These only shorten the waits for gossip and for a peer, and keep a node from looking for others. */
+/** Speeds up gossip and reconnection, and disables bootstrapping and TLS name autofill. */
 const nodeFlags = [
   ...["--nobootstrap", "--tlsdisableautofill", "--trickledelay=10"],
   ...["--gossip.sub-batch-delay=5ms", "--db.batch-commit-interval=10ms", "--maxbackoff=1s"],
@@ -52,7 +52,7 @@ const maxUnknowns = 20;
 /** The real programs of one lab: btcd, the app's lnd and its peers, and what the lab knows of them. */
 export class RealLab implements RealNodes {
   readonly programs: LndPrograms;
-  /** It has no ledger. The lab fills in the rest from what the nodes report. */
+  /** A network without a ledger, populated from the nodes' RPC responses. */
   readonly lightning: LightningNetwork;
   readonly #launcher: Launcher;
   readonly #deps: RealNetworkDeps;

@@ -58,7 +58,7 @@ export async function runWithoutFaults(
   }
 }
 
-/** Throws if a real lnd or the app has used something new, which may explain a pass as well as a failure. */
+/** Throws if lnd or the app used an unrecognized state or method, which makes any verdict unreliable. */
 function requireKnown({ context }: Harness): void {
   const unknowns = describeUnknowns(context.lab);
   if (unknowns === undefined) return;

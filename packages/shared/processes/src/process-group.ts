@@ -64,7 +64,7 @@ export function startWatchdog({ groupId, variable = "", folder = "" }: Leftovers
   const group = groupId === undefined ? "" : `-${groupId}`;
   const watchdog = spawn("/bin/sh", ["-c", watchdogScript, "sh", variable, folder, group], {
     detached: true,
-    // With the marker of a group that this process is in, it would be killed before it has cleaned up.
+    // Don't inherit a parent group's marker variable, or that group's cleanup would kill the watchdog first.
     env: { PATH: process.env["PATH"] },
     stdio: ["pipe", "ignore", "ignore"],
   });

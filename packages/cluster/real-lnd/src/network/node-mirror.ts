@@ -45,7 +45,7 @@ export class NodeMirror {
       .then(() => true, ignoreRpcError)
       .then(Boolean),
   );
-  /** Reads the payments that have started since. */
+  /** Fetches the payments created since the last refresh. */
   readonly refreshPayments = coalesce(() => this.#readPayments().catch(ignoreRpcError));
   readonly #options: NodeMirrorOptions;
   readonly #followed = new Map<string, AbortController>();
@@ -83,7 +83,7 @@ export class NodeMirror {
     this.records.activity.getChannelMsat = () => this.#baseMsat + this.records.netMsat;
   }
 
-  /** Begins to follow a process that serves. Rejects if this lnd cannot run a lab. */
+  /** Subscribes to a serving process's events. Rejects if lnd lacks a required service. */
   async attach(session: NodeSession): Promise<void> {
     const { client, records } = this;
     const { lightning, graph } = this.#options;

@@ -10,14 +10,14 @@ import {
 } from "@leaderlab/lnd-lightning";
 import type * as lnd from "@leaderlab/proto/lnd";
 
-/** How many invoices, and how many payments, are remembered. Later news of older ones is ignored. */
+/** Maximum number of invoices, and of payments, to track. Updates to evicted ones are ignored. */
 const maxRecords = 100_000;
 
-/** A state never gives way to one of a lower rank. */
+/** Orders the states, so that a stale update cannot overwrite a later one. */
 const invoiceRanks = { OPEN: 0, ACCEPTED: 1, PENDING_SETTLE: 2, SETTLED: 3, CANCELED: 3 } as const;
 const paymentRanks = { INITIATED: 0, IN_FLIGHT: 0, SUCCEEDED: 1, FAILED: 1 } as const;
 
-/** How far an invoice or a payment has come. A hash that is used again gets a higher index. */
+/** The latest known state of an invoice or payment. A reused hash has a higher index. */
 interface Progress {
   readonly index: number;
   readonly rank: number;
@@ -25,13 +25,13 @@ interface Progress {
   readonly gainMsat: number;
 }
 
-/** Tells news from stale reports, which arrive over several streams in any order. */
+/** Drops duplicate and stale updates, which arrive out of order from several streams. */
 class ProgressTable {
   gainMsat = 0;
   readonly #known = new Map<string, Progress>();
   #forgottenIndex = 0;
 
-  /** Returns false if the report has nothing new. */
+  /** Returns false if the update is a duplicate or stale. */
   update(hash: string, next: Progress): boolean {
     const known = this.#known.get(hash);
     const sameItem = known?.index === next.index ? known : undefined;

@@ -36,7 +36,7 @@ export class PeerPayee implements RealPayee {
     deps.peer.amend = (invoice) => this.#phantom.amend(invoice);
   }
 
-  /** Begins to receive for the peer's current process. */
+  /** Attaches the HTLC interceptor and modifier to the peer's current process. */
   serve(): void {
     this.#phantom.serve();
     void this.#peer.client.keepOpen(HtlcModifier, async (call) => {

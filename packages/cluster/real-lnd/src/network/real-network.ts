@@ -9,7 +9,7 @@ import { ignoreRpcError } from "./node-client.ts";
 import type { NodeMirror } from "./node-mirror.ts";
 import type { ObservedGraph } from "./observed-graph.ts";
 
-/** How long the wallets get to notice a payment that has not been mined. One that is for none of them takes it all. */
+/** How long to wait for a wallet to see an unconfirmed transaction. Paying an external address always waits this long. */
 const mempoolTimeoutMs = 1000;
 /** How long a node gets to dial its peers by itself. lnd tries again only every five seconds. */
 const redialMs = 500;
@@ -134,7 +134,7 @@ export class RealNetwork extends ChannelNetwork {
   }
 }
 
-/** Reads every node that is online again. Resolves with false if one does not answer. */
+/** Refreshes every online node. Resolves with false if one does not respond. */
 export async function refreshAll({
   listOnline,
 }: Pick<RealNetworkDeps, "listOnline">): Promise<boolean> {

@@ -98,7 +98,7 @@ export class ReleaseGate implements Collector {
     const isOver = invoice
       ? invoiceStates[readInvoiceState(invoice)]?.isFinal
       : node.client.isOnline;
-    // The payment of a keysend creates its invoice, and only a claim tells it from one to another node.
+    // A keysend has no invoice until it arrives, so keep watching a hash that is to be kept released.
     const isExpected = invoice === undefined && this.#isKept(hash);
     if (isOver && !isExpected) this.#incoming.delete(hash);
   }

@@ -19,7 +19,7 @@ export interface PeerPort {
   close(): void;
 }
 
-/** Relays a node's connections to its peers, so that the lab can make them fall silent. */
+/** Proxies a node's peer connections, so that the lab can stall their traffic. */
 export async function openPeerPort(options: PeerPortOptions): Promise<PeerPort> {
   const sockets = new Set<Socket>();
   const server = createServer({ noDelay: true }, (dialer) => {
@@ -28,7 +28,7 @@ export async function openPeerPort(options: PeerPortOptions): Promise<PeerPort> 
       sockets.add(socket);
       socket.on("close", () => {
         sockets.delete(socket);
-        // Bytes that wait in vain must not keep the other side from noticing.
+        // Close both sides, even if stalled data is still pending.
         for (const side of [dialer, node]) side.destroySoon();
       });
     }

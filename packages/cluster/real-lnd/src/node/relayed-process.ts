@@ -15,7 +15,7 @@ import { LndProgram, type LndProgramOptions } from "../programs/lnd-program.ts";
 import { type LndRelay, startLndRelay } from "../relay/lnd-relay.ts";
 import type { RelayListener } from "../relay/relayed-call.ts";
 
-/** A process that serves, as the lab itself calls it. */
+/** The lab's own connection to a serving lnd process. */
 export interface NodeSession {
   /** Bypasses the relay. */
   readonly client: RpcClient;

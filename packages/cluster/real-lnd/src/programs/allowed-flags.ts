@@ -29,9 +29,9 @@ const allowedFlags = {
     snapshot-count strict-reconfig-check unsafe-no-fsync watch-progress-notify-interval`,
 } as const;
 
-/** What a lab's node may have besides. The relay and the lab's own calls work with each. */
+/** Additional flags allowed in a lab. The relay and the lab's own calls support them. */
 const labFlags = /^--(no-macaroons|restcors=.*|tlsextra(ip|domain)=.*)$/;
-/** What a lab decides by itself, although a scenario may set it. */
+/** Flags allowed in a scenario, but managed by the lab itself. */
 const scenarioFlags = /^--(cluster\..*|db\.(etcd|postgres)\..*|nolisten|sim\..*)$/;
 
 /** These levels keep the log lines that events are read from. */

@@ -7,7 +7,7 @@ export function checkSize(bytes: number): void {
     throw new RangeError(`a message has ${bytes} bytes, and the limit is ${maxFrameBytes}`);
 }
 
-/** The longest header of a frame, which is that of a WebSocket. */
+/** Maximum frame header size. WebSocket headers are the longest. */
 const maxHeaderBytes = 14;
 
 /** Returns the size of the frame that starts with `head`, or undefined if its header is incomplete. */

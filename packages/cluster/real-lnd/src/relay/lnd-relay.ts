@@ -18,7 +18,7 @@ export interface LndRelayOptions extends RelayListener {
   readonly key: Buffer;
 }
 
-/** Two ports on loopback that stand for those of one lnd process. */
+/** The loopback gRPC and REST ports that proxy one lnd process. */
 export interface LndRelay {
   readonly rpcAddress: string;
   readonly restAddress: string;

@@ -2,7 +2,7 @@ import type { CallHook } from "@leaderlab/lnd-node";
 import type { MethodDefinition } from "@leaderlab/proto";
 import { type Call, type Interceptor, RpcError, toRpcError } from "@leaderlab/rpc";
 
-/** What sees one call. The hook comes first, so the interceptors see only what it has not lost. */
+/** The observers of one call. The hook runs first, so interceptors never see a message that it drops. */
 export interface CallObservers {
   readonly hook?: CallHook | undefined;
   /** They may delay a request, but not a response. */
@@ -143,7 +143,7 @@ export class RelayedCall {
     this.#endIfAbandoned();
   }
 
-  /** lnd goes on with a request that a fault has delayed, so that one lasts until lnd answers. */
+  /** Ends a canceled call. A request that a fault has delayed stays open until lnd responds. */
   #endIfAbandoned(): void {
     const { aborted, reason } = this.#aborted.signal;
     if (!aborted || this.#pendingRequests > 0 || this.#isLate) return;

@@ -28,7 +28,7 @@ export function formatError({ code, message }: RpcError, isStream: boolean): str
   return JSON.stringify(isStream ? { error } : error);
 }
 
-/** Relays the app's REST requests. As it would without the relay, lnd sees a connection for each of the app's. */
+/** Relays REST requests, with one upstream connection per client connection. */
 export class RestRelay {
   readonly #upstream: Upstream;
   readonly #agents = new WeakMap<Socket, Agent>();
@@ -37,7 +37,7 @@ export class RestRelay {
     this.#upstream = upstream;
   }
 
-  /** Never rejects. If lnd's connection breaks, it breaks the app's. */
+  /** Never rejects. If the upstream connection fails, the client's is closed too. */
   readonly handle = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     const { method: verb = "GET", url: path = "/", rawHeaders: headers, socket } = request;
     const route = findRestRoute(verb, path);

@@ -204,7 +204,7 @@ export class LabLayout {
   }
 }
 
-/** Whether a real lnd accepts its flags is for it to say, so this only reads the alias. */
+/** Checks that the flags are safe, and reads the alias. Real lnd validates their values itself. */
 function parseRealFlags(flags: readonly string[], version: string): ResolvedSettings {
   const read = (name: string) =>
     flags.findLast((flag) => flag.startsWith(name))?.slice(name.length);

@@ -236,7 +236,7 @@ function collectLndFlags(given: LabOptions, isReal: boolean): readonly string[] 
   return [
     ...(given.acceptKeysend ? ["accept-keysend"] : []),
     ...(given.acceptAmp ? ["accept-amp"] : []),
-    // A real lnd has its own version, which is checked once the program has told it.
+    // Real lnd's version is checked later, against the output of `lnd --version`.
     ...(lndVersion && !isReal ? [`sim.version=${lndVersion}`] : []),
     ...(lag ? [`sim.lag=${lag}`] : []),
     // An empty flag clears those that a stored lab remembers.

@@ -9,7 +9,7 @@ import { OptionError, UnsupportedError } from "../messages/lab-error.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
 import { checkRealFlags, checkRealVersion } from "../options/real-options.ts";
 
-/** Rejects if a lab is to be reopened, and either it or its successor is on real lnd. */
+/** Rejects an attempt to reopen a real lab, or to open a simulated lab's folder with real lnd. */
 export async function refuseReopening({ dir, real, isFresh }: LabSettings): Promise<void> {
   if (dir === undefined) return;
   const paths = getLabPaths(dir);
@@ -19,7 +19,7 @@ export async function refuseReopening({ dir, real, isFresh }: LabSettings): Prom
         `${paths.dir} holds a simulated lab, which real lnd cannot open. Choose another ${spell("dir")}.`,
     );
   }
-  // One that still runs gets the usual message when its folder is claimed.
+  // A running lab is reported later, when locking its folder fails.
   if (isFresh || hasStoredLab(paths) || !hasRealLab(paths)) return;
   if (await isLabRunning(dir).catch(() => false)) return;
   throw new UnsupportedError(

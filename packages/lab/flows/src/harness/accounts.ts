@@ -144,7 +144,7 @@ export class Accounts {
     await eventually(requireCredit, settings.patienceMs ?? creditTimeoutMs, app.signal);
   }
 
-  /** Asks the payees which of the foreign invoices have been paid, and which interrupted deposits. */
+  /** Looks up which foreign invoices and interrupted deposits have been settled. */
   async lookUpInvoices(): Promise<void> {
     const { counterparty } = this.#context.lab;
     const isSettled = async (invoice: string) =>

@@ -22,7 +22,7 @@ export type Reply =
  */
 export type ReceivePayment = (payment: IncomingPayment, signal: AbortSignal) => Promise<Reply>;
 
-/** What a lab reads of its chain and channels. A ledger is one, and real nodes report the same. */
+/** A read-only view of the chain and channels, backed by a ledger or by real nodes. */
 export interface ChannelGraph {
   readonly chain: { readonly tip: { readonly height: number; readonly hash: string } };
   readonly channels: readonly Channel[];
@@ -57,7 +57,7 @@ export interface LightningNetwork {
    */
   readonly collections: Collections;
   /**
-   * The next process to start under one of these hex public keys takes its hold out, and obeys it.
+   * Pending holds by hex public key. The next process to start with that key consumes its hold.
    * @internal
    */
   readonly dialHolds?: Map<string, DialHold> | undefined;

@@ -62,7 +62,7 @@ export interface ApiUsage {
   readonly methods?: readonly MethodUsage[];
   /** The node's version, such as `0.20.8`. Set only in reports to `leaderlab upgrade`. */
   readonly version?: string;
-  /** True for a real lnd. Otherwise absent. */
+  /** Set to true for a real lnd, and omitted for a simulated one. */
   readonly isReal?: boolean;
   /** The first 200 methods, routes and JSON fields that a real lnd said it lacks. Absent until there is one. */
   readonly refusals?: readonly ApiRefusal[];
@@ -80,7 +80,7 @@ export interface UsageCounterOptions {
   readonly onChange?: () => void;
 }
 
-/** The names of refusals come from clients. */
+/** Refusal names are client input, so their number and length are limited. */
 const maxRefusals = 200;
 const maxNameLength = 200;
 

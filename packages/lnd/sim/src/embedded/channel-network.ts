@@ -75,7 +75,7 @@ export abstract class ChannelNetwork {
 
   /** Sets the fee rate that the chain estimates. */
   abstract setFeeRate(satPerVbyte: number): void;
-  /** `script` gets the rewards. */
+  /** Mines blocks, and pays their rewards to `script` if it is given. */
   protected abstract mineBlocks(blocks: number, script: string | undefined): Promise<void>;
   /** Pays an output script from the faucet, mines a block if `confirmed`, and returns the txid. */
   protected abstract send(
@@ -83,9 +83,9 @@ export abstract class ChannelNetwork {
     amount: bigint,
     confirmed: boolean,
   ): string | Promise<string>;
-  /** Mines blocks, and ends once the channels that they open are ready for payments. */
+  /** Mines blocks, and waits until the channels that they confirm can carry payments. */
   protected abstract confirm(blocks: number): void | Promise<void>;
-  /** Ends once the nodes and the graph agree. */
+  /** Waits until the graph reflects the nodes' state. */
   protected abstract catchUp(): void | Promise<void>;
   /** Returns the address at which a node accepts its peers. */
   protected abstract getAddress(pubkey: string): string | undefined;

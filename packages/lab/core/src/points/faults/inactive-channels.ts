@@ -8,7 +8,7 @@ import { parsePoint, sendsPayment } from "../point-names.ts";
 import type { TracedCall } from "../traced-call.ts";
 import { type FaultContext, waitFor } from "./fault-context.ts";
 
-/** Makes the next leader start without its peers, if that can tell anything about the app. */
+/** Delays the next leader's peer connections, unless that would hide a bug or only waste time. */
 export function holdDialing(context: FaultContext): void {
   const { identity, injection, lifecycle } = context;
   if (!needsWindow(context)) return;
