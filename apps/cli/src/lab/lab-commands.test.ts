@@ -250,11 +250,12 @@ test("status --strict prints the lab's details only with --verbose", async () =>
 });
 
 test("status --strict has no verdict once a real lnd has reported something unknown", async () => {
-  const status = { ...emptyStatus, eventCounts: { ...emptyStatus.eventCounts, sent: 1 } };
-  const judge = async (reply: object) =>
-    JSON.parse((await lab("status --strict --json", reply)).seen).status;
-  assert.equal(await judge(status), "pass");
-  assert.equal(await judge({ ...status, unknowns: "lnd reported state 7" }), "inconclusive");
+  const eventCounts = { ...emptyStatus.eventCounts, sent: 1 };
+  const status = { ...emptyStatus, eventCounts, hints: [] };
+  assert.deepEqual((await lab("status --strict", status)).ending, { code: 0 });
+  const unknowns = "lnd reported state 7";
+  const { ending, seen } = await lab("status --strict", { ...status, unknowns });
+  assert.deepEqual([ending, seen], [{ code: 2 }, `Inconclusive: ${unknowns}\n`]);
 });
 
 test("bad arguments are refused with exit code 2, before any request", async () => {

@@ -27,7 +27,7 @@ export interface RelayedHostOptions extends Omit<PeerPortOptions, "getPort"> {
 }
 
 export const nativeSqlFlag = "--db.use-native-sql";
-/** The flags that the lab has to understand. Whether the others are valid is for lnd to say. */
+/** The flags that the lab parses itself. lnd validates the rest. */
 const parsedFlags = /^--(lnddir|bitcoin\.(regtest|node)|(rpc|rest)listen|no-macaroons)(=|$)/;
 /** The flags of a simulated node that the host replaces. */
 const replacedFlags = /^--(bitcoin\.node|(rpc|rest)listen|externalip|sim\..*)=/;
