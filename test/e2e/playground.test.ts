@@ -59,7 +59,8 @@ describe("leaderlab up", { concurrency: 2 }, () => {
 
   test("with --verbose, the start shows all addresses and events", async () => {
     await using up = leaderlab(["up", "--verbose", ...freePorts]);
-    await up.line(/SERVER_ACTIVE/);
+    // The node can serve before its reply to InitWallet has arrived.
+    await Promise.all([up.line(/SERVER_ACTIVE/), up.line(/lnd-1 +wallet created/)]);
     const said = up.output;
     assert.match(said, /leaderlab \d+\.\d+\.\d+ {2}ready in \d+ ms/);
     assert.match(said, /Web UI +http:\/\/127\.0\.0\.1:\d+\//);
@@ -72,7 +73,6 @@ describe("leaderlab up", { concurrency: 2 }, () => {
     assert.match(said, /[Mm]acaroons/);
     assert.match(said, /curl -sk https:\/\/127\.0\.0\.1:\d+\/v1\/state/);
     assert.match(said, /etcdctl --endpoints=\S+ get --prefix cluster-leader\//);
-    assert.match(said, /lnd-1 +wallet created/);
     assert.match(said, /lnd-1 +elected leader/);
   });
 
