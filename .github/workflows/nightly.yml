@@ -58,6 +58,7 @@ jobs:
           GH_TOKEN: ${{ github.token }}
       - run: npm ci
       - run: npm run compare -- "$RUNNER_TEMP/real"
+      - run: LEADERLAB_TEST_REAL="$RUNNER_TEMP/real" node scripts/run-tests.mjs --timeout 900 test/real-lab/real-lab.test.ts
 
   # Most dependencies are bundled, so a user's own audit cannot see them.
   advisories:

@@ -9,6 +9,8 @@ import { findClosestRelease, hasChange } from "@leaderlab/lnd-node/release";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
+import { sweepWallet } from "../sweep/flows.ts";
+import type { Wallet } from "../sweep/wallet.ts";
 
 const real = process.env["LEADERLAB_TEST_REAL"] ?? false;
 const lab = await startLab({ real, acceptKeysend: true, web: false });
@@ -52,6 +54,8 @@ function watchGain(): () => number {
   return () => lab.status().gainedMsat - gainedMsat;
 }
 
+const withdraw = async (wallet: Wallet) =>
+  wallet.withdraw((await counterparty.createInvoice({ satoshis: 500 })).invoice);
 const getState = async (invoice: string) => (await counterparty.lookupInvoice(invoice)).state;
 const rejected = "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS";
 
@@ -129,6 +133,13 @@ for (const routingFeeMsat of [0, 5500]) {
     });
   });
 }
+
+test("a sweep finds the points of a payment on a node that has made others", async () => {
+  const only = "kill lost:SendPaymentV2:SUCCEEDED";
+  const { played, message } = await sweepWallet(lab, withdraw, { only });
+  assert.deepEqual(played, [only]);
+  assert.match(message, /at 1 of its 5 points/);
+});
 
 test("a payment to a peer's own invoice survives a kill while it is in flight", async () => {
   const [invoice, getGain] = [await addInvoice(lab.node("alice"), 70), watchGain()];

@@ -206,7 +206,9 @@ export class NodeMirror {
       this.#readInvoices(),
       this.#readPayments(),
       this.#readDeposits(),
-      ...records.inFlightIndexes.map((index) => this.#listPayments(String(index - 1), 1)),
+      ...records.paymentsInFlight.map(({ reportedIndex }) =>
+        this.#listPayments(String(reportedIndex - 1), 1),
+      ),
       ...[...hashes].map((hash) => this.lookUp(hash)),
     ]);
     records.activity.getBalance = () => ({

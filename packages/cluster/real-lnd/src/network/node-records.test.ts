@@ -79,9 +79,12 @@ test("a retry is a new payment although SQLite has given it the index of the fai
   notePayment("IN_FLIGHT", 7, 2000);
   notePayment("FAILED", 7, 1000);
   assert.deepEqual(heard, ["FAILED", "IN_FLIGHT"]);
-  assert.deepEqual(records.inFlightIndexes, [7]);
+  assert.deepEqual(
+    records.paymentsInFlight.map(({ reportedIndex }) => reportedIndex),
+    [7],
+  );
   notePayment("SUCCEEDED", 7, 2000);
-  assert.deepEqual(records.inFlightIndexes, []);
+  assert.deepEqual(records.paymentsInFlight, []);
   assert.ok(Number(records.activity.succeededPayments[0]) > Number(failed?.index));
 });
 

@@ -67,8 +67,6 @@ export class NodeRecords {
   readonly #listener: RecordListener;
   readonly #invoices = new ProgressTable();
   readonly #payments = new ProgressTable();
-  /** lnd's own index of each payment in flight, by hash. */
-  readonly #inFlightIndexes = new Map<string, number>();
 
   constructor(name: string, listener: RecordListener) {
     this.#name = name;
@@ -87,11 +85,6 @@ export class NodeRecords {
 
   get paymentsInFlight(): readonly PaymentSummary[] {
     return this.activity.payments.list().filter(({ status }) => status === "IN_FLIGHT");
-  }
-
-  /** The `payment_index` of each payment in flight. */
-  get inFlightIndexes(): readonly number[] {
-    return [...this.#inFlightIndexes.values()];
   }
 
   noteInvoice(invoice: lnd.Invoice): void {
@@ -134,13 +127,12 @@ export class NodeRecords {
     const [valueMsat, feeMsat] = [Number(payment.value_msat), Number(payment.fee_msat)];
     const gainMsat = status === "SUCCEEDED" ? -valueMsat - feeMsat : 0;
     if (!this.#payments.update(hash, { index, rank: paymentRanks[status], gainMsat })) return;
-    if (status === "IN_FLIGHT") this.#inFlightIndexes.set(hash, Number(payment.payment_index));
-    else this.#inFlightIndexes.delete(hash);
     const attempt =
       payment.htlcs.findLast((each) => each.status !== "FAILED") ?? payment.htlcs.at(-1);
     const hops = attempt?.route?.hops.map(({ pub_key }) => pub_key) ?? [];
     const summary = {
       ...{ hash, index, status, valueMsat, feeMsat },
+      reportedIndex: Number(payment.payment_index),
       request: payment.payment_request,
       destination: hops.at(-1) ?? "",
       via: hops.slice(0, -1),

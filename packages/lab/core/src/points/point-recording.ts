@@ -3,18 +3,28 @@ import type { NodeActivity, StateUpdate } from "@leaderlab/lnd-lightning";
 /** The most points that one recording holds. */
 export const maxPoints = 1000;
 
+/** A node's recent invoices or payments when a recording began. */
+interface History {
+  /** The state of each, by the index that lnd reports. */
+  readonly states: ReadonlyMap<number, string>;
+  readonly lastIndex: number;
+  readonly lastUnixMs: number;
+}
+
 /** Names and numbers the points that an app passes from now on. */
 export class PointRecording {
   /** Oldest first. */
   readonly points: string[] = [];
   readonly #subjects = new Map<string, Set<unknown>>();
-  /** The state of each recent invoice and payment when the recording began, by its index. */
-  readonly #known: Record<"invoice" | "payment", ReadonlyMap<number, string>>;
+  readonly #history: Record<"invoice" | "payment", History>;
 
   constructor(activity?: Pick<NodeActivity, "invoices" | "payments">) {
-    this.#known = {
-      invoice: new Map(activity?.invoices.list().map(({ index, state }) => [index, state])),
-      payment: new Map(activity?.payments.list().map(({ index, status }) => [index, status])),
+    const payments = (activity?.payments.list() ?? []).map(
+      ({ reportedIndex: index, status: state, createdUnixMs }) => ({ index, state, createdUnixMs }),
+    );
+    this.#history = {
+      invoice: toHistory(activity?.invoices.list() ?? []),
+      payment: toHistory(payments),
     };
   }
 
@@ -37,8 +47,21 @@ export class PointRecording {
   /** Whether a state is older than the recording, and so must not shift the numbers. */
   isStale({ item, state }: StateUpdate): boolean {
     if (item === undefined) return false;
-    const known = this.#known[item.kind];
-    const [newestIndex = 0] = known.keys();
-    return item.index <= newestIndex && (known.get(item.index) ?? state) === state;
+    const { states, lastIndex, lastUnixMs } = this.#history[item.kind];
+    // Neither is enough alone: SQLite reuses indexes, and a virtual clock can be paused.
+    const isOld = item.index <= lastIndex && Math.floor(item.createdUnixMs) <= lastUnixMs;
+    return isOld && (states.get(item.index) ?? state) === state;
   }
+}
+
+function toHistory(
+  records: readonly { index: number; state: string; createdUnixMs: number }[],
+): History {
+  const findMax = (key: "index" | "createdUnixMs") =>
+    records.reduce((max, record) => Math.max(max, record[key]), 0);
+  return {
+    states: new Map(records.map(({ index, state }) => [index, state])),
+    lastIndex: findMax("index"),
+    lastUnixMs: findMax("createdUnixMs"),
+  };
 }

@@ -22,7 +22,10 @@ export interface InvoiceSummary {
 /** What people want to know about a payment. */
 export interface PaymentSummary {
   readonly hash: string;
+  /** Increases with each payment and each retry. */
   readonly index: number;
+  /** Its `payment_index`. A real node on SQLite reuses that of a payment that it has deleted. */
+  readonly reportedIndex: number;
   readonly request: string;
   readonly destination: string;
   /** The nodes that forwarded its latest attempt. */

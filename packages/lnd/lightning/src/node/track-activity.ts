@@ -167,6 +167,7 @@ function summarizePayment(payment: PaymentRecord): PaymentSummary {
   return {
     hash: payment.hash,
     index: payment.index,
+    reportedIndex: payment.index,
     request: payment.paymentRequest,
     destination: payment.destination,
     via: hops.slice(0, -1).map(({ pubKey }) => pubKey),

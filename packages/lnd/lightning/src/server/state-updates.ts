@@ -10,7 +10,11 @@ export interface StateUpdate {
   /** The hash of the invoice, payment or transaction, or an empty string. */
   readonly hash: string;
   /** Set for an invoice or a payment, which a node numbers in order of creation. */
-  readonly item?: { readonly kind: ItemKind; readonly index: number };
+  readonly item?: {
+    readonly kind: ItemKind;
+    readonly index: number;
+    readonly createdUnixMs: number;
+  };
   /** The settle index of an AMP invoice's latest payment. */
   readonly ampSettleIndex?: number;
   /** Set for an invoice in the released stage, under either of its names. */
@@ -26,19 +30,25 @@ export interface StateReader {
 }
 
 function readInvoice(invoice: lnd.InvoiceInput): StateUpdate {
-  const { state, r_hash = new Uint8Array(), add_index, amp_invoice_state } = invoice;
+  const { state, r_hash = new Uint8Array(), add_index, creation_date, amp_invoice_state } = invoice;
   const sets = Object.values(amp_invoice_state ?? {}).map((set) => Number(set.settle_index ?? 0));
   return {
     state: String(state),
     hash: Buffer.from(r_hash).toString("hex"),
-    item: { kind: "invoice", index: Number(add_index) },
+    item: {
+      kind: "invoice",
+      index: Number(add_index),
+      createdUnixMs: 1000 * Number(creation_date),
+    },
     ...(readInvoiceState(invoice) === "PENDING_SETTLE" && { isUncollected: true }),
     ...(sets.length > 0 && { ampSettleIndex: Math.max(...sets) }),
   };
 }
 
-function readPayment({ status, payment_hash = "", payment_index }: lnd.PaymentInput): StateUpdate {
-  const item = { kind: "payment", index: Number(payment_index) } as const;
+function readPayment(payment: lnd.PaymentInput): StateUpdate {
+  const { status, payment_hash = "", payment_index, creation_time_ns } = payment;
+  const createdUnixMs = Number(creation_time_ns) / 1e6;
+  const item = { kind: "payment", index: Number(payment_index), createdUnixMs } as const;
   return { state: String(status), hash: payment_hash, item };
 }
 
