@@ -60,3 +60,20 @@ test("a channel is closing once one side says so, and closed when neither lists 
   graph.remove("bob");
   assert.equal(graph.channelAt(point)?.status, "closed");
 });
+
+test("a force close is confirmed once both sides say so, and keeps the time lock of each", () => {
+  const graph = createGraph();
+  const channel = { channel_point: point };
+  const toForceClosed = (maturity_height: number) =>
+    toReport([], { pending_force_closing_channels: [{ channel, maturity_height }] });
+  graph.update("alice", toReport([], { waiting_close_channels: [{ channel }] }));
+  graph.update("bob", toForceClosed(111));
+  assert.equal(graph.channelAt(point)?.status, "closing");
+  graph.update("alice", toForceClosed(1300));
+  graph.update("bob", toForceClosed(111));
+  const { status, closing } = graph.channelAt(point) ?? {};
+  assert.deepEqual(
+    [status, closing?.contracts?.map(({ maturity }) => maturity)],
+    ["closed", [111, 1300]],
+  );
+});

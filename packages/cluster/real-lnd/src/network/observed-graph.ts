@@ -24,6 +24,8 @@ class ObservedChannel extends Channel {
   readonly balances = new Map<string, bigint>();
   /** The sides that still list it. */
   readonly listedBy = new Set<string>();
+  /** The height at which each side that has seen a force close confirm can sweep its funds. */
+  readonly maturities = new Map<string, number>();
 
   override balanceOf(identity: string): bigint {
     return this.balances.get(identity) ?? 0n;
@@ -93,13 +95,17 @@ export class ObservedGraph implements ChannelGraph {
     for (const { channel, closing_txid, maturity_height } of pending_force_closing_channels ?? []) {
       const closed = this.#notePending(self, channel);
       if (closed === undefined) continue;
-      const contracts = [{ state: "locked", maturity: maturity_height } as unknown as Contract];
+      const contracts = [...closed.maturities.set(self, maturity_height).values()].map(
+        (maturity) => ({ state: "locked", maturity }) as unknown as Contract,
+      );
       noteClosing(closed, { txid: closing_txid, by: self, isForced: true });
       Object.assign(closed.closing as object, { contracts, unresolved: closed.listedBy });
-      closed.edit().status = "closed";
     }
     for (const channel of this.#channels.values()) {
-      if (channel.listedBy.size === 0) channel.edit().status = "closed";
+      const { listedBy, maturities } = channel;
+      const hasSeenClose = (side: string) => maturities.has(side) || !this.isOnline(side);
+      if (listedBy.size === 0 || (maturities.size > 0 && listedBy.values().every(hasSeenClose)))
+        channel.edit().status = "closed";
       channel.isActive &&= channel.status === "open";
       if (channel.has(self)) this.onChange(channel);
     }
