@@ -10,6 +10,7 @@ import {
 import { latestRelease, type Network } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
+import QuickLRU from "quick-lru";
 import { invalidArgument } from "./arguments.ts";
 import type { Invoice } from "./counterparty.ts";
 import { PaymentError } from "./errors.ts";
@@ -39,12 +40,21 @@ export interface FoundInvoice extends ParsedInvoice {
   readonly addIndex: number;
 }
 
+/** Decoding checks a signature, and tests poll the same invoices many times. */
+const recentInvoices = new QuickLRU<string, ParsedInvoice>({ maxSize: 200 });
+
 /** Decodes an invoice as a user would paste it. Throws a `PaymentError` if it is invalid. */
 export function parseInvoice(text: unknown, network: Network): ParsedInvoice {
   if (typeof text !== "string" || text.trim() === "") {
     const { message } = invalidArgument("invoice", text, "a BOLT 11 payment request");
     throw new PaymentError("invalid_invoice", message);
   }
+  return recentInvoices.getOrInsertComputed(`${network} ${text}`, () =>
+    decodeInvoice(text, network),
+  );
+}
+
+function decodeInvoice(text: string, network: Network): ParsedInvoice {
   if (parseLnurl(text) !== undefined) {
     const message =
       "this is an LNURL or a Lightning address; pass an invoice, or use pay or redeem";
