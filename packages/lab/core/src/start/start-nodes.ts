@@ -97,6 +97,8 @@ export async function startNodes(options: LabSettings, deps: StartNodesDeps): Pr
     logActivity(cluster, logs);
     nodeDeps.bitcoind.onChange = (isDown) =>
       cluster.timeline.append({ kind: isDown ? "bitcoindStopped" : "bitcoindStarted" });
+    // A real node takes seconds to derive its keys, so its peers do that at the same time.
+    if (real && !options.isLocked) await cluster.nodes[0]?.start();
     const starts = layout.peers.map((name) => nodes.startPeer(layout.getSettings(name)));
     for (const outcome of await Promise.allSettled(starts)) {
       if (outcome.status === "rejected") throw outcome.reason;
@@ -178,7 +180,7 @@ function startLabCluster(deps: LabNodesDeps): Promise<Cluster> {
       ...getHostOptions(deps, toNodeName(index), index),
       hasPasswordFile: !isLocked,
     }),
-    startsNodes: !isLocked,
+    startsNodes: !isLocked && !deps.real,
     electionPrefix,
     lndFlags: (index) =>
       layout.listFlags(layout.getSettings(toNodeName(index)), lightning.ledger !== undefined),
