@@ -46,6 +46,7 @@ export interface RelayedProcessOptions extends StartNodeOptions {
   isPaused(): boolean;
 }
 
+const discardedMessage = "killed, because its data ends with the lab";
 const logLine = /^[\d-]+ [\d:.]+ \[(\w{3})\] (\w{4}): (.*)$/;
 
 /** One run of a lab's real lnd. Clients reach it over the node's link, and then through the relay. */
@@ -137,7 +138,9 @@ export class RelayedProcess implements NodeProcess {
     // The caller records the start first.
     await nextTurn();
     void this.#program?.followState((state) => void this.#reportState(state));
-    const { code = 0, message } = (await this.#program?.exited) ?? {};
+    const ended = await this.#program?.exited;
+    const isDiscarded = this.#options.labSignal.aborted && ended?.code !== 0;
+    const { code = 0, message = isDiscarded ? discardedMessage : undefined } = ended ?? {};
     await this.#release();
     const failure = this.#failure ?? this.#program?.explainMissingBackend();
     const exit = failure

@@ -31,6 +31,9 @@ export interface CallDetails extends Pick<Call, "transport" | "peer" | "metadata
 /** Decodes a copy of a message. It throws if the message is malformed. */
 export type Decode = (method: MethodDefinition) => unknown;
 
+/** Every call ends with this reason, and capturing a stack each time would slow the relay down. */
+const canceled = new RpcError("CANCELLED", "context canceled");
+
 /** Decides which parts of one call a relay forwards, on any transport. It never changes them. */
 export class RelayedCall {
   readonly #details: CallDetails;
@@ -119,7 +122,7 @@ export class RelayedCall {
 
   /** Called when the app has canceled the call, its connection has closed, or the call is over. */
   close(): void {
-    this.#aborted.abort(new RpcError("CANCELLED", "context canceled"));
+    this.#aborted.abort(canceled);
     this.#endIfAbandoned();
   }
 

@@ -53,6 +53,11 @@ export class LabLifecycle<C extends ClusterView = Cluster> {
     this.waits = new LabWaits(cluster, realClock, warn);
   }
 
+  /** Whether the lab has begun to stop, and so rejects new calls. */
+  get isStopping(): boolean {
+    return this.#isStopping || this.cluster.peers.signal.aborted;
+  }
+
   /** Runs a call, synchronously if the queue is empty. `description` completes "cannot …". */
   async run<T>(description: string, call: LabCall<T>): Promise<T> {
     requireRealNextTick();
@@ -96,9 +101,7 @@ export class LabLifecycle<C extends ClusterView = Cluster> {
       const { previous, begin, end } = this.#joinLine();
       try {
         if (previous !== undefined) await previous;
-        if (this.#isStopping || this.cluster.peers.signal.aborted) {
-          throw createStoppedError(description);
-        }
+        if (this.isStopping) throw createStoppedError(description);
         begin();
         if (precondition === undefined || precondition.isMet()) return await act(end);
       } finally {

@@ -220,12 +220,12 @@ export class LabPoints {
   }
 
   #track(recovery: Promise<void>): void {
-    const { cluster, lifecycle } = this.#nodes;
+    const { lifecycle } = this.#nodes;
     this.recovery = recovery;
     this.injection?.fault.onStart?.(recovery);
     recovery.catch(({ message }: Error) => {
       // A sweep rejects with the error itself.
-      if (cluster.peers.signal.aborted || this.injection?.signal.aborted || this.isSweeping) return;
+      if (lifecycle.isStopping || this.injection?.signal.aborted || this.isSweeping) return;
       lifecycle.warn(`the fault at the point did not finish: ${message}`);
     });
   }
