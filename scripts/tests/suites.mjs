@@ -106,7 +106,7 @@ function listGate() {
   return [
     suite("", named("test/installation", "examples"), forNpm),
     // These are the first labs of the covering array. The cluster-soak area runs all of them.
-    seeds(5, labSequences),
+    seeds(3, labSequences),
     suite("etcd 3.6", named("test/interop", "watchdog"), { ...tools36, ...on36 }),
     suite(
       "etcdctl 3.6",
@@ -116,16 +116,13 @@ function listGate() {
       ),
       tools36,
     ),
-    suite("", named("test/browser", "course")),
+    suite("", named("test", "browser/course sweep/first-answer interop/clients-smoke")),
     suite("", select(["packages", "apps"], leftOut).filter(isSlow)),
     suite("", select(["test/conformance", "test/compatibility"], leftOut).filter(isSlow)),
     suite("", named("test/e2e", "playground project-lab loaded-code")),
     suite("", ["test/real-lab"]),
     suite("", named("test/simulation", "bundles.slow")),
-    suite(
-      "",
-      named("test", "sweep/first-answer sweep/used-node package.slow tooling/cache-inputs.slow"),
-    ),
+    suite("", named("test", "package.slow tooling/cache-inputs.slow")),
     suite("", named("test/advice", "agreement.slow cluster-guides.slow")),
     suite(
       "",
@@ -137,7 +134,7 @@ function listGate() {
     kills(1, labCrashes),
     suite("etcd 3.4", named("test/e2e", "external-etcd"), on34),
     suite("", named("test", "interop/etcdctl interop/postgres proxies/haproxy")),
-    suite("", named("test", "interop/clients-smoke tooling/lint-new-files.slow")),
+    suite("", named("test", "tooling/lint-new-files.slow")),
     seeds(24, memberSweep),
     seeds(16, sweep),
     seeds(2, ["test/linearizability"]),

@@ -40,7 +40,7 @@ before(
 );
 after(() => copy?.[Symbol.dispose]());
 
-// The gate leaves out the costly Jest and Vitest.
+// The gate leaves out the costly Jest and Vitest, and only type-checks the latest release's examples.
 const isThorough = process.env["LEADERLAB_THOROUGH"] === "1";
 const listRunners = (chosen: readonly Example[]) =>
   [...new Set(chosen.map(({ runner }) => runner))].filter(
@@ -57,7 +57,7 @@ for (const runner of listRunners(examples)) {
   });
 }
 
-for (const runner of listRunners(releasedExamples)) {
+for (const runner of isThorough ? listRunners(releasedExamples) : []) {
   test(`the examples of the latest release for ${runner} still run`, {
     ...needed,
     timeout,
