@@ -10,6 +10,8 @@ export const realLabDifferences: Differences = {
     "The counterparty's invoices are hold invoices that the lab settles, so rejecting a payment cancels its invoice. The lab uses the peers' HTLC interceptors, so you cannot. A peer answers an invoice with a routing fee through its interceptor, and its own list shows that invoice as open.",
   "Held payments":
     "While a payment to your node is kept released, no peer's messages reach your node. While a fault holds a payment to an invoice that you created on a peer yourself, that peer accepts no other payment.",
+  Failovers:
+    "A fault at a point lets the HTLC of a new payment reach its channel before lnd stops. lnd 0.21.8 and 0.22.0 can leave a payment `IN_FLIGHT` without an HTLC if they stop in between, which the simulation does not show either. Your app sees the same as in a `stall` that never ends.",
   "No route": "`no_route` resets your node's mission control.",
   "Home folder": "btcd creates an empty `~/.btcd`, and keeps nothing in it.",
   "An unknown release":

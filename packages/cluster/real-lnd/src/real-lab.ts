@@ -11,6 +11,7 @@ import { observeApp, RouteBlocker } from "./network/observe-app.ts";
 import { ObservedGraph } from "./network/observed-graph.ts";
 import { PeerPayee } from "./network/peer-payee.ts";
 import {
+  commitPayments,
   drainHtlcs,
   RealNetwork,
   type RealNetworkDeps,
@@ -165,6 +166,11 @@ export class RealLab implements RealNodes {
   /** Like `refresh`, but first lets the channels drop the HTLCs of payments that have just ended. */
   drain(): Promise<void> {
     return drainHtlcs(this.#deps);
+  }
+
+  /** Waits until the app's node can stop without leaving a payment in flight for good. */
+  async commitPayments(): Promise<void> {
+    if (this.#own) await commitPayments(this.#own.mirror, this.#deps);
   }
 
   async refreshOwnNode(): Promise<boolean> {

@@ -15,6 +15,7 @@ const mempoolTimeoutMs = 1000;
 const redialMs = 500;
 const reconnectTimeoutMs = 10_000;
 const drainTimeoutMs = 5000;
+const commitTimeoutMs = 2000;
 
 const { ConnectPeer, GetChanInfo, GetInfo, GetTransactions } = lnd.lightning.methods;
 
@@ -152,6 +153,23 @@ export async function drainHtlcs(deps: RealNetworkDeps): Promise<void> {
     return isSilent() || htlcs.every(({ hash }) => hashes.has(hash));
   };
   await poll(clock, isDrained, { timeoutMs: drainTimeoutMs, intervalMs: 20, signal });
+}
+
+/**
+ * Waits until each of a node's payments in flight has an HTLC on a channel, or gives up after 2 s.
+ * If lnd stops between recording an attempt and committing its HTLC, the payment stays in flight.
+ */
+export async function commitPayments(
+  node: Pick<NodeMirror, "refresh" | "records" | "pubkey">,
+  { graph, clock, signal }: Pick<RealNetworkDeps, "graph" | "clock" | "signal">,
+): Promise<void> {
+  const isCommitted = async () => {
+    if (!(await node.refresh())) return true;
+    const htlcs = graph.channelsOf(node.pubkey).flatMap((channel) => channel.htlcs);
+    const hashes = new Set(htlcs.map(({ hash }) => hash));
+    return node.records.paymentsInFlight.every(({ hash }) => hashes.has(hash));
+  };
+  await poll(clock, isCommitted, { timeoutMs: commitTimeoutMs, intervalMs: 20, signal });
 }
 
 /** Waits until a node's channels to the nodes that are online are active, or gives up after 10 s. */

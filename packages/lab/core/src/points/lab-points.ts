@@ -208,7 +208,8 @@ export class LabPoints {
     injection.interrupted = calls.map(({ trace }) => trace);
     try {
       const deps = { lifecycle, realClock, payments, identity: this.#identity };
-      await injection.fault.kind.run({ ...deps, injection, calls, trigger });
+      const { real } = this.#nodes.deps;
+      await injection.fault.kind.run({ ...deps, real, injection, calls, trigger });
     } finally {
       void injection.resumeService();
     }

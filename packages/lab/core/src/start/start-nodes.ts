@@ -98,7 +98,7 @@ export async function startNodes(options: LabSettings, deps: StartNodesDeps): Pr
     nodeDeps.bitcoind.onChange = (isDown) =>
       cluster.timeline.append({ kind: isDown ? "bitcoindStopped" : "bitcoindStarted" });
     // A real node takes seconds to derive its keys, so its peers do that at the same time.
-    if (real && !options.isLocked) await cluster.nodes[0]?.start();
+    if (real) await cluster.nodes[0]?.start();
     const starts = layout.peers.map((name) => nodes.startPeer(layout.getSettings(name)));
     for (const outcome of await Promise.allSettled(starts)) {
       if (outcome.status === "rejected") throw outcome.reason;

@@ -1,4 +1,5 @@
 import { type Clock, LinkedAbortController, poll } from "@leaderlab/clock";
+import type { RealLab } from "@leaderlab/real-lnd";
 import type { LabLifecycle } from "../../nodes/lab-lifecycle.ts";
 import type { AppCall, Cut } from "../app-call.ts";
 import { flushResponses, type Injection } from "../injection.ts";
@@ -17,6 +18,8 @@ export interface FaultContext {
   readonly trigger: AppCall | undefined;
   /** The counterparty's payments that are under way. */
   readonly payments: ReadonlySet<Promise<unknown>>;
+  /** The real programs, unless the nodes are simulated. */
+  readonly real: Pick<RealLab, "commitPayments"> | undefined;
 }
 
 /** Loses all further messages of the leader's calls, and of new ones until service is resumed. */
