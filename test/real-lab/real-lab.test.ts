@@ -27,10 +27,11 @@ async function until(isDone: () => Promise<boolean> | boolean): Promise<void> {
 }
 
 /** Pays as the app, on a new connection, and resolves with the outcome. */
-async function pay(payment_request: string): Promise<string> {
+async function pay(payment_request: string, { amp = false } = {}): Promise<string> {
   const client = createRpcClient(lab.grpcHost, { ca: Buffer.from(lab.cert) });
   const request = {
     payment_request,
+    amp,
     timeout_seconds: 60,
     fee_limit_sat: 1000,
     no_inflight_updates: true,
@@ -141,14 +142,23 @@ test("a sweep finds the points of a payment on a node that has made others", asy
   assert.match(message, /at 1 of its 5 points/);
 });
 
+test("an AMP payment passes the point in-flight, and survives a kill there", async () => {
+  const request = { value: 80, is_amp: true };
+  const { payment_request } = await callRest(lab.node("alice"), "/v1/invoices", request);
+  const getGain = watchGain();
+  await lab.failAt("in-flight");
+  await assert.rejects(pay(payment_request, { amp: true }), { code: "UNAVAILABLE" });
+  await until(() => getGain() === -80_000);
+});
+
 test("a payment to a peer's own invoice survives a kill while it is in flight", async () => {
   const [invoice, getGain] = [await addInvoice(lab.node("alice"), 70), watchGain()];
   await lab.failAt("in-flight");
   await assert.rejects(pay(invoice), { code: "UNAVAILABLE" });
   await until(() => getGain() === -70_000);
   assert.equal(await getState(invoice), "settled");
-  const [missed] = await counterparty.missedEvents();
-  assert.match(missed?.message ?? "", /never told that payment .* \(70 sat\)/);
+  const missed = (await counterparty.missedEvents()).map(({ message }) => message);
+  assert.match(missed.join("\n"), /never told that payment .* \(70 sat\)/);
 });
 
 test("the counterparty pays an invoice, a keysend and a hold invoice", async () => {
@@ -253,10 +263,21 @@ test("real nodes refuse what they cannot do with one code", onlyReal, async () =
   assert.deepEqual(lab.status().hints, []);
 });
 
+test("a channel is force-closed while its peer is paused", async () => {
+  const { channelPoint } = await lab.openChannel("lnd:alice=1000000");
+  await lab.node("alice").pause();
+  await lab.closeChannel(channelPoint, { force: true, by: "lnd" });
+  await lab.node("alice").resume();
+  assert.deepEqual(
+    lab.status().pendingCloses.map((close) => close.channelPoint),
+    [channelPoint],
+  );
+});
+
 test("a force close stays pending until its time lock has passed", async () => {
   const [{ channelPoint = "" } = {}] = lab.status().channels;
   await lab.closeChannel(channelPoint, { force: true, by: "lnd" });
-  const [close] = lab.status().pendingCloses;
+  const close = lab.status().pendingCloses.find((each) => each.channelPoint === channelPoint);
   assert.ok(close?.isForceClosed && close.blocksLeft > 100, JSON.stringify(close));
   assert.deepEqual(lab.status().channels, []);
 });

@@ -11,12 +11,12 @@ import { observeApp, RouteBlocker } from "./network/observe-app.ts";
 import { ObservedGraph } from "./network/observed-graph.ts";
 import { PeerPayee } from "./network/peer-payee.ts";
 import {
-  commitPayments,
   drainHtlcs,
   RealNetwork,
   type RealNetworkDeps,
   reconnect,
   refreshAll,
+  waitForHtlcCommit,
 } from "./network/real-network.ts";
 import { TimelineRecorder } from "./network/record-timeline.ts";
 import { ReleaseGate } from "./network/release-gate.ts";
@@ -168,9 +168,9 @@ export class RealLab implements RealNodes {
     return drainHtlcs(this.#deps);
   }
 
-  /** Waits until the app's node can stop without leaving a payment in flight for good. */
-  async commitPayments(): Promise<void> {
-    if (this.#own) await commitPayments(this.#own.mirror, this.#deps);
+  /** Waits until the app's node can stop without leaving a payment in flight permanently. */
+  async waitForHtlcCommit(): Promise<void> {
+    if (this.#own) await waitForHtlcCommit(this.#own.mirror, this.#deps);
   }
 
   async refreshOwnNode(): Promise<boolean> {

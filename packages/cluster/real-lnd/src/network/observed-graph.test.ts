@@ -61,15 +61,17 @@ test("a channel is closing once one side says so, and closed when neither lists 
   assert.equal(graph.channelAt(point)?.status, "closed");
 });
 
-test("a force close is confirmed once both sides say so, and keeps the time lock of each", () => {
+test("a force close says which sides have seen it confirm, and keeps the time lock of each", () => {
   const graph = createGraph();
   const channel = { channel_point: point };
   const toForceClosed = (maturity_height: number) =>
     toReport([], { pending_force_closing_channels: [{ channel, maturity_height }] });
   graph.update("alice", toReport([], { waiting_close_channels: [{ channel }] }));
   graph.update("bob", toForceClosed(111));
-  assert.equal(graph.channelAt(point)?.status, "closing");
+  const listSeen = () => ["alice", "bob"].map((side) => graph.hasSeenClose(side, point));
+  assert.deepEqual(listSeen(), [false, true]);
   graph.update("alice", toForceClosed(1300));
+  assert.deepEqual(listSeen(), [true, true]);
   graph.update("bob", toForceClosed(111));
   const { status, closing } = graph.channelAt(point) ?? {};
   assert.deepEqual(

@@ -24,7 +24,7 @@ class ObservedChannel extends Channel {
   readonly balances = new Map<string, bigint>();
   /** The sides that still list it. */
   readonly listedBy = new Set<string>();
-  /** The height at which each side that has seen a force close confirm can sweep its funds. */
+  /** The maturity height that each side reports for a confirmed force close. */
   readonly maturities = new Map<string, number>();
 
   override balanceOf(identity: string): bigint {
@@ -74,6 +74,12 @@ export class ObservedGraph implements ChannelGraph {
     for (const channel of this.channelsOf(pubkey)) channel.isActive = false;
   }
 
+  /** Whether a node has seen a channel's close confirm, or has no part in the channel. */
+  hasSeenClose(pubkey: string, point: string): boolean {
+    const channel = this.#channels.get(point);
+    return !channel?.listedBy.has(pubkey) || channel.maturities.has(pubkey);
+  }
+
   /** Forgets a peer that was removed, and that will never sweep its funds. */
   remove(pubkey: string): void {
     this.update(pubkey, undefined);
@@ -100,12 +106,10 @@ export class ObservedGraph implements ChannelGraph {
       );
       noteClosing(closed, { txid: closing_txid, by: self, isForced: true });
       Object.assign(closed.closing as object, { contracts, unresolved: closed.listedBy });
+      closed.edit().status = "closed";
     }
     for (const channel of this.#channels.values()) {
-      const { listedBy, maturities } = channel;
-      const hasSeenClose = (side: string) => maturities.has(side) || !this.isOnline(side);
-      if (listedBy.size === 0 || (maturities.size > 0 && listedBy.values().every(hasSeenClose)))
-        channel.edit().status = "closed";
+      if (channel.listedBy.size === 0) channel.edit().status = "closed";
       channel.isActive &&= channel.status === "open";
       if (channel.has(self)) this.onChange(channel);
     }

@@ -4,13 +4,13 @@ import { createVirtualClock } from "@leaderlab/clock";
 import * as lnd from "@leaderlab/proto/lnd";
 import { NodeRecords } from "./node-records.ts";
 import { ObservedGraph } from "./observed-graph.ts";
-import { commitPayments } from "./real-network.ts";
+import { waitForHtlcCommit } from "./real-network.ts";
 
 const { ListChannels, PendingChannels } = lnd.lightning.methods;
 const { TrackPayments } = lnd.router.methods;
 const hash = Buffer.alloc(32, 1);
 
-test("a failover waits until the HTLC of a new payment is on a channel", async () => {
+test("waitForHtlcCommit resolves once the HTLC of a new payment is on a channel", async () => {
   const graph = new ObservedGraph();
   const records = new NodeRecords("lnd", { onInvoice() {}, onPayment() {}, onUnknown() {} });
   const payment = { payment_hash: hash.toString("hex"), creation_time_ns: 1 };
@@ -27,7 +27,10 @@ test("a failover waits until the HTLC of a new payment is on a channel", async (
   };
   const { signal } = new AbortController();
   const clock = createVirtualClock();
-  const committed = commitPayments({ refresh, records, pubkey: "lnd" }, { graph, clock, signal });
+  const committed = waitForHtlcCommit(
+    { refresh, records, pubkey: "lnd" },
+    { graph, clock, signal },
+  );
   await Promise.all([committed, clock.advance(5000)]);
   assert.equal(refreshCount, 2);
 });

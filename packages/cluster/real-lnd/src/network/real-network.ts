@@ -84,7 +84,7 @@ export class RealNetwork extends ChannelNetwork {
   }
 
   protected async confirm(blocks: number): Promise<void> {
-    const { graph, isSilent } = this.#deps;
+    const { graph, isSilent, listOnline } = this.#deps;
     await refreshAll(this.#deps);
     const changing = graph.channels.filter(
       ({ status }) => status === "pending" || status === "closing",
@@ -92,8 +92,10 @@ export class RealNetwork extends ChannelNetwork {
     await this.mineBlocks(blocks, undefined);
     const hasSettled = async (channel: Channel) => {
       const { status, isActive, terms } = channel;
-      const isOnline = graph.isOnline(terms.funder) && graph.isOnline(terms.fundee);
-      if (status === "closed" || !isOnline || isSilent()) return true;
+      const sides = listOnline().filter(({ pubkey }) => channel.has(pubkey));
+      if (status === "closed" || status === "closing")
+        return sides.every(({ pubkey }) => graph.hasSeenClose(pubkey, pointText(terms.point)));
+      if (sides.length < 2 || isSilent()) return true;
       return isActive && (await this.#isAnnounced(channel));
     };
     for (const channel of changing) {
@@ -159,7 +161,7 @@ export async function drainHtlcs(deps: RealNetworkDeps): Promise<void> {
  * Waits until each of a node's payments in flight has an HTLC on a channel, or gives up after 2 s.
  * If lnd stops between recording an attempt and committing its HTLC, the payment stays in flight.
  */
-export async function commitPayments(
+export async function waitForHtlcCommit(
   node: Pick<NodeMirror, "refresh" | "records" | "pubkey">,
   { graph, clock, signal }: Pick<RealNetworkDeps, "graph" | "clock" | "signal">,
 ): Promise<void> {

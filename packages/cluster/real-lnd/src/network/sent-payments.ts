@@ -41,6 +41,18 @@ export class SentPayments {
     return payment !== undefined && this.#stuck.isWaiting(payment);
   }
 
+  /**
+   * Returns the hash of an AMP payment in flight to this request, which is empty for a spontaneous
+   * one. It is the payer's set ID, and differs from the hashes of the invoice and of the HTLCs.
+   */
+  async findAmpPayment(request: string): Promise<string | undefined> {
+    await this.#refresh();
+    const entries = [...this.#inFlight.values()].filter(
+      ({ payment }) => payment.request === request,
+    );
+    return (entries.find(({ hasArrived }) => !hasArrived) ?? entries.at(-1))?.payment.hash;
+  }
+
   /** Called when an HTLC has reached its payee. Resolves with its payment, if its payer is known. */
   async noteArrival(hash: string): Promise<Sent | undefined> {
     if (!this.#inFlight.has(hash)) await this.#refresh();

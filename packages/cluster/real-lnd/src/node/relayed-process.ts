@@ -46,7 +46,7 @@ export interface RelayedProcessOptions extends StartNodeOptions {
   isPaused(): boolean;
 }
 
-const discardedMessage = "killed, because its data ends with the lab";
+const discardedMessage = "killed at lab shutdown";
 const logLine = /^[\d-]+ [\d:.]+ \[(\w{3})\] (\w{4}): (.*)$/;
 
 /** One run of a lab's real lnd. Clients reach it over the node's link, and then through the relay. */

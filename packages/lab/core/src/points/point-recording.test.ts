@@ -20,10 +20,18 @@ test("only a payment from before the recording is stale, whichever index a real 
   // The lab orders a real node's payments by their creation time.
   const summary = { hash: "aa", index: createdUnixMs * 1e6, reportedIndex: 7, createdUnixMs };
   activity.payments.set({ ...summary, status: "FAILED" } as PaymentSummary);
+  const deleted = { ...summary, hash: "bb", index: 1, status: "SUCCEEDED" };
+  activity.payments.set(deleted as PaymentSummary);
   const recording = new PointRecording(activity);
-  const isStale = (payment_index: number, laterMs: number, status = "FAILED") => {
+  const isStale = (
+    payment_index: number,
+    laterMs: number,
+    status = "FAILED",
+    payment_hash = "aa",
+  ) => {
     const creation_time_ns = `${createdUnixMs + laterMs}000000`;
-    const updates = readStateUpdates("SendPaymentV2", { payment_index, creation_time_ns, status });
+    const payment = { payment_hash, payment_index, creation_time_ns, status };
+    const updates = readStateUpdates("SendPaymentV2", payment);
     return updates.every((update) => recording.isStale(update));
   };
   assert.deepEqual(
@@ -35,10 +43,11 @@ test("only a payment from before the recording is stale, whichever index a real 
       nextOnPausedClock: isStale(8, 0),
       retryOnSqlite: isStale(7, 5),
       afterDeletionOnSqlite: isStale(1, 5),
+      reusedAtOnce: isStale(7, 0, "FAILED", "cc"),
     },
     {
       ...{ known: true, older: true, changed: false, next: false, nextOnPausedClock: false },
-      ...{ retryOnSqlite: false, afterDeletionOnSqlite: false },
+      ...{ retryOnSqlite: false, afterDeletionOnSqlite: false, reusedAtOnce: false },
     },
   );
 });

@@ -3,10 +3,17 @@ import type { NodeActivity, StateUpdate } from "@leaderlab/lnd-lightning";
 /** The most points that one recording holds. */
 export const maxPoints = 1000;
 
+interface KnownRecord {
+  readonly hash: string;
+  readonly index: number;
+  readonly state: string;
+  readonly createdUnixMs: number;
+}
+
 /** A node's recent invoices or payments when a recording began. */
 interface History {
-  /** The state of each, by the index that lnd reports. */
-  readonly states: ReadonlyMap<number, string>;
+  /** By the index that lnd reports. */
+  readonly records: ReadonlyMap<number, KnownRecord>;
   readonly lastIndex: number;
   readonly lastUnixMs: number;
 }
@@ -19,9 +26,11 @@ export class PointRecording {
   readonly #history: Record<"invoice" | "payment", History>;
 
   constructor(activity?: Pick<NodeActivity, "invoices" | "payments">) {
-    const payments = (activity?.payments.list() ?? []).map(
-      ({ reportedIndex: index, status: state, createdUnixMs }) => ({ index, state, createdUnixMs }),
-    );
+    const payments = (activity?.payments.list() ?? []).map((payment) => ({
+      ...payment,
+      index: payment.reportedIndex,
+      state: payment.status,
+    }));
     this.#history = {
       invoice: toHistory(activity?.invoices.list() ?? []),
       payment: toHistory(payments),
@@ -45,22 +54,22 @@ export class PointRecording {
   }
 
   /** Whether a state is older than the recording, and so must not shift the numbers. */
-  isStale({ item, state }: StateUpdate): boolean {
+  isStale({ item, hash, state }: StateUpdate): boolean {
     if (item === undefined) return false;
-    const { states, lastIndex, lastUnixMs } = this.#history[item.kind];
+    const { records, lastIndex, lastUnixMs } = this.#history[item.kind];
     // Neither is enough alone: SQLite reuses indexes, and a virtual clock can be paused.
     const isOld = item.index <= lastIndex && Math.floor(item.createdUnixMs) <= lastUnixMs;
-    return isOld && (states.get(item.index) ?? state) === state;
+    const known = records.get(item.index);
+    return isOld && (known === undefined || (known.hash === hash && known.state === state));
   }
 }
 
-function toHistory(
-  records: readonly { index: number; state: string; createdUnixMs: number }[],
-): History {
+/** Takes the records newest first. Of two with one index, it keeps the newer. */
+function toHistory(records: readonly KnownRecord[]): History {
   const findMax = (key: "index" | "createdUnixMs") =>
     records.reduce((max, record) => Math.max(max, record[key]), 0);
   return {
-    states: new Map(records.map(({ index, state }) => [index, state])),
+    records: new Map(records.toReversed().map((record) => [record.index, record])),
     lastIndex: findMax("index"),
     lastUnixMs: findMax("createdUnixMs"),
   };

@@ -62,7 +62,7 @@ async function failOver(context: FaultContext, action: "kill" | "stop"): Promise
   await withTimeout(realClock, paymentTimeoutMs, Promise.allSettled(payments), {
     signal: lifecycle.cluster.peers.signal,
   }).catch(ignoreTimeout);
-  await context.real?.commitPayments();
+  await context.real?.waitForHtlcCommit();
   await flushResponses();
   holdDialing(context);
   try {

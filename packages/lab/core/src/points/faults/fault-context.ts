@@ -19,7 +19,7 @@ export interface FaultContext {
   /** The counterparty's payments that are under way. */
   readonly payments: ReadonlySet<Promise<unknown>>;
   /** The real programs, unless the nodes are simulated. */
-  readonly real: Pick<RealLab, "commitPayments"> | undefined;
+  readonly real: Pick<RealLab, "waitForHtlcCommit"> | undefined;
 }
 
 /** Loses all further messages of the leader's calls, and of new ones until service is resumed. */
