@@ -20,8 +20,9 @@ for (const [method, response, state] of [
 test("an AMP invoice reports the settle index of its latest payment, and SendCoins no state", () => {
   const amp_invoice_state = { a: { settle_index: "7" }, b: { settle_index: "3" } };
   const invoice = { state: "SETTLED", r_hash: Uint8Array.of(171), add_index: 2, amp_invoice_state };
-  assert.deepEqual(readStateUpdates("LookupInvoice", invoice), [
-    { state: "SETTLED", hash: "ab", item: { kind: "invoice", index: 2 }, ampSettleIndex: 7 },
+  const item = { kind: "invoice", index: 2, createdUnixMs: 5000 };
+  assert.deepEqual(readStateUpdates("LookupInvoice", { ...invoice, creation_date: 5 }), [
+    { state: "SETTLED", hash: "ab", item, ampSettleIndex: 7 },
   ]);
   assert.deepEqual(readStateUpdates("SendCoins", { txid: "ab" }), []);
 });
