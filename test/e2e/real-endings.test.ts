@@ -95,7 +95,7 @@ test(
         .trim()
         .replaceAll(fixture.tmp, "TMP")
         .replaceAll(/leaderlab-real-\w+/g, "RUN"),
-      "TMP/RUN/home --nolisten --nobootstrap --lnddir=TMP/RUN/lnd-1 --bitcoin.regtest",
+      "TMP/RUN/_home --nolisten --nobootstrap --lnddir=TMP/RUN/lnd-1 --bitcoin.regtest",
     );
   },
 );
