@@ -213,13 +213,18 @@ test("an app that only polls its balance is swept, because the balance changes",
 
 test("a failed payment that succeeds when it is sent again is no overspending", async () => {
   await using lab = await startLab(labOptions);
-  const failOnce: typeof deposit = async (wallet) => {
+  const retryAfterFailover: typeof deposit = async (wallet) => {
+    const leader = await lab.waitForLeader();
     await lab.counterparty.failNextPayment();
-    await flows.withdrawal(wallet, lab).catch(nothing);
+    const { invoice } = await lab.counterparty.createInvoice({ satoshis: 500, payee: "bob" });
+    await wallet.withdraw(invoice).catch(nothing);
+    if ((await lab.waitForLeader()).name === leader.name) return;
+    const isActive = async () => (await callRest(lab, "/v1/channels")).channels[0].active;
+    assert.ok(await poll(createRealClock(), isActive, { timeoutMs: 60_000, intervalMs: 20 }));
+    await wallet.withdraw(invoice).catch(nothing);
   };
-  // This variant of the wallet sends a broken payment again.
   const only = "kill lost:SendPaymentV2:FAILED";
-  const { played } = await sweepWallet(lab, failOnce, { only }, "already-paid-is-failure");
+  const { played } = await sweepWallet(lab, retryAfterFailover, { only });
   assert.deepEqual([played, lab.status().channels[0]?.toBalance], [[only], 5_000_501]);
 });
 
