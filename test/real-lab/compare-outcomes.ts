@@ -26,7 +26,10 @@ function compare(
 ): Comparison {
   if (real?.verdict === "unsupported")
     return { result: "unsupported", text: `  – ${name}: needs simulated nodes` };
-  if (real?.verdict === simulated?.verdict)
+  // Two runs that have both failed to start must not count as agreeing.
+  const isExpected =
+    real?.verdict === "skipped" || real?.verdict === (real?.hasBug ? "fail" : "pass");
+  if (isExpected && real?.verdict === simulated?.verdict)
     return { result: "same", text: `  ✓ ${name}: ${real?.verdict}` };
   const describe = (label: string, outcome: Outcome | undefined) =>
     `\n    ${label}: ${outcome?.verdict ?? "no result"}\n${outcome?.details ?? ""}`.replace(

@@ -1,5 +1,6 @@
 /** The tests that `compare.ts` runs on both back ends, and how each one's verdict is read. */
-import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { isUnsupported, type Lab, LabError, startLab } from "@leaderlab/lab-core";
 import { realVariable, versionVariable } from "@leaderlab/lnd-node/release";
@@ -20,6 +21,8 @@ export type Verdict = "pass" | "fail" | "inconclusive" | "skipped" | "unsupporte
 export interface Outcome {
   readonly name: string;
   readonly verdict: Verdict;
+  /** Whether the app has a planted bug, so that the test has to fail. Any other has to pass. */
+  readonly hasBug?: boolean;
   /** The test's output or error, for a verdict that differs. */
   readonly details: string;
 }
@@ -38,9 +41,9 @@ async function* runDocumentedTests(backend: Backend, filter: RegExp): AsyncItera
     ({ name, runner, code }) =>
       runner === "node:test" && code.includes("startLab(") && filter.test(name),
   );
-  // From here, they can import the workspace's packages.
-  mkdirSync(join(root, ".cache"), { recursive: true });
-  const folder = mkdtempSync(join(root, ".cache", "compared-"));
+  execFileSync(join(root, "scripts/install-tools.sh"), ["test-runners"], { stdio: "inherit" });
+  // From here, they can import their clients of lnd and the workspace's packages.
+  const folder = mkdtempSync(join(root, ".cache/test-runners", "compared-"));
   try {
     await writeExamples(folder, examples, ".test.mjs");
     for (const { name, stem } of examples) {
@@ -80,9 +83,8 @@ async function* runPlantedBugs(backend: Backend, filter: RegExp): AsyncIterable<
   for (const [bug, [flow, fault]] of bugs) {
     // A real node shows the errors that `reboot` imitates after every restart.
     const only = backend.real ? fault.replace(/^reboot /, "stop ") : fault;
-    yield await judge(bug, lab, () =>
-      sweepWallet(lab, flows[flow], { only, patience: "5s" }, bug as Bug),
-    );
+    const sweepBug = () => sweepWallet(lab, flows[flow], { only, patience: "5s" }, bug as Bug);
+    yield { ...(await judge(bug, lab, sweepBug)), hasBug: true };
     yield await judge(`${bug}, corrected`, lab, () =>
       sweepWallet(lab, flows[flow], { only, patience: "30s" }),
     );

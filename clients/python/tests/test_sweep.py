@@ -1,6 +1,7 @@
 import base64
 import contextlib
 import itertools
+import os
 import threading
 import time
 
@@ -106,7 +107,10 @@ def test_the_optional_faults_are_played(shared_lab):
         only="unpaid",
         patience=60,
     )
-    assert report["played"] == [f"{fault} unpaid" for fault in ["kill", "stop", "reboot", "stall", "outage", "crash"]]
+    faults = ["kill", "stop", "reboot", "stall", "outage", "crash"]
+    if os.environ.get("LEADERLAB_REAL"):  # A real lnd sends a restart's errors itself.
+        faults.remove("reboot")
+    assert report["played"] == [f"{fault} unpaid" for fault in faults]
     assert calls[-4:] == ["setup", "crash", "restart", "setup"]
     assert shared_lab.gained_msat() - initial_msat == shop.revenue_msat() > 0
 
