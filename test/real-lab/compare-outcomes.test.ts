@@ -27,3 +27,9 @@ test("two failures agree only if the app has a planted bug, and two passes only 
     ["different", "same", "different"],
   );
 });
+
+test("a test that both sides skip is not counted as agreement", async () => {
+  const outcomes = toOutcomes({ a: "skipped" });
+  const [comparison] = await Array.fromAsync(compareOutcomes(outcomes, outcomes));
+  assert.equal(comparison?.result, "skipped");
+});

@@ -1,7 +1,7 @@
 import type { Outcome } from "./comparisons.ts";
 
 export interface Comparison {
-  readonly result: "same" | "different" | "unsupported";
+  readonly result: "same" | "different" | "skipped" | "unsupported";
   /** A line, and for a difference both runs' details. */
   readonly text: string;
 }
@@ -26,9 +26,10 @@ function compare(
 ): Comparison {
   if (real?.verdict === "unsupported")
     return { result: "unsupported", text: `  – ${name}: needs simulated nodes` };
+  if (real?.verdict === "skipped" && simulated?.verdict === "skipped")
+    return { result: "skipped", text: `  – ${name}: skipped on both` };
   // Two runs that have both failed to start must not count as agreeing.
-  const isExpected =
-    real?.verdict === "skipped" || real?.verdict === (real?.hasBug ? "fail" : "pass");
+  const isExpected = real?.verdict === (real?.hasBug ? "fail" : "pass");
   if (isExpected && real?.verdict === simulated?.verdict)
     return { result: "same", text: `  ✓ ${name}: ${real?.verdict}` };
   const describe = (label: string, outcome: Outcome | undefined) =>

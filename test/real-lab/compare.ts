@@ -18,7 +18,7 @@ await lab.stop();
 const lndVersion = findClosestRelease(nodes[0]?.version ?? "")?.version ?? "";
 console.log(`Comparing ${program} with the simulation of ${lndVersion}.`);
 
-const counts = { same: 0, different: 0, unsupported: 0 };
+const counts = { same: 0, different: 0, skipped: 0, unsupported: 0 };
 for (const [name, run] of Object.entries(groups)) {
   if (name !== (onlyGroup ?? name)) continue;
   console.log(`\n${name}`);
@@ -29,8 +29,8 @@ for (const [name, run] of Object.entries(groups)) {
     console.log(text);
   }
 }
-const { same, different, unsupported } = counts;
+const { same, different, skipped, unsupported } = counts;
 console.log(
-  `\n${same} verdicts agree, ${different} differ, and real lnd cannot run ${unsupported}.`,
+  `\n${same} verdicts agree, ${different} differ, ${skipped} tests were skipped, and real lnd cannot run ${unsupported}.`,
 );
 process.exitCode = different === 0 && same > 0 ? 0 : 1;
