@@ -124,7 +124,7 @@ export interface HostOptions {
   ) => Host & { readonly name: string; readonly machine: HostLinks };
 }
 
-/** What the runtime gives a host on real sockets. */
+/** The dependencies that the socket runtime passes to each host. */
 export interface HostParts
   extends HostLinksOptions,
     Pick<Host, "folder" | "passwordFile" | "rpcAddress" | "restAddress"> {

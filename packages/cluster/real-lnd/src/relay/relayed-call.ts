@@ -31,7 +31,7 @@ export interface CallDetails extends Pick<Call, "transport" | "peer" | "metadata
 /** Decodes a copy of a message. It throws if the message is malformed. */
 export type Decode = (method: MethodDefinition) => unknown;
 
-/** Every call ends with this reason, and capturing a stack each time would slow the relay down. */
+/** The abort reason, shared by all calls to avoid capturing a stack trace for each. */
 const canceled = new RpcError("CANCELLED", "context canceled");
 
 /** Decides which parts of one call a relay forwards, on any transport. It never changes them. */

@@ -12,7 +12,7 @@ interface KnownRecord {
 
 /** A node's recent invoices or payments when a recording began. */
 interface History {
-  /** By the index that lnd reports. */
+  /** The records, keyed by the index that lnd reports. */
   readonly records: ReadonlyMap<number, KnownRecord>;
   readonly lastIndex: number;
   readonly lastUnixMs: number;
@@ -57,14 +57,14 @@ export class PointRecording {
   isStale({ item, hash, state }: StateUpdate): boolean {
     if (item === undefined) return false;
     const { records, lastIndex, lastUnixMs } = this.#history[item.kind];
-    // Neither is enough alone: SQLite reuses indexes, and a virtual clock can be paused.
+    // Compare both, because SQLite reuses indexes and a paused clock repeats timestamps.
     const isOld = item.index <= lastIndex && Math.floor(item.createdUnixMs) <= lastUnixMs;
     const known = records.get(item.index);
     return isOld && (known === undefined || (known.hash === hash && known.state === state));
   }
 }
 
-/** Takes the records newest first. Of two with one index, it keeps the newer. */
+/** Indexes `records`, which must be sorted newest first. If two share an index, the newer wins. */
 function toHistory(records: readonly KnownRecord[]): History {
   const findMax = (key: "index" | "createdUnixMs") =>
     records.reduce((max, record) => Math.max(max, record[key]), 0);

@@ -24,7 +24,7 @@ export interface PaymentSummary {
   readonly hash: string;
   /** Increases with each payment and each retry. */
   readonly index: number;
-  /** Its `payment_index`. A real node on SQLite reuses that of a payment that it has deleted. */
+  /** lnd's `payment_index`. On SQLite, real lnd can reuse the index of a deleted payment. */
   readonly reportedIndex: number;
   readonly request: string;
   readonly destination: string;

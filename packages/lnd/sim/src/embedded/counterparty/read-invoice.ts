@@ -40,7 +40,7 @@ export interface FoundInvoice extends ParsedInvoice {
   readonly addIndex: number;
 }
 
-/** Decoding checks a signature, and tests poll the same invoices many times. */
+/** Caches decoded invoices, because decoding verifies a signature and tests poll the same ones. */
 const recentInvoices = new QuickLRU<string, ParsedInvoice>({ maxSize: 200 });
 
 /** Decodes an invoice as a user would paste it. Throws a `PaymentError` if it is invalid. */
