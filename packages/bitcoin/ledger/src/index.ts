@@ -14,8 +14,6 @@ export { type ChainBlock, getMedianTime } from "./chain/block.ts";
 export { bytesToHex, hexToBytes } from "./chain/bytes.ts";
 export {
   Chain,
-  type ChainTransaction,
-  type Coin,
   checkBlockCount,
   maxBlocks,
 } from "./chain/chain.ts";
@@ -27,6 +25,7 @@ export { LedgerError } from "./chain/ledger-error.ts";
 export { getVsize, maxChainLength } from "./chain/mempool-chains.ts";
 export type { NamedAccount } from "./chain/named-accounts.ts";
 export type { FundedPsbt, PsbtParts } from "./chain/psbt.ts";
+export type { RemovedTransaction } from "./chain/removed-transactions.ts";
 export { isPushOnly } from "./chain/script/parse-script.ts";
 export { classifyScript, readWitnessProgram, type ScriptType } from "./chain/script-types.ts";
 export type { CoinLock, OwnCoin, Selection, SpendOrder } from "./chain/spend.ts";
@@ -37,6 +36,7 @@ export {
   type Transaction,
   type TxOutput,
 } from "./chain/transaction.ts";
+export type { ChainTransaction, Coin } from "./chain/transaction-index.ts";
 export { findInputFailure } from "./chain/verify.ts";
 export { Channel } from "./channels/channel.ts";
 export type {

@@ -2,10 +2,16 @@ import { type ChainBlock, encodeBlock } from "./chain/block.ts";
 import { createPsbt, finalizePsbt, fundPsbt, readPsbt, signPsbt } from "./chain/psbt.ts";
 import { type SpendOrder, selectCoins, spend, spendInSteps } from "./chain/spend.ts";
 import { findTimeLock } from "./chain/time-locks.ts";
-import { findUnsignedInput, readTransaction, type Transaction } from "./chain/transaction.ts";
+import {
+  findUnsignedInput,
+  readTransaction,
+  type Transaction,
+  type TxOutput,
+} from "./chain/transaction.ts";
 import { verifyInputs } from "./chain/verify.ts";
 import { dustThreshold } from "./chain/weight.ts";
-import { commitmentFormats, defaultLimits } from "./channels/channel-terms.ts";
+import { type CommitmentType, commitmentFormats, defaultLimits } from "./channels/channel-terms.ts";
+import { channelKeys } from "./channels/channel-transactions.ts";
 
 /**
  * The stateless members of a `Ledger`. Nodes import only types from this lazily loaded package, so
@@ -27,6 +33,11 @@ export class LedgerFunctions {
   readonly dustThreshold = dustThreshold;
   readonly defaultLimits = defaultLimits;
   readonly commitmentFormats = commitmentFormats;
+
+  /** Returns the funding output for a channel. */
+  fundingOf(pendingId: string, capacity: bigint, commitment: CommitmentType = "ANCHORS"): TxOutput {
+    return { amount: capacity, script: channelKeys({ pendingId, commitment }).fundingScript };
+  }
 
   /** Parses a transaction. Throws if the bytes are invalid. */
   read(raw: Uint8Array): Transaction {

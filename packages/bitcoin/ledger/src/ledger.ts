@@ -1,15 +1,14 @@
 import type { ChainBlock } from "./chain/block.ts";
-import { Chain, type ChainTransaction } from "./chain/chain.ts";
+import { Chain } from "./chain/chain.ts";
 import { Faucet } from "./chain/faucet.ts";
 import { FeeEstimator } from "./chain/fee-estimator.ts";
 import { Leases } from "./chain/leases.ts";
 import { LedgerError } from "./chain/ledger-error.ts";
 import { NamedAccounts } from "./chain/named-accounts.ts";
 import type { Transaction, TxOutput } from "./chain/transaction.ts";
+import type { ChainTransaction } from "./chain/transaction-index.ts";
 import type { Channel } from "./channels/channel.ts";
 import { ChannelIndex } from "./channels/channel-index.ts";
-import type { CommitmentType } from "./channels/channel-terms.ts";
-import { channelKeys } from "./channels/channel-transactions.ts";
 import type { ChannelPolicy } from "./channels/policy.ts";
 import { Sweeper } from "./contracts/sweeper.ts";
 import { LedgerFunctions } from "./ledger-functions.ts";
@@ -18,6 +17,7 @@ import type { LedgerEvent } from "./network/events.ts";
 import { Gossip, nextTimestamp } from "./network/gossip.ts";
 import type { LedgerNode } from "./network/ledger-node.ts";
 import { deactivateLink } from "./network/links.ts";
+import { Miner } from "./network/miner.ts";
 import { nodeTable } from "./network/node-table.ts";
 import { Openings, type OpenOrder } from "./network/openings.ts";
 import { findOutdatedChannels } from "./network/outdated-channels.ts";
@@ -25,6 +25,7 @@ import { Payments } from "./network/payments.ts";
 import { Peers } from "./network/peers.ts";
 import { Processes } from "./network/processes.ts";
 import { ReleasedHtlcs } from "./network/released-htlcs.ts";
+import { Replacements } from "./network/replacements.ts";
 import { type BuildRouteRequest, buildRoute } from "./routes/build-route.ts";
 import { type FoundRoute, findRoute, type RouteOrder } from "./routes/find-route.ts";
 import { type RecordChange, type SavedRecord, StateRecords } from "./state/state-records.ts";
@@ -47,6 +48,8 @@ export class Ledger extends LedgerFunctions {
   readonly gossip: Gossip;
   readonly leases: Leases;
   readonly sweeper: Sweeper;
+  readonly miner: Miner;
+  readonly replacements: Replacements;
   readonly fees = new FeeEstimator();
   readonly accounts: NamedAccounts = new NamedAccounts();
   readonly #unixNow: () => number;
@@ -121,6 +124,10 @@ export class Ledger extends LedgerFunctions {
       onClosing: (channel) => this.onClosing(channel),
       hangUp: (by, peer) => this.#processes.hangUp(by, peer),
     });
+    const mining = { ...deps, channels: this.#channels, faucet: this.#faucet };
+    this.replacements = new Replacements(mining);
+    const { sweeper, replacements } = this;
+    this.miner = new Miner({ ...mining, sweeper, replacements, onBlock: this.#confirm });
     this.#records = new StateRecords({
       ...this.chain.stateTables(),
       ...this.leases.stateTables(),
@@ -275,9 +282,9 @@ export class Ledger extends LedgerFunctions {
     return transaction;
   }
 
-  /** Like `fund`, but leaves the payment unconfirmed in the mempool. */
-  deposit(script: string, amount: bigint): ChainTransaction {
-    const transaction = this.#faucet.pay(script, amount);
+  /** Like `fund`, but leaves the payment unconfirmed in the mempool. It may have further outputs. */
+  deposit(script: string, amount: bigint, others: readonly TxOutput[] = []): ChainTransaction {
+    const transaction = this.#faucet.pay([{ amount, script }, ...others]);
     this.#emitAll({ kind: "transaction", transaction });
     return transaction;
   }
@@ -287,22 +294,7 @@ export class Ledger extends LedgerFunctions {
    * default to the faucet. Throws a LedgerError if `count` is out of range.
    */
   mine(count: number, script?: string): readonly ChainBlock[] {
-    return [...this.mineInSteps(count, script)];
-  }
-
-  /** Like `mine`, but yields after each block. */
-  *mineInSteps(count: number, script: string = this.#faucet.script): Generator<ChainBlock, void> {
-    this.chain.check(count);
-    for (let mined = 0; mined < count; mined += 1) {
-      const [block] = this.chain.mine(1, script);
-      this.#confirm(block as ChainBlock);
-      yield block as ChainBlock;
-    }
-  }
-
-  /** Returns the funding output for a channel. */
-  fundingOf(pendingId: string, capacity: bigint, commitment: CommitmentType = "ANCHORS"): TxOutput {
-    return { amount: capacity, script: channelKeys({ pendingId, commitment }).fundingScript };
+    return [...this.miner.mineInSteps(count, script)];
   }
 
   /** Opens a channel, which becomes usable once its funding confirms. Throws a LedgerError. */
@@ -368,13 +360,8 @@ export class Ledger extends LedgerFunctions {
     return buildRoute(this.gossip.viewOf(order.viewer ?? order.from), order);
   }
 
-  /** Applies a new block. */
-  #confirm(block: ChainBlock): void {
-    this.#emitAll({ kind: "block", block });
-    for (const { txid } of block.transactions) {
-      const transaction = this.chain.transaction(txid) as ChainTransaction;
-      this.#emitAll({ kind: "transaction", transaction });
-    }
+  /** Applies a new block to the channels. */
+  readonly #confirm = (block: ChainBlock): void => {
     for (const channel of this.#channels.unsettled) {
       this.#openings.confirm(channel, block);
       this.#closings.confirm(channel, block);
@@ -382,7 +369,7 @@ export class Ledger extends LedgerFunctions {
     }
     this.#closings.closeExpired(block.height);
     this.sweeper.onBlock();
-  }
+  };
 
   readonly #emit = (to: string, event: LedgerEvent): void => {
     if (event.kind === "channel" && event.channel.abandonedAt.has(to)) return;

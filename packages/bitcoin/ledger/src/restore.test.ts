@@ -66,6 +66,8 @@ const story: readonly ((network: TestNetwork) => unknown)[] = [
   ({ ledger }) => ledger.mine(6),
   ({ ledger }) => closeChannel(ledger, 3, false),
   ({ ledger }) => ledger.mine(6),
+  ({ ledger }) => ledger.mine(1),
+  ({ ledger }) => ledger.miner.reorg(1, "reconfirm"),
   (network) => network.ledger.payments.settle(send(network, "1"), "ab".repeat(32)),
   (network) => network.ledger.payments.fail(send(network, "2"), "MPP_TIMEOUT"),
   (network) => send(network, "3"),
@@ -275,6 +277,8 @@ const operations: Readonly<Record<string, (target: Target) => unknown>> = {
   mineOne: ({ ledger }) => ledger.mine(1),
   mine: ({ ledger, number }) => ledger.mine(1 + (number % 25)),
   deposit: ({ ledger, side }) => ledger.deposit(namedScript(side), 50_000n),
+  reorg: ({ ledger, number }) =>
+    ledger.miner.reorg(1 + (number % 3), number % 2 ? "drop" : "unconfirm"),
   watch: ({ ledger, side, number }) => ledger.watchScript(side, namedScript(`${number}`)),
   leave: ({ network, side }) => network.leave(side),
   join: ({ network, side }) => network.join(side),

@@ -13,6 +13,8 @@ export interface ChainBlock {
   readonly header: Uint8Array;
   /** The block's transactions, starting with the coinbase. */
   readonly transactions: readonly Transaction[];
+  /** Orders competing blocks by when they were mined. Omitted, and lowest, if no block was stale then. */
+  readonly sequence?: number;
 }
 
 /** The regtest genesis block. Mirrors: btcd chaincfg. */
@@ -35,6 +37,11 @@ export const genesis: ChainBlock = {
 /** The regtest difficulty target, which about half of all hashes meet. */
 const bits = 0x207fffff;
 const version = 0x20000000;
+
+/** Returns the hash of a block's parent. */
+export function getParentHash({ header }: ChainBlock): string {
+  return formatHash(header.subarray(4, 36));
+}
 
 /** Mines the block that follows `parent`. */
 export function mineBlock(
@@ -102,6 +109,7 @@ export function buildCoinbase(
   height: number,
   output: TxOutput,
   included: readonly Transaction[] = [],
+  extraNonce = 0,
 ): Transaction {
   // Zeros stand for the coinbase's own hash, its witness and the transaction that it spends.
   const zeros = new Uint8Array(32);
@@ -114,8 +122,8 @@ export function buildCoinbase(
       {
         txid: zeros,
         index: 0xffffffff,
-        // BIP 34 requires the height. The zero pads the script to its minimum of two bytes.
-        finalScriptSig: Script.encode([height, 0]),
+        // BIP 34 requires the height. Even a zero pads the script to its minimum of two bytes.
+        finalScriptSig: Script.encode([height, extraNonce]),
         sequence: 0xffffffff,
       },
     ],

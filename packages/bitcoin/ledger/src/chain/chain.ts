@@ -1,10 +1,4 @@
-import {
-  convertedTable,
-  listTable,
-  type StateTable,
-  type StateTables,
-  TrackedMap,
-} from "../state/state-table.ts";
+import { type StateTable, type StateTables, stackTable, TrackedMap } from "../state/state-table.ts";
 import {
   buildCoinbase,
   type ChainBlock,
@@ -14,36 +8,41 @@ import {
   subsidyAt,
 } from "./block.ts";
 import { LedgerError } from "./ledger-error.ts";
-import { MempoolChains } from "./mempool-chains.ts";
-import { type Outpoint, pointText, type Transaction, type TxOutput } from "./transaction.ts";
+import { MempoolChains, sortParentsFirst } from "./mempool-chains.ts";
+import { type RemovedTransaction, RemovedTransactions } from "./removed-transactions.ts";
+import { findTimeLock } from "./time-locks.ts";
+import { pointText, type Transaction, type TxOutput } from "./transaction.ts";
+import { type ChainTransaction, type Coin, TransactionIndex } from "./transaction-index.ts";
 
-/** An unspent transaction output (UTXO). */
-export interface Coin extends Outpoint, TxOutput {
-  /** The height of its block, or undefined while it is unconfirmed. */
-  readonly height: number | undefined;
+/** Chooses the transactions of a block. By default it takes the oldest of the mempool that fit. */
+export interface BlockContent {
+  /**
+   * The block's first transactions, in order. They need not be in the mempool, from which they evict
+   * their conflicts. The caller must have checked that they are valid in this order.
+   */
+  readonly include?: readonly Transaction[];
+  /** The IDs of the transactions that stay in the mempool, with their descendants. */
+  readonly exclude?: ReadonlySet<string>;
 }
 
-/** A transaction with its confirmation status. */
-export interface ChainTransaction extends Transaction {
-  readonly height: number | undefined;
-  /** Its block's time, or when it was first seen, in Unix seconds. */
-  readonly timestamp: number;
-  /** The height of the chain when it entered the mempool. Earlier releases did not save it. */
-  readonly entryHeight?: number;
+/** A block that was connected or disconnected, and the transactions that this removed. */
+export interface TipChange {
+  readonly block: ChainBlock;
+  readonly removed: readonly RemovedTransaction[];
 }
 
-/** The maximum length of the chain. */
+/** The maximum number of blocks, including stale ones. */
 export const maxBlocks = 100_000;
 /** The maximum number of blocks that one call may mine. */
 const maxBlocksPerCall = 1000;
 const maxTransactionsPerBlock = 2000;
 /** The consensus limit, less room for the header and the coinbase. */
-const maxBlockWeight = 4_000_000 - 4000;
+export const maxBlockWeight = 4_000_000 - 4000;
 /** The confirmations that a coinbase output needs before it can be spent. */
 export const coinbaseMaturity = 100;
 
 /** A regtest chain with its blocks, UTXO set and mempool. */
-export class Chain {
+export class Chain extends TransactionIndex {
   /** Plain data that the simulated bitcoind saves with the chain. Replace values; do not mutate. */
   readonly bitcoindRecords: Map<string, unknown> & StateTable = new TrackedMap();
   /** How the unconfirmed transactions depend on each other. */
@@ -56,20 +55,17 @@ export class Chain {
     this,
     (outpoint) => !this.#faucetScripts.has(this.outputOf(outpoint)?.script ?? ""),
   );
+  readonly removed: RemovedTransactions = new RemovedTransactions();
   readonly #unixNow: () => number;
   readonly #blocks: ChainBlock[] = [genesis];
   readonly #byHash = new Map<string, ChainBlock>([[genesis.hash, genesis]]);
-  readonly #transactions = new Map<string, ChainTransaction>();
+  readonly #staleBlocks = new TrackedMap<ChainBlock>();
   readonly #mempool = new TrackedMap<ChainTransaction>();
-  readonly #coins = new Map<string, Coin>();
-  readonly #coinsByScript = new Map<string, Set<string>>();
-  readonly #spentBy = new Map<string, string>();
-  /** The IDs of the transactions that pay to or spend from each script. */
-  readonly #historyByScript = new Map<string, Set<string>>();
   readonly #faucetScripts = new Set<string>();
 
   /** `unixNow` returns the time in Unix milliseconds. */
   constructor(unixNow: () => number) {
+    super();
     this.#unixNow = unixNow;
   }
 
@@ -86,50 +82,19 @@ export class Chain {
     return this.#blocks.slice(Math.max(0, height + 1));
   }
 
+  /** Returns a block of the best chain. */
   blockOf(hash: string): ChainBlock | undefined {
     return this.#byHash.get(hash);
   }
 
-  transaction(txid: string): ChainTransaction | undefined {
-    return this.#transactions.get(txid);
+  /** The blocks that were disconnected from the best chain, by hash. */
+  get staleBlocks(): ReadonlyMap<string, ChainBlock> {
+    return this.#staleBlocks;
   }
 
-  /** Returns the transaction that spends an output, if any. */
-  spenderOf(outpoint: Outpoint): ChainTransaction | undefined {
-    const txid = this.#spentBy.get(pointText(outpoint));
-    return txid === undefined ? undefined : this.#transactions.get(txid);
-  }
-
-  /** Returns a script's unspent outputs, oldest first. */
-  coinsOf(script: string): readonly Coin[] {
-    return [...this.eachCoinOf(script)];
-  }
-
-  /** Like `coinsOf`, but lazy. */
-  *eachCoinOf(script: string): Iterable<Coin> {
-    for (const point of this.#coinsByScript.get(script) ?? []) yield this.#coins.get(point) as Coin;
-  }
-
-  /** Returns the transactions that pay to or spend from a script, oldest first. */
-  historyOf(script: string): readonly ChainTransaction[] {
-    return [...(this.#historyByScript.get(script) ?? [])].flatMap(
-      (txid) => this.#transactions.get(txid) ?? [],
-    );
-  }
-
-  /** Returns an output unless it is spent, also if only by a transaction in the mempool. */
-  coinAt(outpoint: Outpoint): Coin | undefined {
-    return this.#coins.get(pointText(outpoint));
-  }
-
-  /** Returns the output that an outpoint refers to. */
-  outputOf({ txid, index }: Outpoint): TxOutput | undefined {
-    return this.#transactions.get(txid)?.outputs[index];
-  }
-
-  /** The unconfirmed transactions, oldest first. */
+  /** The unconfirmed transactions, oldest first, but each after its parents. */
   get mempool(): readonly ChainTransaction[] {
-    return [...this.#mempool.values()];
+    return sortParentsFirst(this.#mempool);
   }
 
   /** Returns false for a coinbase output that has fewer than 100 confirmations. */
@@ -143,14 +108,17 @@ export class Chain {
     return this.#blocks[height]?.transactions[0]?.txid === txid;
   }
 
+  /** Whether a time lock or an immature reward keeps an unconfirmed transaction out of the next block. */
+  isPremature(transaction: Transaction): boolean {
+    const coins = transaction.inputs.flatMap((input) => this.replaceableCoinAt(input) ?? []);
+    return (
+      !coins.every((coin) => this.isMature(coin)) || findTimeLock(this, transaction) !== undefined
+    );
+  }
+
   /** Lets a script spend its block rewards at once, and its change without a limit. */
   exemptFaucet(script: string): void {
     this.#faucetScripts.add(script);
-  }
-
-  /** The total value of all unspent outputs, in satoshis. */
-  get supply(): bigint {
-    return [...this.#coins.values()].reduce((sum, { amount }) => sum + amount, 0n);
   }
 
   /**
@@ -158,52 +126,46 @@ export class Chain {
    * or insufficient.
    */
   broadcast(transaction: Transaction): ChainTransaction {
-    const existing = this.#transactions.get(transaction.txid);
+    const existing = this.transaction(transaction.txid);
     if (existing !== undefined) return existing;
     this.checkSpend(transaction);
-    const timestamp = Math.floor(this.#unixNow() / 1000);
-    return this.#addToMempool({
-      ...transaction,
-      height: undefined,
-      timestamp,
-      entryHeight: this.tip.height,
-    });
-  }
-
-  /** Throws the LedgerError that `broadcast` would throw. */
-  checkSpend(transaction: Transaction): void {
-    if (this.#transactions.has(transaction.txid)) return;
-    const seen = new Set<string>();
-    for (const point of transaction.inputs.map(pointText)) {
-      const coin = this.#coins.get(point);
-      if (coin === undefined || seen.has(point)) throw new LedgerError("missingInput", point);
-      if (!this.isMature(coin)) throw new LedgerError("immatureCoinbase", point);
-      seen.add(point);
-    }
-    if (seen.size === 0 || this.#calculateFee(transaction) < 0n) throw new LedgerError("overspent");
+    return this.#addToMempool(transaction);
   }
 
   /**
-   * Removes a transaction from the mempool so that it can be replaced. Returns false if it is
-   * confirmed or has a child.
+   * Like `broadcast`, but first removes the unconfirmed transactions that spend the same coins, and
+   * their descendants, whatever their fees. Returns those.
+   */
+  replace(transaction: Transaction): readonly RemovedTransaction[] {
+    this.checkSpend(transaction, { mayReplace: true });
+    return this.#admit(transaction, "replaced");
+  }
+
+  /** Throws the LedgerError that `broadcast` would throw, or with `mayReplace`, `replace`. */
+  checkSpend(transaction: Transaction, { mayReplace = false } = {}): void {
+    if (this.transaction(transaction.txid) !== undefined) return;
+    const replaced = mayReplace ? this.relatives.listReplaced(transaction) : [];
+    const seen = new Set<string>();
+    for (const input of transaction.inputs) {
+      const point = pointText(input);
+      const coin = mayReplace ? this.replaceableCoinAt(input) : this.coinAt(input);
+      if (coin === undefined || seen.has(point) || replaced.some(({ txid }) => txid === coin.txid))
+        throw new LedgerError("missingInput", point);
+      if (!this.isMature(coin)) throw new LedgerError("immatureCoinbase", point);
+      seen.add(point);
+    }
+    if (seen.size === 0 || this.calculateFee(transaction) < 0n) throw new LedgerError("overspent");
+  }
+
+  /**
+   * Removes a transaction from the mempool without a trace, as lnd forgets a sweep or a close that it
+   * replaces. Returns false if it is confirmed or has a child.
    */
   evict(txid: string): boolean {
-    if (!this.#mempool.has(txid)) return false;
-    const { inputs, outputs } = this.#transactions.get(txid) as ChainTransaction;
-    if (outputs.some((_output, index) => this.spenderOf({ txid, index }))) return false;
+    const transaction = this.#mempool.get(txid);
+    if (!transaction || this.relatives.listChildren(transaction).length > 0) return false;
     this.#mempool.delete(txid);
-    this.#transactions.delete(txid);
-    for (const [index, { script }] of outputs.entries()) {
-      this.#coins.delete(pointText({ txid, index }));
-      this.#coinsByScript.get(script)?.delete(pointText({ txid, index }));
-    }
-    for (const input of inputs) {
-      const output = this.outputOf(input) as TxOutput;
-      const height = this.#transactions.get(input.txid)?.height;
-      this.#spentBy.delete(pointText(input));
-      this.#coins.set(pointText(input), { ...input, ...output, height });
-      this.#coinsByScript.get(output.script)?.add(pointText(input));
-    }
+    this.unindex(transaction);
     return true;
   }
 
@@ -213,124 +175,156 @@ export class Chain {
    */
   mine(count: number, script: string, spacingSeconds = 0): readonly ChainBlock[] {
     this.check(count);
-    const now = Math.floor(this.#unixNow() / 1000);
-    return Array.from({ length: count }, (_value, index) =>
-      this.#mineOne(script, now - (count - 1 - index) * spacingSeconds),
+    return Array.from(
+      { length: count },
+      (_value, index) => this.mineBlock(script, {}, (count - 1 - index) * spacingSeconds).block,
     );
   }
 
   /** Throws a LedgerError if `count` blocks cannot be mined. */
   check(count: number): void {
     checkBlockCount(count);
-    if (this.#blocks.length + count > maxBlocks) throw new LedgerError("chainIsFull", maxBlocks);
+    if (this.#countBlocks() + count > maxBlocks) throw new LedgerError("chainIsFull", maxBlocks);
   }
 
-  #mineOne(script: string, minedAt: number): ChainBlock {
+  /** Mines one block with chosen transactions. Its time is `ageSeconds` before now. */
+  mineBlock(script: string, { include = [], exclude }: BlockContent, ageSeconds = 0): TipChange {
+    this.check(1);
     const parent = this.tip;
     const height = parent.height + 1;
-    const included = this.#takeFromMempool();
-    const fees = included.reduce(
-      (total, transaction) => total + this.#calculateFee(transaction),
-      0n,
-    );
-    const coinbase = buildCoinbase(height, { amount: subsidyAt(height) + fees, script }, included);
-    const timestamp = Math.max(minedAt, getMedianTime(this, parent.height) + 1);
-    const block = mineBlock(parent, timestamp, [coinbase, ...included]);
+    const removed = include.flatMap((transaction) => this.#admit(transaction, "conflict"));
+    const included = this.#fillBlock(include, exclude);
+    const fees = included.reduce((total, member) => total + this.calculateFee(member), 0n);
+    const reward = { amount: subsidyAt(height) + fees, script };
+    // Without this, a block could repeat the stale one that it replaces, hash and all.
+    const sequence = this.#staleBlocks.size === 0 ? undefined : this.#countBlocks();
+    const coinbase = buildCoinbase(height, reward, included, sequence);
+    const timestamp = Math.max(this.#now() - ageSeconds, getMedianTime(this, parent.height) + 1);
+    const mined = mineBlock(parent, timestamp, [coinbase, ...included]);
+    const block = sequence === undefined ? mined : { ...mined, sequence };
     this.#addBlock(block);
-    return block;
+    return { block, removed };
   }
 
-  /** Removes and returns the oldest transactions that fit in a block. */
-  #takeFromMempool(): readonly ChainTransaction[] {
-    const taken: ChainTransaction[] = [];
-    let weight = 0;
-    for (const transaction of this.mempool.slice(0, maxTransactionsPerBlock)) {
-      weight += transaction.weight;
-      if (weight > maxBlockWeight && taken.length > 0) break;
-      taken.push(transaction);
-    }
-    for (const { txid } of taken) this.#mempool.delete(txid);
-    return taken;
+  /**
+   * Makes the tip a stale block. Its transactions return to the mempool, except the coinbase and
+   * whatever descends from that. The tip must not be the genesis block.
+   */
+  disconnectTip(): TipChange {
+    const block = this.#blocks.pop() as ChainBlock;
+    const [coinbase, ...spenders] = block.transactions as [Transaction, ...Transaction[]];
+    this.#byHash.delete(block.hash);
+    this.#staleBlocks.set(block.hash, block);
+    // A block's transactions keep the time at which the mempool first saw them.
+    for (const spender of spenders) this.#addToMempool(spender);
+    const family = this.relatives.withDescendants(coinbase);
+    return { block, removed: this.#remove(family, "reorg") };
+  }
+
+  /** Makes a stale block the tip again. Its parent must be the tip. */
+  reconnect(block: ChainBlock): TipChange {
+    const removed = block.transactions.slice(1).flatMap((tx) => this.#admit(tx, "conflict"));
+    this.#staleBlocks.delete(block.hash);
+    this.#addBlock(block);
+    return { block, removed };
   }
 
   /** Returns the state to save. The UTXO set and the indexes are rebuilt from it. */
   stateTables(): StateTables {
     return {
-      blocks: listTable(this.#blocks, (block) => {
-        const { height, timestamp, transactions } = block;
-        if (height === 0) return;
-        for (const spender of transactions.slice(1))
-          this.#accept({ ...spender, height, timestamp });
-        this.#addBlock(block);
+      blocks: stackTable(this.#blocks, (block) => {
+        if (block.height > 0) this.#addBlock(block);
       }),
-      mempool: convertedTable(this.#mempool, {
-        toRow: (transaction) => transaction,
-        restore: (transaction) => this.#addToMempool(transaction),
-      }),
+      mempool: {
+        takeChanges: () => this.#mempool.takeChanges(),
+        restore: (rows) => {
+          this.#mempool.restore(rows);
+          for (const transaction of this.mempool) this.index(transaction);
+        },
+      },
+      staleBlocks: this.#staleBlocks,
+      removedTransactions: this.removed.stateTable(),
       bitcoind: this.bitcoindRecords,
     };
+  }
+
+  #countBlocks(): number {
+    return this.#blocks.length + this.#staleBlocks.size;
+  }
+
+  #now(): number {
+    return Math.floor(this.#unixNow() / 1000);
+  }
+
+  /** Returns `first`, followed by the oldest other transactions of the mempool that fit in a block. */
+  #fillBlock(first: readonly Transaction[], exclude?: ReadonlySet<string>): readonly Transaction[] {
+    const taken = new Map(first.map(({ txid }) => [txid, this.#mempool.get(txid) as Transaction]));
+    let weight = first.reduce((total, member) => total + member.weight, 0);
+    const isMissing = ({ txid }: { txid: string }) => this.#mempool.has(txid) && !taken.has(txid);
+    for (const transaction of this.mempool) {
+      const { txid, inputs } = transaction;
+      if (taken.has(txid) || exclude?.has(txid) || inputs.some(isMissing)) continue;
+      // Only a reorganization can make a transaction in the mempool premature.
+      if (this.#staleBlocks.size > 0 && this.isPremature(transaction)) continue;
+      weight += transaction.weight;
+      if (taken.size >= maxTransactionsPerBlock || (weight > maxBlockWeight && taken.size > 0))
+        break;
+      taken.set(txid, transaction);
+    }
+    return [...taken.values()];
   }
 
   #addBlock(block: ChainBlock): void {
     const { height, timestamp } = block;
     this.#blocks.push(block);
     this.#byHash.set(block.hash, block);
-    for (const transaction of block.transactions) this.#add({ ...transaction, height, timestamp });
-  }
-
-  #addToMempool(transaction: ChainTransaction): ChainTransaction {
-    this.#mempool.set(transaction.txid, transaction);
-    return this.#accept(transaction);
-  }
-
-  #accept(transaction: ChainTransaction): ChainTransaction {
-    for (const input of transaction.inputs) {
-      this.#spend(this.#coins.get(pointText(input)) as Coin, transaction.txid);
+    for (const transaction of block.transactions) {
+      if (this.#mempool.has(transaction.txid)) this.#mempool.delete(transaction.txid);
+      this.removed.delete(transaction.txid);
+      this.index({ ...transaction, height, timestamp });
     }
-    return this.#add(transaction);
   }
 
-  #calculateFee({ inputs, outputs }: Transaction): bigint {
-    const spent = inputs.map(
-      ({ txid, index }) => this.#transactions.get(txid)?.outputs[index]?.amount ?? 0n,
-    );
-    return spent.reduce((total, amount) => total + amount, 0n) - sum(outputs);
+  /** Adds a transaction to the mempool in place of its conflicts, unless it is known. Returns those. */
+  #admit(transaction: Transaction, reason: "replaced" | "conflict"): readonly RemovedTransaction[] {
+    if (this.transaction(transaction.txid) !== undefined) return [];
+    const replaced = this.relatives.listReplaced(transaction);
+    const removed = this.#remove(replaced, reason, transaction.txid);
+    this.#addToMempool(transaction);
+    return removed;
   }
 
-  /** Adds a transaction's outputs to the UTXO set, or updates their height on confirmation. */
-  #add(transaction: ChainTransaction): ChainTransaction {
-    const { txid, height, outputs } = transaction;
-    const isNew = !this.#transactions.has(txid);
-    this.#transactions.set(txid, transaction);
-    for (const [index, output] of outputs.entries()) {
-      const point = pointText({ txid, index });
-      // Skip zero-value outputs, such as witness commitments and rewards that have halved to nothing.
-      if (output.amount === 0n) continue;
-      const isAlreadySpent = !isNew && !this.#coins.has(point);
-      if (isAlreadySpent) continue;
-      this.#coins.set(point, { ...output, txid, index, height });
-      const points = this.#coinsByScript.get(output.script) ?? new Set();
-      this.#coinsByScript.set(output.script, points.add(point));
-      this.#addToHistory(output.script, txid);
+  #addToMempool(transaction: Transaction): ChainTransaction {
+    const entry = {
+      timestamp: this.#now(),
+      ...transaction,
+      height: undefined,
+      entryHeight: this.tip.height,
+    };
+    this.#mempool.set(entry.txid, entry);
+    this.removed.delete(entry.txid);
+    this.index(entry);
+    return entry;
+  }
+
+  /** Removes transactions, whose descendants must be among them. Returns them, parents first. */
+  #remove(
+    family: readonly Transaction[],
+    reason: RemovedTransaction["reason"],
+    replacedBy?: string,
+  ): readonly RemovedTransaction[] {
+    const members = family.map(({ txid }) => this.transaction(txid) as ChainTransaction);
+    const removed = sortParentsFirst(new Map(members.map((tx) => [tx.txid, tx]))).map((tx) => {
+      const spent = tx.inputs.map((input) => this.outputOf(input) as TxOutput);
+      return { ...tx, height: undefined, reason, replacedBy, spent };
+    });
+    for (const transaction of removed.toReversed()) {
+      this.#mempool.delete(transaction.txid);
+      this.unindex(transaction);
     }
-    return transaction;
+    for (const transaction of removed) this.removed.add(transaction);
+    return removed;
   }
-
-  #spend(coin: Coin, spenderTxid: string): void {
-    const point = pointText(coin);
-    this.#coins.delete(point);
-    this.#coinsByScript.get(coin.script)?.delete(point);
-    this.#spentBy.set(point, spenderTxid);
-    this.#addToHistory(coin.script, spenderTxid);
-  }
-
-  #addToHistory(script: string, txid: string): void {
-    this.#historyByScript.set(script, (this.#historyByScript.get(script) ?? new Set()).add(txid));
-  }
-}
-
-function sum(coins: readonly { readonly amount: bigint }[]): bigint {
-  return coins.reduce((total, { amount }) => total + amount, 0n);
 }
 
 /** Throws a LedgerError unless one call may mine `count` blocks. */

@@ -1,7 +1,9 @@
 import { deriveSpendingKey } from "./addresses.ts";
-import { type Chain, type ChainTransaction, type Coin, coinbaseMaturity } from "./chain.ts";
+import { type Chain, coinbaseMaturity } from "./chain.ts";
 import { LedgerError } from "./ledger-error.ts";
-import { type OwnCoin, spend } from "./spend.ts";
+import { type OwnCoin, spend, sumAmounts } from "./spend.ts";
+import type { TxOutput } from "./transaction.ts";
+import type { ChainTransaction, Coin } from "./transaction-index.ts";
 
 /** The text from which the faucet's key is derived. */
 export const faucetKeySeed = "the faucet of the lab";
@@ -25,39 +27,45 @@ export class Faucet {
   }
 
   /**
-   * Pays satoshis to a script. On a chain that started empty, it first mines its own coins. Throws a
-   * LedgerError if the amount is out of range.
+   * Pays outputs in one transaction. On a chain that started empty, it first mines its own coins.
+   * Throws a LedgerError if an amount is out of range.
    */
-  pay(script: string, amount: bigint): ChainTransaction {
-    checkFaucetAmount(amount);
-    if (this.#coinsFor(1n).length === 0) this.#mine(coinbaseMaturity);
-    const coins = this.#coinsFor(amount + maxFee);
-    const outputs = [{ amount, script }];
+  pay(outputs: readonly TxOutput[]): ChainTransaction {
+    for (const { amount } of outputs) checkFaucetAmount(amount);
+    const [anyCoin] = this.#chain.eachCoinOf(this.script);
+    if (anyCoin === undefined) this.#mine(coinbaseMaturity);
+    const coins = this.selectCoins(sumAmounts(outputs));
     return this.#chain.broadcast(spend({ coins, outputs, satPerVbyte: 1n, change: this.script }));
   }
 
   /**
-   * Returns the oldest coins that cover `amount`. Spending every coin would be slow, because the
-   * faucet gains a coin with each block.
+   * Returns the oldest coins that cover `amount` and a fee. Spending every coin would be slow, because
+   * the faucet gains a coin with each block.
    */
-  #coinsFor(amount: bigint): readonly OwnCoin[] {
+  selectCoins(amount: bigint): readonly OwnCoin[] {
     const coins: OwnCoin[] = [];
     let total = 0n;
     for (const coin of this.#eachCoin()) {
-      if (total >= amount) break;
+      if (total >= amount + maxFee) break;
       total += coin.amount;
       coins.push({ ...coin, ...this.#key });
     }
     return coins;
   }
 
-  /** Yields recent rewards last, because a block that spends one breaks a consensus rule. */
+  /**
+   * Yields unconfirmed change late, because it ties a payment to an earlier one. Recent rewards come
+   * last, because a block that spends one breaks a consensus rule.
+   */
   *#eachCoin(): Iterable<Coin> {
+    const unconfirmed: Coin[] = [];
     const recent: Coin[] = [];
     for (const coin of this.#chain.eachCoinOf(this.script)) {
       if (this.#chain.isRecentReward(coin)) recent.push(coin);
+      else if (coin.height === undefined) unconfirmed.push(coin);
       else yield coin;
     }
+    yield* unconfirmed;
     yield* recent;
   }
 }

@@ -15,6 +15,25 @@ const texts = {
     `the closing fee of ${fee} satoshis is above the funder's limit of ${max}`,
   replacementRejected: () =>
     "the earlier closing transaction cannot be replaced: it has confirmed, its outputs are spent, or the new fee rate is not at least 1 sat/vbyte higher",
+  replacementRefused: (reason: string, detail: string) =>
+    `the mempool refuses the replacement: ${reason}, ${detail}`,
+  notInMempool: (txid: string) => `the transaction ${txid} is not in the mempool`,
+  alreadyConfirmed: (txid: string, confirmations: number) =>
+    `the transaction ${txid} has confirmed. A reorg of depth ${confirmations} can undo that`,
+  foreignTransaction: (txid: string) =>
+    `the lab cannot sign a replacement of ${txid}. It replaces only what fund or its bitcoind's wallet sent`,
+  linkedDeposit: (txid: string) =>
+    `this would also affect the unrelated payment ${txid}, which spends the change of an earlier one because the faucet had no other coin. Before you send them, mine a block for each payment`,
+  channelReorg: (txid: string, role: string, maxDepth: number) =>
+    `leaderlab does not simulate a reorg that reaches a channel's ${role} (${txid}). ${maxDepth > 0 ? `Reorganize at most ${maxDepth} of the last blocks, or mine more first` : "Mine more blocks first"}`,
+  channelReplaced: (txid: string, role: string) =>
+    `leaderlab does not simulate replacing a channel's ${role} (${txid}), or a transaction that it depends on`,
+  sweepLeftOut: (txid: string) =>
+    `leaderlab does not simulate leaving a sweep (${txid}) out of a block, because lnd would raise its fee. Mine it first`,
+  reorgDepth: (depth: number, max: number) =>
+    `cannot reorganize ${depth} blocks: the depth must be an integer from 1 to ${max}`,
+  tooManyRemoved: (max: number) =>
+    `the chain has reached its limit of ${max} replaced transactions; start a new lab`,
   faucetAmount: () => "the faucet pays from 1000 satoshis to 1000 bitcoins",
   unknownNode: (identity: string) => `no node ${identity} is on this network`,
   samePeers: () => "a node cannot connect to itself",

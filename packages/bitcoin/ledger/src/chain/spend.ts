@@ -1,9 +1,9 @@
 import { p2pkh, p2sh, p2tr, p2wpkh, Transaction } from "@scure/btc-signer";
 import { hexToBytes } from "./bytes.ts";
-import type { Coin } from "./chain.ts";
 import { LedgerError } from "./ledger-error.ts";
 import { finalSequence } from "./time-locks.ts";
 import { readTransaction, type Transaction as Signed, type TxOutput } from "./transaction.ts";
+import type { Coin } from "./transaction-index.ts";
 import {
   baseWeight,
   compareOutputs,

@@ -7,6 +7,8 @@ import type { Transaction } from "./transaction.ts";
 export const lockTimeThreshold = 500_000_000;
 /** The sequence number with which an input ignores the locktime. */
 export const finalSequence = 0xffffffff;
+/** The highest sequence number that signals that a transaction may be replaced (BIP 125). */
+export const replaceableSequence = 0xfffffffd;
 /** The parts of a sequence number. A relative time counts in units of 512 seconds (BIP 68). */
 export const sequenceBits = {
   disabled: 1 << 31,

@@ -1,6 +1,6 @@
-import type { Coin } from "../chain/chain.ts";
 import { type FeeEstimator, floorSatPerKw } from "../chain/fee-estimator.ts";
 import type { TxOutput } from "../chain/transaction.ts";
+import type { Coin } from "../chain/transaction-index.ts";
 import {
   baseWeight,
   dustThreshold,

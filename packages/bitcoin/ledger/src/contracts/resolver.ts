@@ -1,7 +1,8 @@
 import { RawTx } from "@scure/btc-signer";
-import type { Chain, ChainTransaction } from "../chain/chain.ts";
+import type { Chain } from "../chain/chain.ts";
 import { buildSigned } from "../chain/sign-inputs.ts";
 import { type Outpoint, pointText, type Transaction, type TxOutput } from "../chain/transaction.ts";
+import type { ChainTransaction } from "../chain/transaction-index.ts";
 import type { Channel, Htlc } from "../channels/channel.ts";
 import type { ChannelIndex } from "../channels/channel-index.ts";
 import type { Closing, Contract, Resolution } from "../channels/closing.ts";

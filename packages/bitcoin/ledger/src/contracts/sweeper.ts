@@ -59,6 +59,13 @@ export class Sweeper {
     return this.#pending.get(owner)?.get(pointText(outpoint));
   }
 
+  /** Whether a transaction is the latest attempt of any node's pending sweep. */
+  hasPublished(txid: string): boolean {
+    return this.#pending
+      .values()
+      .some((sweeps) => sweeps.values().some(({ published }) => published?.txid === txid));
+  }
+
   /** Returns the height at which a pending sweep unlocks. */
   maturityOf(sweep: PendingSweep): number {
     return maturityHeight(sweep, this.#deps.chain.tip.height);
@@ -66,7 +73,8 @@ export class Sweeper {
 
   /** Returns how often a pending sweep has been tried. */
   attemptsOf({ attempts, stalledAt }: PendingSweep): number {
-    return attempts + (stalledAt === undefined ? 0 : this.#deps.chain.tip.height - stalledAt);
+    const { height } = this.#deps.chain.tip;
+    return attempts + Math.max(0, height - (stalledAt ?? height));
   }
 
   /**

@@ -1,6 +1,7 @@
 import type { ChainBlock } from "../chain/block.ts";
-import type { ChainTransaction } from "../chain/chain.ts";
+import type { RemovedTransaction } from "../chain/removed-transactions.ts";
 import type { Outpoint } from "../chain/transaction.ts";
+import type { ChainTransaction } from "../chain/transaction-index.ts";
 import type { Channel } from "../channels/channel.ts";
 import type { HtlcAmount } from "../htlcs/htlc-progress.ts";
 import type { HtlcRefusal } from "../htlcs/htlc-refusal.ts";
@@ -42,6 +43,13 @@ export interface HtlcNotice {
 /** An event delivered to a node. It refers to mutable ledger objects, so read it synchronously. */
 export type LedgerEvent =
   | { readonly kind: "block"; readonly block: ChainBlock }
+  /**
+   * The tip became a stale block. Its transactions are back in the mempool, and get no `transaction`
+   * event for that. Its coinbase gets a `transactionRemoved` event next.
+   */
+  | { readonly kind: "blockDisconnected"; readonly block: ChainBlock }
+  /** A transaction can no longer confirm. This precedes the events of the one that replaces it. */
+  | { readonly kind: "transactionRemoved"; readonly transaction: RemovedTransaction }
   /** A transaction entered the mempool or confirmed. */
   | { readonly kind: "transaction"; readonly transaction: ChainTransaction }
   | { readonly kind: "peer"; readonly identity: string; readonly isOnline: boolean }

@@ -151,7 +151,7 @@ test("an observer of the ledger gets the events of offline nodes too", () => {
 test("a new chain has 100 blocks, ten minutes apart, and grows a block a step", () => {
   const { ledger } = new TestNetwork();
   assert.equal(ledger.chain.blockAt(1)?.timestamp, 1_766_000_000 - 99 * 600);
-  const heights = Array.from(ledger.mineInSteps(2), () => ledger.chain.tip.height);
+  const heights = Array.from(ledger.miner.mineInSteps(2), () => ledger.chain.tip.height);
   assert.deepEqual(heights, [101, 102]);
 });
 

@@ -95,6 +95,33 @@ export function listTable<Item extends object>(
 }
 
 /**
+ * Creates a table for a list of immutable objects that grows and shrinks only at the end. `push`
+ * adds a restored item to the list.
+ */
+export function stackTable<Item extends object>(
+  list: readonly Item[],
+  push: (item: Item) => void,
+): StateTable {
+  let saved: Item[] = [];
+  return {
+    takeChanges() {
+      const changes: RowChange[] = [];
+      while (saved.length > 0 && saved.at(-1) !== list[saved.length - 1]) {
+        saved.pop();
+        if (saved.length >= list.length) changes.push([String(saved.length), undefined]);
+      }
+      for (const item of list.slice(saved.length))
+        changes.push([String(saved.push(item) - 1), item]);
+      return changes;
+    },
+    restore(rows) {
+      for (const item of rows.values()) push(item as Item);
+      saved = list.slice(0, rows.size);
+    },
+  };
+}
+
+/**
  * A map that records which keys were set or deleted, so that saving it takes time proportional to
  * the changes. After a value is mutated in place, `touch` must be called.
  */

@@ -126,7 +126,9 @@ export class TestNetwork {
 function describeEvent(event: LedgerEvent): readonly string[] {
   switch (event.kind) {
     case "block":
+    case "blockDisconnected":
     case "transaction":
+    case "transactionRemoved":
       return [];
     case "peer":
       return [`${event.isOnline ? "meets" : "loses"} ${event.identity}`];

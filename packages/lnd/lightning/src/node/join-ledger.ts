@@ -172,22 +172,45 @@ function publish(event: LedgerEvent, inbox: Inbox, deps: JoinLedgerDeps): void {
     inbox.run(() => stream.publish(message));
   const publishLagging = <T>(stream: { publish(message: T): void }, message: T) =>
     lag ? lag.apply(event, () => send(stream, message)) : send(stream, message);
-  if (event.kind === "block") publishLagging(streams.blocks, event.block);
-  else if (event.kind === "htlc") send(streams.htlcs, event.htlc);
-  else if (event.kind === "backup") send(streams.backups, undefined);
-  else if (event.kind === "message") {
-    const { from, type, data } = event;
-    send(streams.messages, { peer: Buffer.from(from, "hex"), type, data });
-  } else if (event.kind === "peer") {
-    const type = event.isOnline ? "PEER_ONLINE" : "PEER_OFFLINE";
-    send(streams.peers, { pub_key: event.identity, type });
-  } else if (event.kind === "channel") {
-    if (!streams.channels.hasSubscribers && lag === undefined) return;
-    publishLagging(streams.channels, describeChange(event.change, event.channel, deps));
-  } else if (event.kind === "transaction") {
-    for (const message of describeTransactionEvents(event.transaction, deps))
-      publishLagging(streams.transactions, message);
-  } else send(streams.graph, describeGraphChange(ledger.gossip.viewOf(identity), event.change));
+  switch (event.kind) {
+    case "block":
+      publishLagging(streams.blocks, event.block);
+      break;
+    case "blockDisconnected":
+      lag?.apply(event, () => {});
+      break;
+    case "transaction":
+      for (const message of describeTransactionEvents(event.transaction, deps))
+        publishLagging(streams.transactions, message);
+      break;
+    case "transactionRemoved":
+      break;
+    case "htlc":
+      send(streams.htlcs, event.htlc);
+      break;
+    case "backup":
+      send(streams.backups, undefined);
+      break;
+    case "message": {
+      const { from, type, data } = event;
+      send(streams.messages, { peer: Buffer.from(from, "hex"), type, data });
+      break;
+    }
+    case "peer": {
+      const type = event.isOnline ? "PEER_ONLINE" : "PEER_OFFLINE";
+      send(streams.peers, { pub_key: event.identity, type });
+      break;
+    }
+    case "channel":
+      if (!streams.channels.hasSubscribers && lag === undefined) return;
+      publishLagging(streams.channels, describeChange(event.change, event.channel, deps));
+      break;
+    case "graph":
+      send(streams.graph, describeGraphChange(ledger.gossip.viewOf(identity), event.change));
+      break;
+    default:
+      event satisfies never;
+  }
 }
 
 /** Converts a channel change to a SubscribeChannelEvents message. */

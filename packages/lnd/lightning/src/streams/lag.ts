@@ -46,6 +46,8 @@ export class Lag {
   /** For each channel with delayed events, the state that the node still reports. */
   readonly #stale = new Map<Channel, Channel>();
   #tipHeight = 0;
+  /** How many blocks have been disconnected. */
+  #rewinds = 0;
   #syncedHeight: number | undefined;
 
   constructor(deps: LagDeps) {
@@ -84,6 +86,7 @@ export class Lag {
 
   /** Applies a ledger event once the node would have processed it, and then calls `publish`. */
   apply(event: LedgerEvent, publish: () => void): void {
+    if (event.kind === "blockDisconnected") this.#rewindTo(event.block.height - 1);
     if (event.kind === "block") this.#applyBlock(event.block.height, publish);
     else if (event.kind === "channel") this.#applyChannel(event.channel, publish);
     else this.#events.add(0, publish);
@@ -113,10 +116,21 @@ export class Lag {
   #applyBlock(height: number, publish: () => void): void {
     this.#tipHeight = height;
     this.#syncedHeight ??= height - 1;
+    const rewinds = this.#rewinds;
     this.#events.add(this.#draw(delays.block), () => {
-      this.#syncedHeight = height === this.#tipHeight ? undefined : height;
+      const isOnBestChain = rewinds === this.#rewinds;
+      if (isOnBestChain) this.#syncedHeight = height === this.#tipHeight ? undefined : height;
       publish();
     });
+  }
+
+  /** Deviates: the wallet forgets a disconnected block at once. */
+  #rewindTo(height: number): void {
+    this.#rewinds += 1;
+    this.#tipHeight = height;
+    const synced = this.#syncedHeight;
+    if (synced === undefined || synced >= height) this.#syncedHeight = undefined;
+    else this.#applyBlock(height, () => {});
   }
 
   #applyChannel(channel: Channel, publish: () => void): void {

@@ -22,7 +22,7 @@ export class LabNetwork extends ChannelNetwork {
   }
 
   protected async mineBlocks(blocks: number, script: string | undefined): Promise<void> {
-    await workInTurns(this.#ledger.mineInSteps(blocks, script));
+    await workInTurns(this.#ledger.miner.mineInSteps(blocks, script));
   }
 
   protected send(script: string, amount: bigint, confirmed: boolean): string {
