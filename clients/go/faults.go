@@ -15,7 +15,7 @@ type PointsStatus struct {
 
 // FailAtOptions are the options of FailAt.
 type FailAtOptions struct {
-	By     string        // "kill" (the default), "stop", "disconnect", "reboot", "stall", "abort" or "outage".
+	By     string        // "kill" (the default), "stop", "disconnect", "reboot", "stall", "abort", "lapse" or "outage".
 	Outage time.Duration // The least time for which the fault lasts. The default is 100 ms.
 }
 

@@ -38,6 +38,7 @@ type SweepOptions struct {
 	Only      string        // Plays only one kind of fault, one point, or both, as in "kill unpaid".
 	NoReboot  bool          // Leaves out the fault "reboot", in which lnd answers with the errors of a restart.
 	NoAbort   bool          // Leaves out the fault "abort", in which only the payment call ends with an error.
+	NoLapse   bool          // Leaves out the fault "lapse", in which blocks pass until lnd cancels a held payment.
 }
 
 // SweepGain is what your node has gained in its channels and on chain, after fees. A loss is negative.
@@ -79,12 +80,13 @@ func (lab *LightningLab) Sweep(options SweepOptions) SweepReport {
 		Only       string `json:"only,omitempty"`
 		Reboot     bool   `json:"reboot"`
 		Abort      bool   `json:"abort"`
+		Lapse      bool   `json:"lapse"`
 		CanSetUp   bool   `json:"canSetUp,omitempty"`
 		CanCrash   bool   `json:"canCrash,omitempty"`
 		CanRestart bool   `json:"canRestart,omitempty"`
 	}{
 		options.Patience.Milliseconds(), options.Outage.Milliseconds(), options.Stall.Milliseconds(),
-		options.KeepGoing, options.Only, !options.NoReboot, !options.NoAbort,
+		options.KeepGoing, options.Only, !options.NoReboot, !options.NoAbort, !options.NoLapse,
 		options.Setup != nil, options.Crash != nil, options.Restart != nil,
 	})
 

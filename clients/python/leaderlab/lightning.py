@@ -133,6 +133,7 @@ class LightningLab:
         stall: float | None = None,
         reboot: bool = True,
         abort: bool = True,
+        lapse: bool = True,
         keep_going: bool = False,
         patience: float | None = None,
         outage: float | None = None,
@@ -156,6 +157,7 @@ class LightningLab:
             stall: How many seconds the fault "stall" delays a payment. Exceed your app's timeouts. The default is 3.5.
             reboot: Whether to play the fault "reboot", in which lnd answers with the errors of a restart.
             abort: Whether to play the fault "abort", in which only the payment call ends with an error.
+            lapse: Whether to play the fault "lapse", in which blocks pass until lnd cancels a held payment.
             keep_going: Goes on after a failure, and groups the failures that have the same findings.
             patience: How many seconds your app may take to catch up. The default is 10.
             outage: The least number of seconds for which a fault lasts. The default is 0.1, and 3.5 for the fault "outage".
@@ -166,7 +168,7 @@ class LightningLab:
         callbacks = {"run": run, "check": check, **_without_none({"setup": setup, "restart": restart, "crash": crash, "log": log})}
         durations = {"patienceMs": patience, "outageMs": outage, "stallMs": stall}
         options = {name: _to_milliseconds(seconds) for name, seconds in durations.items()}
-        options.update(only=only, reboot=reboot, abort=abort, keepGoing=keep_going or None)
+        options.update(only=only, reboot=reboot, abort=abort, lapse=lapse, keepGoing=keep_going or None)
         return Sweep(self._send, callbacks).play(_without_none(options))
 
     def gained_msat(self) -> int:
@@ -180,8 +182,8 @@ class LightningLab:
     def fail_at(self, point: str | None, *, by: str = "kill", outage: float | None = None) -> None:
         """Inject a fault once, when your app next reaches a point such as "lost:SendCoins".
 
-        `by` is "kill", "stop", "disconnect", "reboot", "stall", "abort" or "outage". The fault lasts at least `outage` seconds,
-        0.1 by default. None disarms the point. Either way, `points` starts over.
+        `by` is "kill", "stop", "disconnect", "reboot", "stall", "abort", "lapse" or "outage". The fault lasts at least
+        `outage` seconds, 0.1 by default. None disarms the point. Either way, `points` starts over.
         """
         self._request("points/fail-at", {"point": point, "by": by, "outageMs": _to_milliseconds(outage)})
 

@@ -42,6 +42,7 @@ const effects = new Map(
     reboot: "lnd will answer with the errors of a restart",
     stall: "the payment will be delayed",
     abort: "the payment call will end with an error",
+    lapse: "blocks will pass until lnd cancels the held payment",
     outage: "the leader will be killed, and none will serve for at least 3.5 s",
   } satisfies Record<LabFaultName, string>),
 );

@@ -95,6 +95,11 @@ export abstract class ConnectableNode {
     return this.config.release;
   }
 
+  /** @internal How many blocks before its expiry the node cancels a held payment. */
+  get holdExpiryDelta(): number {
+    return this.config.holdExpiryDelta;
+  }
+
   /** Reads a file that lnd writes. Without it or a fallback, the error says why and keeps the code ENOENT. */
   #readCredential(path: string, problem: string, fallback?: Buffer): Buffer {
     try {

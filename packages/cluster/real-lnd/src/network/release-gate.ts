@@ -63,7 +63,8 @@ export class ReleaseGate implements Collector {
   onInvoice({ hash, state }: InvoiceSummary): void {
     const { collections, node } = this.#deps;
     const key = { to: node.pubkey, hash };
-    if (state === "PENDING_SETTLE" && !this.#released.has(hash)) {
+    if (state === "ACCEPTED") collections.onHeld?.(key);
+    else if (state === "PENDING_SETTLE" && !this.#released.has(hash)) {
       this.#released.add(hash);
       collections.setReleased(key, true);
       collections.onRelease(key);

@@ -12,8 +12,8 @@ export interface AppCallDeps {
   isStale(update: StateUpdate): boolean;
   /** Gates a request: returns a promise to delay it, or throws to reject it. */
   admit(): Promise<unknown> | undefined;
-  /** Called for each response, even a lost one. */
-  onResponse(): void;
+  /** Called for each response, even a lost one, with the latest request. */
+  onResponse(request: unknown, response: unknown): void;
   /** Called for each response that is not lost. */
   onSent(updates: readonly StateUpdate[]): void;
   onEnd(): void;
@@ -36,6 +36,7 @@ export class AppCall implements CallHook {
   /** Only payment calls have one, because it slows down every message. */
   readonly #abort: AbortController | undefined;
   #hasSentStatus = false;
+  #request: unknown;
 
   constructor(call: Call, deps: AppCallDeps) {
     this.trace = { method: call.method.name };
@@ -63,17 +64,18 @@ export class AppCall implements CallHook {
   request(message: unknown): MessageOutcome | Promise<MessageOutcome> {
     const { trace } = this;
     if (this.cut) return "lose";
+    this.#request = message;
     if (trace.method === "SubscribeInvoices") {
       trace.settleIndex = Number((message as { settle_index?: unknown }).settle_index ?? 0);
     }
     if (this.#writes) this.#deps.pass(`before:${trace.method}`);
     if (this.cut) return this.lateRequest ?? "lose";
-    return this.#deps.admit()?.then(() => (this.isAborted ? "lose" : "pass")) ?? "pass";
+    return this.#deps.admit()?.then(() => (this.isAborted || this.cut ? "lose" : "pass")) ?? "pass";
   }
 
   response(message: unknown): MessageOutcome {
     const [deps, { method }] = [this.#deps, this.trace];
-    deps.onResponse();
+    deps.onResponse(this.#request, message);
     if (this.cut) return "lose";
     const updates = readStateUpdates(method, message);
     const fresh = updates.filter((update) => !deps.isStale(update));

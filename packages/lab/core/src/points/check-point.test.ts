@@ -48,7 +48,10 @@ test("a point that an app can reach is accepted", () => {
 });
 
 test("a point is refused if its fault or its lab does not have it", () => {
-  assert.throws(() => checkPoint("lost:SendCoins", stall, lab), refusal(/only at in-flight/));
+  assert.throws(
+    () => checkPoint("lost:SendCoins", stall, lab),
+    refusal(/only at unpaid, released, in-flight and unconfirmed/),
+  );
   assert.throws(() => checkPoint("before:AddInvoice", disconnect, lab), refusal(/that spends/));
   const empty = { ...lab, hasChannels: false };
   assert.throws(() => checkPoint("in-flight", kill, empty), refusal(/without channels/));

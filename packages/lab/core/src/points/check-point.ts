@@ -1,20 +1,12 @@
 import { listMethods, listSimulatedMethods, stateReaders } from "@leaderlab/lnd-lightning";
-import { getRequiredPermissions, hasChange, type LndRelease } from "@leaderlab/lnd-node";
+import { getRequiredPermissions } from "@leaderlab/lnd-node";
 import type { MethodDefinition } from "@leaderlab/proto";
 import { nearest, quoteInput } from "@leaderlab/text";
 import { invalid } from "../messages/refusals.ts";
 import { type FaultKind, findRestriction } from "./faults/fault-kind.ts";
 import { isErrorCode, isWrite, type Point, parsePoint } from "./point-names.ts";
 import { maxPoints } from "./point-recording.ts";
-
-/** What decides which points a lab has. */
-export interface LabTraits {
-  /** The lnd releases of its nodes. */
-  readonly releases: readonly LndRelease[];
-  readonly hasChannels: boolean;
-  /** Whether they are real programs. Default: false. */
-  readonly isReal?: boolean;
-}
+import { type LabTraits, pointKinds } from "./point-table.ts";
 
 /** Throws if a user's point is malformed, or if the fault could never be injected there. */
 export function checkPoint(name: string, kind: FaultKind | undefined, lab: LabTraits): void {
@@ -22,21 +14,14 @@ export function checkPoint(name: string, kind: FaultKind | undefined, lab: LabTr
   const restriction = kind && findRestriction(kind, point);
   const problem =
     findProblem(point, lab) ??
-    (restriction && `The fault ${kind.name} exists only ${restriction}.`);
+    (restriction ? `The fault ${kind.name} exists only ${restriction}.` : kind?.findProblem?.(lab));
   if (problem) throw invalid(`${quoteInput(name)} can never be reached. ${problem}`);
 }
 
-function findProblem(
-  point: Point,
-  { releases, hasChannels, isReal }: LabTraits,
-): string | undefined {
-  const { kind, method, number } = point;
+function findProblem(point: Point, lab: LabTraits): string | undefined {
+  const [{ kind, method, number }, { releases, isReal }] = [point, lab];
   if (number > maxPoints) return `The lab counts only the first ${maxPoints} points.`;
-  if (kind === "in-flight" && !hasChannels)
-    return "Payments arrive at once in a lab without channels. Open one first.";
-  if (kind === "released" && !releases.some((release) => hasChange(release, "releasedStage")))
-    return "Before 0.22, lnd settles an invoice as it releases the preimage. Choose a newer version.";
-  if (method === undefined) return undefined;
+  if (method === undefined) return pointKinds[kind].findProblem?.(lab);
   const methods = [...new Set(releases)]
     .flatMap(isReal ? listMethods : listSimulatedMethods)
     .filter(({ path }) => getRequiredPermissions(path) !== undefined);

@@ -4,14 +4,18 @@ import type { DialHold } from "@leaderlab/lnd-lightning";
 import type { CallHook, StateHub } from "@leaderlab/lnd-node";
 import type { Call } from "@leaderlab/rpc";
 import type { AppCall, Cut } from "./app-call.ts";
+import { resolvesHold } from "./point-names.ts";
 import type { TracedCall } from "./traced-call.ts";
 
 /** A response needs one turn of the event loop for each relay on its way out of this process. */
 const flushTurns = 16;
 /** How many of the app's calls after a fault are traced. */
 export const maxTracedCalls = 100_000;
-/** How long the app's requests wait for the customer's payment, which may itself need the app. */
+/** How long the app's requests wait for what it has to miss, which may itself need the app. */
 const maxDelayMs = 5000;
+
+/** A customer's payment, or the blocks that confirm a deposit. */
+type MissedChange = "payment" | "blocks";
 
 /** When and for how long a fault is injected. */
 export interface FaultSettings {
@@ -38,14 +42,18 @@ export class Injection<Fault extends FaultSettings = FaultSettings> {
   heldNodes: readonly ClusterNode[] = [];
   /** Whether `later` is full, and lacks the latest calls. */
   isTraceTruncated = false;
-  /** Whether the counterparty has paid while the app's requests were still waiting. */
-  wasPaidFirst = false;
+  /** What the counterparty has got done while the app's requests were still waiting. */
+  readonly missed = new Set<MissedChange>();
   /** Keeps the next leader's channels inactive. It outlasts the phase `active`. */
   dialHold: DialHold | undefined;
   /** Whether the app was told that a payment had failed while those channels were inactive. */
   hasPaidTooEarly = false;
   /** The payment that is kept in flight, until a node has reported it to the app. */
   unreportedHash: string | undefined;
+  /** The invoice that holds its payment, if the point is `held`. */
+  heldHash: string | undefined;
+  /** Whether the app has been sent that invoice as held. */
+  hasSeenHeld = false;
   /** False if the lab saw no sign that the fault took effect. */
   isConfirmed = true;
   /** Whether the app has exited by itself, so that the fault need not wait for its reaction. */
@@ -60,17 +68,23 @@ export class Injection<Fault extends FaultSettings = FaultSettings> {
   onRequest: ((call: Pick<AppCall, "path" | "trace">) => Promise<unknown> | undefined) | undefined;
   /** Settles when the phase is `over`. */
   readonly serving: Promise<void>;
-  #markServing = () => {};
-  /** What the app's requests wait for, so that the customer's payment arrives first. */
+  readonly #served = Promise.withResolvers<void>();
+  readonly #begun = Promise.withResolvers<void>();
+  /** What the app's requests wait for, so that a payment or a block arrives first. */
   #delay: Promise<void> | undefined;
   readonly #endedEarly = new AbortController();
 
   constructor(fault: Fault, leader: ClusterNode) {
     this.fault = fault;
     this.leader = leader;
-    this.serving = new Promise((resolve) => {
-      this.#markServing = resolve;
-    });
+    this.serving = this.#served.promise;
+  }
+
+  /** Enters the phase `active`. The fault has to cut off the app's calls in the same turn. */
+  begin(calls: readonly AppCall[]): void {
+    this.phase = "active";
+    this.interrupted = calls.map(({ trace }) => trace);
+    this.#begun.resolve();
   }
 
   /** Aborts when the fault has to end, however long it was meant to last. */
@@ -91,7 +105,10 @@ export class Injection<Fault extends FaultSettings = FaultSettings> {
 
   /** Gates a request: returns a promise to delay it, or throws to reject it. */
   admit(call: AppCall): Promise<unknown> | undefined {
-    return this.phase === "pending" ? undefined : (this.onRequest?.(call) ?? this.#delay);
+    if (this.phase !== "pending") return this.onRequest?.(call) ?? this.#delay;
+    // A quick app must not end the hold before the fault has begun.
+    if (this.heldHash === undefined || !resolvesHold(call.trace.method)) return undefined;
+    return this.#begun.promise.then(() => (call.cut ? undefined : this.admit(call)));
   }
 
   /** Applies the fault to a call that needs no macaroon, such as GetState. Such a call has no points. */
@@ -113,17 +130,19 @@ export class Injection<Fault extends FaultSettings = FaultSettings> {
   async resumeService(): Promise<void> {
     this.phase = "over";
     this.cutsNewCalls = undefined;
-    this.#markServing();
+    this.#served.resolve();
     await this.#delay;
   }
 
-  /** Delays the app's requests until this payment has ended, so that even a fast app misses it. */
-  delayAppUntil(payment: Promise<unknown>, realClock: Clock): void {
-    const paid = this.serving.then(async () => {
-      await withTimeout(realClock, maxDelayMs, payment);
-      this.wasPaidFirst = true;
+  /**
+   * Delays the app's requests until `work` has ended, so that even a fast app misses its change.
+   * If it resolves with false, there was none.
+   */
+  delayAppUntil(change: MissedChange, work: Promise<unknown>, realClock: Clock): void {
+    const done = this.serving.then(async () => {
+      if ((await withTimeout(realClock, maxDelayMs, work)) !== false) this.missed.add(change);
     });
-    const delay = Promise.allSettled([this.#delay, paid]).then(() => {
+    const delay = Promise.allSettled([this.#delay, done]).then(() => {
       if (this.#delay === delay) this.#delay = undefined;
     });
     this.#delay = delay;

@@ -7,9 +7,12 @@ import type { Call } from "@leaderlab/rpc";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 import { takesCalls } from "../nodes/takes-calls.ts";
 import { AppCall } from "./app-call.ts";
+import { DepositPoints } from "./deposit-points.ts";
+import { waitForPayments } from "./faults/fault-context.ts";
 import type { ArmedFault } from "./faults/fault-kind.ts";
 import { flushResponses, Injection } from "./injection.ts";
-import { sendsOnChain, sendsPayment } from "./point-names.ts";
+import { OnChainSends } from "./on-chain-sends.ts";
+import { parsePoint, sendsPayment } from "./point-names.ts";
 import { PointRecording } from "./point-recording.ts";
 import type { PointsStatus } from "./points-status.ts";
 import { isSubscription, type TracedCall } from "./traced-call.ts";
@@ -25,14 +28,13 @@ export class LabPoints {
   injection: Injection<ArmedFault> | undefined;
   /** Settles when that fault is over, and its payment has been let through. */
   recovery: Promise<void> = Promise.resolve();
-  /** How many of the app's calls have sent coins on chain. */
-  onChainSendCount = 0;
   /** While it is set, `pay` waits for a leader by default. */
   isSweeping = false;
   readonly #nodes: LabNodes;
   readonly #realClock: Clock;
   readonly #openCalls = new Map<AppCall, ClusterNode>();
   readonly #payments = new Set<Promise<unknown>>();
+  readonly #onChainSends = new OnChainSends();
   #recording = new PointRecording();
   #armed: ArmedFault | undefined;
 
@@ -43,6 +45,12 @@ export class LabPoints {
     for (const node of nodes.cluster.nodes) node.createCallHook = (call) => this.#hook(node, call);
     nodes.deps.lightning.failures.stuck.shouldStick = (payment) => this.#passInFlight(payment);
     nodes.deps.lightning.collections.shouldKeep = (payment) => this.#passReleased(payment);
+    nodes.deps.lightning.collections.onHeld = (payment) => this.#passHeld(payment);
+  }
+
+  /** How many times the app has sent coins on chain. */
+  get onChainSendCount(): number {
+    return this.#onChainSends.count;
   }
 
   get status(): PointsStatus {
@@ -68,7 +76,7 @@ export class LabPoints {
   /** Finishes the last fault, starts a new recording, and arms a fault if one is given. */
   async reset(fault?: ArmedFault): Promise<void> {
     await this.end();
-    this.#recording = new PointRecording(this.#activity);
+    this.#recording = new PointRecording(this.#activity, this.#recording);
     for (const { trace } of this.#openCalls.keys()) trace.lastState = undefined;
     this.injection = undefined;
     this.recovery = Promise.resolve();
@@ -88,8 +96,19 @@ export class LabPoints {
     this.injection?.dialHold?.release();
   }
 
-  /** Makes the counterparty's `pay` pass the point `unpaid`, and outwait a fault at any point. */
-  wrapPay(pay: Counterparty["pay"]): Counterparty["pay"] {
+  /** Returns a counterparty whose calls pass their points, and outwait the faults there. */
+  wrap(counterparty: Counterparty): Counterparty {
+    const { fund, mine } = new DepositPoints(counterparty, {
+      realClock: this.#realClock,
+      isArmed: () =>
+        this.#armed !== undefined && parsePoint(this.#armed.point).kind === "unconfirmed",
+      pass: (txid) => this.#passUnconfirmed(txid),
+    });
+    return { ...counterparty, pay: this.#wrapPay(counterparty.pay), fund, mine };
+  }
+
+  /** Makes `pay` pass the point `unpaid`, and outwait a fault at any point. */
+  #wrapPay(pay: Counterparty["pay"]): Counterparty["pay"] {
     const send = this.#passUnpaid(pay);
     return async (invoice, options) => {
       const payment = await send(invoice, options);
@@ -120,7 +139,7 @@ export class LabPoints {
       if (!injection || !this.isInjecting || (sparesCalls && !started))
         return send(this.isSweeping);
       const payment = injection.serving.then(() => send(true));
-      if (!sparesCalls) injection.delayAppUntil(payment, this.#realClock);
+      if (!sparesCalls) injection.delayAppUntil("payment", payment, this.#realClock);
       return payment;
     };
   }
@@ -164,6 +183,23 @@ export class LabPoints {
     return true;
   }
 
+  #passUnconfirmed(txid: string): Injection<ArmedFault> | undefined {
+    if (!this.#activity?.listDeposits?.().some((deposit) => deposit.txid === txid)) return;
+    const injection = this.#pass("unconfirmed", txid);
+    if (injection) this.#track(this.#runAfterFlush(injection));
+    return injection;
+  }
+
+  #passHeld({ to, hash }: KeptPayment): void {
+    const injection = to === this.#identity && this.#pass("held", hash);
+    if (!injection) return;
+    injection.heldHash = hash;
+    const [{ lifecycle }, realClock, payments] = [this.#nodes, this.#realClock, this.#payments];
+    // The counterparty's `pay` has to learn that its payment is held. It ends by itself if the lab stops.
+    const paid = waitForPayments({ lifecycle, realClock, payments }).catch(() => {});
+    this.#track(paid.then(() => this.#runAfterFlush(injection)));
+  }
+
   /** Passes the point `released`. If that is armed, starts the fault and returns true to keep the payment. */
   #passReleased(payment: KeptPayment): boolean {
     const injection = payment.to === this.#identity && this.#pass("released", payment.hash);
@@ -204,12 +240,11 @@ export class LabPoints {
       node === injection.leader ? call : [],
     );
     const [{ lifecycle }, realClock, payments] = [this.#nodes, this.#realClock, this.#payments];
-    injection.phase = "active";
-    injection.interrupted = calls.map(({ trace }) => trace);
+    injection.begin(calls);
     try {
       const deps = { lifecycle, realClock, payments, identity: this.#identity };
-      const { real } = this.#nodes.deps;
-      await injection.fault.kind.run({ ...deps, real, injection, calls, trigger });
+      const [{ real }, { network }] = [this.#nodes.deps, this.#nodes];
+      await injection.fault.kind.run({ ...deps, real, network, injection, calls, trigger });
     } finally {
       void injection.resumeService();
     }
@@ -243,12 +278,16 @@ export class LabPoints {
       isArmed: (name) => name === this.#armed?.point,
       isStale: (update) => this.#recording.isFull || this.#recording.isStale(update),
       admit: () => this.injection?.admit(appCall),
-      onResponse: () => {
-        if (sendsOnChain(call.method.name)) this.onChainSendCount += 1;
-      },
+      onResponse: (request, response) =>
+        this.#onChainSends.note(call.method.name, request, response),
       onSent: (updates) => {
         const { injection } = this;
-        if (injection === undefined || injection.phase === "pending") return;
+        this.#recording.noteSent(updates);
+        if (injection === undefined) return;
+        injection.hasSeenHeld ||= updates.some(
+          ({ hash, state }) => hash === injection.heldHash && state === "ACCEPTED",
+        );
+        if (injection.phase === "pending") return;
         if (updates.some(({ hash }) => hash === injection.unreportedHash))
           injection.unreportedHash = undefined;
         if (injection.dialHold?.isReleased === false && sendsPayment(call.method.name))

@@ -8,30 +8,32 @@ import type { MethodDefinition } from "@leaderlab/proto";
 import { statusCodes } from "@leaderlab/rpc";
 import { quoteInput } from "@leaderlab/text";
 import { invalid } from "../messages/refusals.ts";
+import { listForms, listPointKinds, type PointKindName } from "./point-table.ts";
 
 /** The parts of a point's name. */
 export interface Point {
-  readonly kind: "before" | "lost" | "in-flight" | "unpaid" | "released";
+  readonly kind: PointKindName;
   readonly method: string | undefined;
   readonly state: string | undefined;
   /** 1 unless the name ends with a number such as `#2`. */
   readonly number: number;
 }
 
-const pattern =
-  /^(?:(in-flight|unpaid|released)|(before):(\w+)|(lost):(\w+)(?::([A-Z\d_]+))?)(?:#([2-9]|[1-9]\d{1,3}))?$/;
+const pattern = /^([a-z-]+)(?::(\w+)(?::([A-Z\d_]+))?)?(?:#([2-9]|[1-9]\d{1,3}))?$/;
 
 /** Splits a name such as `lost:LookupInvoice:SETTLED#2`. Throws if it is malformed. */
 export function parsePoint(name: string): Point {
-  const match = pattern.exec(name);
-  if (match === null) {
+  const [, first, method, state, number = 1] = pattern.exec(name) ?? [];
+  const kind = listPointKinds().find((each) => each === first);
+  const form = [kind, method && "METHOD", state && "STATE"].filter(Boolean).join(":");
+  if (kind === undefined || !listForms(kind).includes(form)) {
+    const list = new Intl.ListFormat("en-GB", { type: "disjunction" });
+    const forms = list.format(listPointKinds().flatMap(listForms));
     throw invalid(
-      `${quoteInput(name)} is not a point. Use unpaid, released, in-flight, before:METHOD, lost:METHOD or lost:METHOD:STATE, and append #2 for the second one.`,
+      `${quoteInput(name)} is not a point. Use ${forms}, and append #2 for the second one.`,
     );
   }
-  const parts = match.slice(1, -1).filter(Boolean);
-  const [kind, method, state] = parts as [Point["kind"], string?, string?];
-  return { kind, method, state, number: Number(match.at(-1) ?? 1) };
+  return { kind, method, state, number: Number(number) };
 }
 
 /** Whether the state in a point's name is a gRPC error code. */
@@ -47,6 +49,9 @@ export function isWrite({ path, name }: Pick<MethodDefinition, "path" | "name">)
 /** Whether a method spends the node's coins on chain, and responds only once. */
 export const sendsOnChain = (method: string) =>
   /^(SendCoins|SendMany|SendOutputs|OpenChannelSync|BatchOpenChannel)$/.test(method);
+
+/** Whether a method ends the hold on a payment. */
+export const resolvesHold = (method: string) => /^(Settle|Cancel)Invoice$/.test(method);
 
 /** Whether a method sends a Lightning payment. */
 export const sendsPayment = (method: string) => /^Send(Payment|ToRoute)/.test(method);

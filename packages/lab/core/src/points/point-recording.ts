@@ -2,6 +2,8 @@ import type { NodeActivity, StateUpdate } from "@leaderlab/lnd-lightning";
 
 /** The most points that one recording holds. */
 export const maxPoints = 1000;
+/** How many transactions are remembered. An older one adds a point when it is next reported. */
+const maxTransactions = 10_000;
 
 interface KnownRecord {
   readonly hash: string;
@@ -24,8 +26,14 @@ export class PointRecording {
   readonly points: string[] = [];
   readonly #subjects = new Map<string, Set<unknown>>();
   readonly #history: Record<"invoice" | "payment", History>;
+  /** The state in which the app was last sent each transaction, oldest first. */
+  readonly #transactions: Map<string, string>;
+  /** The same, from before this recording. */
+  readonly #earlierTransactions: ReadonlyMap<string, string>;
 
-  constructor(activity?: Pick<NodeActivity, "invoices" | "payments">) {
+  constructor(activity?: Pick<NodeActivity, "invoices" | "payments">, previous?: PointRecording) {
+    this.#earlierTransactions = previous === undefined ? new Map() : previous.#transactions;
+    this.#transactions = new Map(this.#earlierTransactions);
     const payments = (activity?.payments.list() ?? []).map((payment) => ({
       ...payment,
       index: payment.reportedIndex,
@@ -53,9 +61,19 @@ export class PointRecording {
     return this.points.at(-1);
   }
 
+  /** Remembers the states of transactions, which have no index that would tell their age. */
+  noteSent(updates: readonly StateUpdate[]): void {
+    for (const { item, hash, state } of updates)
+      if (item === undefined && hash !== "") this.#transactions.set(hash, state);
+    for (const oldest of this.#transactions.keys()) {
+      if (this.#transactions.size <= maxTransactions) break;
+      this.#transactions.delete(oldest);
+    }
+  }
+
   /** Whether a state is older than the recording, and so must not shift the numbers. */
   isStale({ item, hash, state }: StateUpdate): boolean {
-    if (item === undefined) return false;
+    if (item === undefined) return this.#earlierTransactions.get(hash) === state;
     const { records, lastIndex, lastUnixMs } = this.#history[item.kind];
     // Compare both, because SQLite reuses indexes and a paused clock repeats timestamps.
     const isOld = item.index <= lastIndex && Math.floor(item.createdUnixMs) <= lastUnixMs;

@@ -13,7 +13,9 @@ export interface TracedCall {
 
 /** Whether a call is a stream about all items of a kind, which an app normally keeps open. */
 export const isSubscription = ({ method }: TracedCall) =>
-  /^Subscribe(?!Single)|^TrackPayments$|Interceptor$|Acceptor$|Modifier$/.test(method);
+  /^Subscribe(?!Single)|^TrackPayments$|^RegisterBlockEpochNtfn$|Interceptor$|Acceptor$|Modifier$/.test(
+    method,
+  );
 
 /** Whether a call is not a subscription, and a node has sent it a response or a status. */
 export const isAnsweredRequest = (call: TracedCall) =>
@@ -22,7 +24,7 @@ export const isAnsweredRequest = (call: TracedCall) =>
 
 /** Whether a call asks about the node's invoices, payments or transactions, or sends a payment. */
 export const isAboutFunds = ({ method }: TracedCall) =>
-  /^(Lookup|Track|Send|Subscribe.*(Invoice|Transaction))|^List(Invoices|Payments)$|^GetTransactions$/.test(
+  /^(Lookup|Track|Send|Subscribe.*(Invoice|Transaction))|^List(Invoices|Payments|Unspent)$|^GetTransactions?$|^Register(Confirmations|Spend)Ntfn$/.test(
     method,
   );
 

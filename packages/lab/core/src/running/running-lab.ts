@@ -88,7 +88,7 @@ export class RunningLab implements LaunchedLab {
     this.#points = points;
     this.sweeps = new LabSweeps(nodes, points, deps.realClock);
     const counterparty = createLabCounterparty(nodes, deps.realClock, (name) => this.addPeer(name));
-    this.counterparty = { ...counterparty, pay: points.wrapPay(counterparty.pay) };
+    this.counterparty = points.wrap(counterparty);
   }
 
   /** The leader, or else the first node or peer. */

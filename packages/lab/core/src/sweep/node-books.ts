@@ -47,13 +47,16 @@ export class NodeBooks {
       this.#ignored.add(hash);
   }
 
-  /** The node's side of its channels, plus its coins, whether they are confirmed or not. */
+  /** The node's side of its channels, plus its coins. Others can take a deposit back until it confirms. */
   get worthMsat(): number {
     const { confirmed = 0, unconfirmed = 0 } = this.#activity?.getBalance?.() ?? {};
     const channelMsat =
       this.#activity?.getChannelMsat?.() ??
       this.#channels.reduce((msat, channel) => msat + this.#readBalanceMsat(channel), 0);
-    return 1000 * (confirmed + unconfirmed) + channelMsat;
+    const pending = (this.#activity?.listDeposits?.() ?? [])
+      .filter(({ confirmations }) => confirmations === 0)
+      .reduce((total, { satoshis }) => total + satoshis, 0);
+    return 1000 * (confirmed + unconfirmed - pending) + channelMsat;
   }
 
   get activeChannelCount(): number {

@@ -1,4 +1,10 @@
-import { type Point, parsePoint, sendsPayment, spends } from "../points/point-names.ts";
+import {
+  type Point,
+  parsePoint,
+  resolvesHold,
+  sendsPayment,
+  spends,
+} from "../points/point-names.ts";
 import { isAboutFunds, isSubscription, reportsOutcome } from "../points/traced-call.ts";
 
 /**
@@ -27,5 +33,5 @@ function isCostly({ kind, method }: Point, names: readonly string[]): boolean {
   if (isSubscription({ method })) return false;
   // `in-flight` interrupts the same call after it has taken effect.
   if (kind === "lost" && sendsPayment(method)) return !names.includes("in-flight");
-  return spends(method) || isAboutFunds({ method }) || /^(Settle|Cancel)Invoice$/.test(method);
+  return spends(method) || isAboutFunds({ method }) || resolvesHold(method);
 }

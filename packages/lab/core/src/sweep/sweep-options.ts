@@ -1,7 +1,7 @@
 import type { Duration } from "@leaderlab/clock";
 import type { LabFaultName } from "../points/faults/fault-table.ts";
 
-/** What your node has gained in its channels and on chain, after fees. A loss is negative. */
+/** What your node has gained in its channels and on chain, after fees. A loss is negative, and a deposit counts once it has confirmed. */
 export interface SweepGain {
   /** Since the sweep began. */
   readonly gainedMsat: number;
@@ -49,6 +49,8 @@ export interface SweepOptions extends Pick<FailAtOptions, "outage"> {
   readonly reboot?: boolean | undefined;
   /** With false, leaves out the fault `abort`, in which only the payment call ends with an error. */
   readonly abort?: boolean | undefined;
+  /** With false, leaves out the fault `lapse`, in which blocks pass until lnd cancels a held payment. */
+  readonly lapse?: boolean | undefined;
   /** Goes on after a failure, and groups the failures that have the same findings. Default: false. */
   readonly keepGoing?: boolean | undefined;
   /** How long your app may take to catch up after a fault, in real time. Default: 10 s. */

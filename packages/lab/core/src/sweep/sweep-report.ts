@@ -1,6 +1,7 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { pluralize, visibleText } from "@leaderlab/text";
 import { type ArmedFault, type Fault, nameFault } from "../points/faults/fault-kind.ts";
+import { stall } from "../points/faults/stall.ts";
 import { isProof } from "./finding.ts";
 import { inconclusive } from "./sweep-errors.ts";
 import type { SweepReport } from "./sweep-options.ts";
@@ -61,7 +62,7 @@ export function createReport(
       ),
       ...describeLongest(
         "stalls",
-        survived.filter(({ kind }) => kind.sparesCalls),
+        survived.filter(({ kind }) => kind === stall),
       ),
       ...describeLongest(
         "outages",

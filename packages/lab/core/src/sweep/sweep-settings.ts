@@ -1,10 +1,11 @@
 import { unsupported } from "@leaderlab/lnd-sim";
 import { checkOptions, is, outOfRange } from "@leaderlab/options";
 import { invalid } from "../messages/refusals.ts";
-import { checkPoint, type LabTraits } from "../points/check-point.ts";
+import { checkPoint } from "../points/check-point.ts";
 import { outage, realOutageMs } from "../points/faults/fail-over.ts";
 import type { ArmedFault, FaultKind } from "../points/faults/fault-kind.ts";
 import { faultKinds, findFaultKind, labFaultNames } from "../points/faults/fault-table.ts";
+import type { LabTraits } from "../points/point-table.ts";
 import type { FailAtOptions, SweepOptions } from "./sweep-options.ts";
 
 export type SweepSettings = ReturnType<typeof readSweepOptions>;
@@ -27,6 +28,7 @@ export function readSweepOptions(
     stall: readDuration,
     reboot: is.boolean,
     abort: is.boolean,
+    lapse: is.boolean,
     keepGoing: is.boolean,
     patience: readDuration,
     outage: readDuration,

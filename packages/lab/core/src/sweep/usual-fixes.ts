@@ -1,5 +1,6 @@
 import type { FaultCalls } from "../points/faults/fault-kind.ts";
-import { sendsOnChain, sendsPayment, spends } from "../points/point-names.ts";
+import { lapse } from "../points/faults/lapse.ts";
+import { resolvesHold, sendsOnChain, sendsPayment, spends } from "../points/point-names.ts";
 import {
   isAboutFunds,
   isSubscription,
@@ -45,6 +46,7 @@ export function chooseFix(
     findings.every(({ kind, isInLaterRun }) => kind === "check" && !isInLaterRun)
   )
     return usualFixes.awaitChannels;
+  if (fault.kind === lapse && !has("held") && !findings[0]?.isInLaterRun) return usualFix?.text;
   // Each fault's fix is about an invoice or a payment that the app has lost track of.
   const wasPending =
     has("invoice") || has("payment") || has("held") || calls.interrupted.some(concernsOneItem);
@@ -78,7 +80,7 @@ function chooseFixForInterruptedCall({ interrupted, later }: FaultCalls): string
     if (sendsPayment(method) && !later.some(reportsPaymentOutcome)) return usualFixes.trackPayment;
     if (later.some((call) => call.method === method)) continue;
     if (sendsOnChain(method)) return usualFixes.spendOnce;
-    if (/^(Settle|Cancel)Invoice$/.test(method)) return usualFixes.resolveHold;
+    if (resolvesHold(method)) return usualFixes.resolveHold;
   }
   return undefined;
 }

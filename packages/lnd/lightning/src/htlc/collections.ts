@@ -27,6 +27,8 @@ export type SeenStage = "released" | "final";
 export class Collections {
   /** Decides whether a payment is kept for a while, as its payee releases the preimage. */
   shouldKeep: ((payment: IncomingKey) => boolean) | undefined;
+  /** Called when a hold invoice has accepted a payment, which its payee may release later. */
+  onHeld: ((payment: IncomingKey) => void) | undefined;
   readonly #kept: Map<string, KeptPayment>;
   readonly #collectors = new Map<Collector, string>();
   /** The invoices that have uncollected HTLCs. This outlives the payee's process. */

@@ -83,6 +83,7 @@ export class InvoiceCollector implements Collector {
     const { identity: to, collections } = this.#deps;
     const { hash } = invoice;
     if (this.#signal.aborted || isAmp(invoice)) return;
+    if (isNewState && invoice.state === "ACCEPTED") collections.onHeld?.({ to, hash });
     if (isNewState && invoice.state === "PENDING_SETTLE") {
       collections.onRelease({ to, hash });
       this.#windows.open(hash);

@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { notFound } from "../../messages/refusals.ts";
 import { labFaultNames } from "../../points/faults/fault-table.ts";
+import { describePointKinds } from "../../points/point-table.ts";
 import { RemoteSweep } from "../../sweep/remote-sweep.ts";
 import { number, object } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
@@ -22,7 +23,12 @@ export const sweepRoutes = [
   route("POST /api/points/fail-at", {
     summary: "Arms a point, so that a fault is injected when your app next reaches it.",
     body: z.object({
-      point: z.string().optional().describe("Such as lost:SendCoins. Without it, none is armed."),
+      point: z
+        .string()
+        .optional()
+        .describe(
+          `One of: ${describePointKinds()}. Append #2 for the second one. Without it, none is armed.`,
+        ),
       by: z.enum(labFaultNames).optional().describe("Default kill."),
       outageMs,
     }),
@@ -43,6 +49,7 @@ export const sweepRoutes = [
       stallMs: milliseconds.describe("How long the fault stall delays a payment. Default 3500."),
       reboot: z.boolean().optional().describe("With false, leaves out the fault reboot."),
       abort: z.boolean().optional().describe("With false, leaves out the fault abort."),
+      lapse: z.boolean().optional().describe("With false, leaves out the fault lapse."),
       keepGoing: z.boolean().optional().describe("Whether to go on after a failure."),
       only: z.string().optional().describe("A fault, a point, or both, as in kill unpaid."),
       canSetUp: z.boolean().optional().describe("Whether the client takes setup steps."),

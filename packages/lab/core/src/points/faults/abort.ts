@@ -1,7 +1,7 @@
 import { RpcError } from "@leaderlab/rpc";
 import { sendsPayment } from "../point-names.ts";
 import { reportsOutcome } from "../traced-call.ts";
-import type { FaultKind } from "./fault-kind.ts";
+import { type FaultKind, onlyAt } from "./fault-kind.ts";
 
 /**
  * Ends the app's payment calls with an error, as a proxy does whose timeout has passed. The payment
@@ -10,7 +10,7 @@ import type { FaultKind } from "./fault-kind.ts";
 export const abort: FaultKind<"abort"> = {
   name: "abort",
   outlastsTracking: true,
-  restriction: { test: ({ kind }) => kind === "in-flight", text: "at in-flight" },
+  restriction: onlyAt("in-flight"),
   async run({ injection, calls }) {
     const payments = calls.filter(({ trace }) => sendsPayment(trace.method));
     for (const call of payments)

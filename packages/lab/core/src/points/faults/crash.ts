@@ -1,6 +1,6 @@
 import { flushResponses } from "../injection.ts";
 import { isAboutFunds } from "../traced-call.ts";
-import { describeMissedPayment, describeMoment } from "./describe-moment.ts";
+import { describeMissed, describeMoment } from "./describe-moment.ts";
 import { cutCalls, type FaultContext, resetConnections, waitFor } from "./fault-context.ts";
 import type { FaultKind } from "./fault-kind.ts";
 
@@ -39,7 +39,7 @@ export const crash: FaultKind<"crash"> & { hitsApp: true } = {
     await app?.start();
   },
   describe: (injection) =>
-    `Your app was killed ${describeMoment(injection.fault.point, "lnd")}.${describeMissedPayment(injection)}`,
+    `Your app was killed ${describeMoment(injection.fault.point, "lnd")}.${describeMissed(injection)}`,
   usualFix: {
     text: "Store each invoice and payment before you hand it out or send it. At startup, look up each pending invoice, and treat each pending payment as an interrupted call.",
     isSupported: ({ later }) => !later.some(isAboutFunds),

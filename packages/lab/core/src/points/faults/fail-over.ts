@@ -1,4 +1,4 @@
-import { formatSeconds, ignoreTimeout, withTimeout } from "@leaderlab/clock";
+import { formatSeconds } from "@leaderlab/clock";
 import type { ClusterNode } from "@leaderlab/cluster-core";
 import { FaultError } from "@leaderlab/cluster-faults";
 import { controlProcess } from "../../nodes/control-node.ts";
@@ -6,13 +6,10 @@ import type { LabLifecycle } from "../../nodes/lab-lifecycle.ts";
 import { flushResponses } from "../injection.ts";
 import { parsePoint } from "../point-names.ts";
 import { isAboutFunds } from "../traced-call.ts";
-import { describeMoment } from "./describe-moment.ts";
-import { cutCalls, type FaultContext, waitFor } from "./fault-context.ts";
+import { describeMissedBlocks, describeMoment } from "./describe-moment.ts";
+import { cutCalls, type FaultContext, waitFor, waitForPayments } from "./fault-context.ts";
 import type { FaultKind } from "./fault-kind.ts";
 import { endWindow, holdDialing } from "./inactive-channels.ts";
-
-/** How long a payment to the leader may delay its failure. The payment may be waiting for the app. */
-const paymentTimeoutMs = 1000;
 
 export const kill = createFailover("kill", "killed");
 export const stop = createFailover("stop", "stopped");
@@ -39,14 +36,17 @@ function createFailover<Name extends "kill" | "stop">(name: Name, verb: string):
     isFailover: true,
     outlastsTracking: name === "kill",
     run: (context) => failOver(context, name),
-    describe({ fault, leader, wasPaidFirst, hasPaidTooEarly }) {
+    describe(injection) {
+      const { fault, leader, missed, hasPaidTooEarly } = injection;
       const isInFlight = parsePoint(fault.point).kind === "in-flight";
       const takeover = isInFlight ? ", which the next leader took over" : "";
-      const payment = wasPaidFirst ? " The next leader was paid before your app reached it." : "";
+      const payment = missed.has("payment")
+        ? " The next leader was paid before your app reached it."
+        : "";
       const failure = hasPaidTooEarly
         ? " The next leader's channels were not active yet, so your app's payment failed."
         : "";
-      return `${leader.name} was ${verb} ${describeMoment(fault.point)}${takeover}.${payment}${failure}`;
+      return `${leader.name} was ${verb} ${describeMoment(fault.point)}${takeover}.${payment}${describeMissedBlocks(injection)}${failure}`;
     },
   };
 }
@@ -57,11 +57,9 @@ function createFailover<Name extends "kill" | "stop">(name: Name, verb: string):
  * successor's channels may still be inactive.
  */
 async function failOver(context: FaultContext, action: "kill" | "stop"): Promise<void> {
-  const { lifecycle, realClock, payments } = context;
+  const { lifecycle } = context;
   cutCalls(context, action === "kill" ? "abrupt" : "graceful");
-  await withTimeout(realClock, paymentTimeoutMs, Promise.allSettled(payments), {
-    signal: lifecycle.cluster.peers.signal,
-  }).catch(ignoreTimeout);
+  await waitForPayments(context);
   await context.real?.waitForHtlcCommit();
   await flushResponses();
   holdDialing(context);

@@ -1,8 +1,18 @@
-import { type Clock, LinkedAbortController, poll } from "@leaderlab/clock";
+import {
+  type Clock,
+  ignoreTimeout,
+  LinkedAbortController,
+  poll,
+  withTimeout,
+} from "@leaderlab/clock";
+import type { ChannelNetwork } from "@leaderlab/lnd-sim";
 import type { RealLab } from "@leaderlab/real-lnd";
 import type { LabLifecycle } from "../../nodes/lab-lifecycle.ts";
 import type { AppCall, Cut } from "../app-call.ts";
 import { flushResponses, type Injection } from "../injection.ts";
+
+/** How long a payment to the leader may delay a fault. The payment may be waiting for the app. */
+const paymentTimeoutMs = 1000;
 
 /** The state and dependencies that a fault's `run` receives. */
 export interface FaultContext {
@@ -14,12 +24,25 @@ export interface FaultContext {
   readonly realClock: Clock;
   /** The app's calls that the leader had open when the fault began. */
   readonly calls: readonly AppCall[];
-  /** The call that has reached the point, unless that is `unpaid`, `released` or `in-flight`. */
+  /** The call that has reached the point, unless the point is an event such as `unpaid`. */
   readonly trigger: AppCall | undefined;
   /** The counterparty's payments that are under way. */
   readonly payments: ReadonlySet<Promise<unknown>>;
   /** The real programs, unless the nodes are simulated. */
-  readonly real: Pick<RealLab, "waitForHtlcCommit"> | undefined;
+  readonly real: Pick<RealLab, "waitForHtlcCommit" | "drain"> | undefined;
+  /** Undefined if the lab has no chain. */
+  readonly network: Pick<ChannelNetwork, "height" | "mineInTurns"> | undefined;
+}
+
+/** Lets the counterparty's payments finish, so that a fault never fails one by chance. */
+export async function waitForPayments({
+  lifecycle,
+  realClock,
+  payments,
+}: Pick<FaultContext, "lifecycle" | "realClock" | "payments">): Promise<void> {
+  await withTimeout(realClock, paymentTimeoutMs, Promise.allSettled(payments), {
+    signal: lifecycle.cluster.peers.signal,
+  }).catch(ignoreTimeout);
 }
 
 /** Loses all further messages of the leader's calls, and of new ones until service is resumed. */

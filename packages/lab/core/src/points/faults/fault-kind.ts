@@ -1,5 +1,6 @@
 import type { FaultSettings, Injection } from "../injection.ts";
 import type { Point } from "../point-names.ts";
+import type { LabTraits, PointKindName } from "../point-table.ts";
 import type { TracedCall } from "../traced-call.ts";
 import type { FaultContext } from "./fault-context.ts";
 
@@ -10,7 +11,7 @@ export interface FaultKind<Name extends string = string> {
   readonly isFailover?: true;
   /** Whether the fault hits the app's process, which only a sweep can control. */
   readonly hitsApp?: true;
-  /** Whether the fault delays only the payment at its point, and leaves the app's calls alone. */
+  /** Whether the fault affects only the payment at its point, and breaks none of the app's calls. */
   readonly sparesCalls?: true;
   /**
    * Whether a payment stays in flight for a while even if the app is already tracking it, which tests
@@ -19,6 +20,8 @@ export interface FaultKind<Name extends string = string> {
   readonly outlastsTracking?: boolean;
   /** Limits the fault to some points. `text` completes "The fault exists only". */
   readonly restriction?: { test(point: Point): boolean; readonly text: string };
+  /** Returns why the fault cannot be injected in this lab. */
+  findProblem?(lab: LabTraits): string | undefined;
   /** Injects the fault, and resolves when it is over. It cuts off the app's calls before it returns. */
   run(context: FaultContext): Promise<unknown>;
   /** Says what happened, for the report of a failure. */
@@ -47,6 +50,15 @@ export interface Fault {
 
 /** A fault that waits for its point. */
 export type ArmedFault = Fault & FaultSettings;
+
+/** Creates the restriction of a fault that exists only at some kinds of point. */
+export const onlyAt = (...kinds: readonly PointKindName[]) => ({
+  test: ({ kind }: Point) => kinds.includes(kind),
+  // Loading Intl's data is slow, so that waits for an error.
+  get text() {
+    return `at ${new Intl.ListFormat("en-GB").format(kinds)}`;
+  },
+});
 
 /** Returns where a fault exists, if it does not at this point. */
 export function findRestriction({ restriction }: FaultKind, point: Point): string | undefined {

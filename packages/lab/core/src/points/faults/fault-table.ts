@@ -3,10 +3,11 @@ import { crash } from "./crash.ts";
 import { disconnect } from "./disconnect.ts";
 import { kill, outage, stop } from "./fail-over.ts";
 import type { FaultKind } from "./fault-kind.ts";
+import { lapse } from "./lapse.ts";
 import { reboot } from "./reboot.ts";
 import { stall } from "./stall.ts";
 
-const table = [kill, stop, disconnect, reboot, abort, stall, outage, crash] as const;
+const table = [kill, stop, disconnect, reboot, abort, stall, lapse, outage, crash] as const;
 
 /** Every fault that can be injected at a point, in the order in which a sweep plays them there. */
 export const faultKinds: readonly FaultKind[] = table;

@@ -7,7 +7,7 @@ import {
 import { flushResponses } from "../injection.ts";
 import { spends } from "../point-names.ts";
 import { isAboutFunds, isSubscription } from "../traced-call.ts";
-import { describeMissedPayment, describeMoment } from "./describe-moment.ts";
+import { describeMissed, describeMoment } from "./describe-moment.ts";
 import { type FaultContext, resetConnections, waitFor } from "./fault-context.ts";
 import type { FaultKind } from "./fault-kind.ts";
 
@@ -26,7 +26,7 @@ export const reboot: FaultKind<"reboot"> = {
   name: "reboot",
   run: imitateRestart,
   describe: (injection) =>
-    `${injection.leader.name} began to answer as a restarting lnd does ${describeMoment(injection.fault.point)}.${describeMissedPayment(injection)}`,
+    `${injection.leader.name} began to answer as a restarting lnd does ${describeMoment(injection.fault.point)}.${describeMissed(injection)}`,
   usualFix: {
     text: "A lookup that fails says nothing about the payment or invoice. Keep it pending, and ask again.",
     isSupported({ later }) {

@@ -1,27 +1,18 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { parsePoint } from "../point-names.ts";
+import { listPointKinds, pointKinds } from "../point-table.ts";
 import { reportsOutcome, wasDisconnected } from "../traced-call.ts";
 import { waitFor } from "./fault-context.ts";
-import type { FaultKind } from "./fault-kind.ts";
+import { type FaultKind, onlyAt } from "./fault-kind.ts";
 
-/** Delays the payment at its point. That payment waits for every fault, so a stall only has to last. */
+/** Delays the payment or deposit at its point. That waits for every fault, so a stall only has to last. */
 export const stall: FaultKind<"stall"> = {
   name: "stall",
   sparesCalls: true,
-  restriction: {
-    test: ({ method }) => method === undefined,
-    text: "at in-flight, unpaid and released",
-  },
+  restriction: onlyAt(...listPointKinds(({ describeStall }) => describeStall)),
   run: (context) => waitFor(context, context.injection.fault.durationMs),
-  describe({ fault }) {
-    const duration = formatSeconds(fault.durationMs);
-    const { kind } = parsePoint(fault.point);
-    if (kind === "released")
-      return `The invoice's preimage was released, and its payment was collected ${duration} later.`;
-    return kind === "unpaid"
-      ? `The customer waited ${duration} before paying.`
-      : `The payment stayed in flight for ${duration}.`;
-  },
+  describe: ({ fault }) =>
+    pointKinds[parsePoint(fault.point).kind].describeStall?.(formatSeconds(fault.durationMs)) ?? "",
   usualFix: {
     text: "A timeout is not a failure. Keep the item pending, and ask lnd until it is final.",
     // A stall breaks no call, so the app itself has given up on any that was disconnected.
