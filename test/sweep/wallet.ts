@@ -130,17 +130,22 @@ export class Wallet implements Disposable {
           { r_hash: hash },
           this.#settings,
         );
-        for await (const { state } of updates) if (state === "ACCEPTED") return true;
+        for await (const { state } of updates) if (state !== "OPEN") return true;
         throw new Error("the invoice's stream ended early");
       });
     await Promise.all([
       this.#bug === "escrow-no-rewatch" ? watch() : this.#retry(watch),
       pay(payment_request),
     ]);
-    const settle = () => this.#call(SettleInvoice, { preimage });
+    let hasLapsed = false;
+    const settle = () =>
+      this.#call(SettleInvoice, { preimage }).catch((error: RpcError) => {
+        hasLapsed = error.message.endsWith("invoice already canceled");
+        return hasLapsed || Promise.reject(error);
+      });
     if (this.#bug === "settle-error-ignored") await settle().catch(() => {});
     else await (this.#bug === "settle-error-is-failure" ? settle() : this.#retry(settle));
-    this.balanceMsat += value * 1000;
+    if (!hasLapsed) this.balanceMsat += value * 1000;
   }
 
   [Symbol.dispose](): void {

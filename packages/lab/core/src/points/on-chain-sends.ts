@@ -25,7 +25,7 @@ export class OnChainSends {
     const { txid, raw_tx, publish_error } = response as Message;
     if (publish_error) return;
     const raw = isPublish ? (request as Message | undefined)?.tx_hex : raw_tx;
-    const sent = raw && decodeRawTransaction(raw.toHex());
+    const sent = raw && decodeRawTransaction(Buffer.from(raw).toString("hex"));
     const keys = sent ? [sent.txid, ...sent.inputs.map(pointText)] : txid ? [txid] : [];
     if (!isPublish || !keys.some((key) => this.#known.has(key))) this.count += 1;
     for (const key of keys) this.#known.add(key);
