@@ -53,7 +53,7 @@ export const paymentDifferences: Differences = {
   "Offline nodes":
     "An HTLC is resolved only while its payer and payee run, or on chain. A channel to an offline peer is never disabled in the graph, whereas lnd disables it after 20 minutes.",
   "Released invoices":
-    "The [released stage](reference/payments.md#receive-a-payment) waits for a lookup, whereas on real lnd it takes an exchange of commitments. The channel's balances change at once, unless the payment is kept with `--no-collect`. On real lnd they follow the payer's success a moment later. A cluster in memory skips the stage on a healthy channel.",
+    "The [released stage](reference/payments.md#receive-a-payment) waits for a lookup, whereas on real lnd it takes an exchange of commitments. The payee's balances follow at its end, but the payer's change at once, and the payee can already spend the money. A cluster in memory skips the stage on a healthy channel.",
   "Repeated forwards":
     "On older releases, an interceptor gets [a repeat](reference/payments.md#repeated-forwards) of an HTLC only while the outgoing HTLC is pending. After a force close, it gets pending HTLCs again, which real lnd does only from 0.20.2 and 0.21.1 on.",
   "After a force close":

@@ -85,7 +85,8 @@ test("a lapse mines no more blocks than the hold needs", options, async () => {
 });
 
 test("a lapse stops before the app's stuck payment would close a channel", options, async () => {
-  await using lab = await startLab({ web: false });
+  // A real peer cancels a stuck payment in time.
+  await using lab = await startLab({ web: false, real: false });
   const { invoice } = await lab.counterparty.createInvoice({ satoshis: 1000 });
   await lab.counterparty.failNextPayment("stuck");
   callRest(lab, "/v2/router/send", { payment_request: invoice, timeout_seconds: 60 }).catch(

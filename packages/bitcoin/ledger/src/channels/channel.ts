@@ -155,6 +155,25 @@ export class Channel {
     return Channel.restore({ ...this.save(), ...copies, isActive: this.isActive });
   }
 
+  /**
+   * Returns a copy in which settled HTLCs are still pending. It leaves out one that this channel
+   * has not removed yet, and one whose amount its receiver has spent since.
+   */
+  beforeSettling(settled: readonly Htlc[]): Channel {
+    const copy = this.snapshot();
+    for (const htlc of settled) {
+      const { from, index, amountMsat } = htlc;
+      const isPending = this.htlcs.some((each) => each.from === from && each.index === index);
+      const isGone = index < (this.#nextIndex.get(from) ?? 0) && !isPending;
+      if (!isGone || copy.balanceOf(this.peerOf(from)) < amountMsat) continue;
+      if (from === this.terms.funder) copy.#fundeeMsat -= amountMsat;
+      copy.edit(copy.htlcs).push(htlc);
+      copy.edit(copy.sentMsat).set(from, (copy.sentMsat.get(from) ?? 0n) - amountMsat);
+      copy.edit().updates -= 1;
+    }
+    return copy;
+  }
+
   /** The funder's CSV delay. See `limitsOf`. */
   get delay(): number {
     return this.limitsOf(this.terms.funder).delay;

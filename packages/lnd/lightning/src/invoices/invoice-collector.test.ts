@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock, settle } from "@leaderlab/clock";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
-import { bytes, createChainLab, invoices, ln, pay, send } from "../testing/memory-lab.ts";
+import { bytes, createChainLab, invoices, ln, pay, router, send } from "../testing/memory-lab.ts";
 
 const newNames = "--invoices.usestatuspendingsettle";
 const preimage = bytes(32, 7);
@@ -58,16 +58,52 @@ for (const [flags, released] of [
   [[], "ACCEPTED"],
   [[newNames], "PENDING_SETTLE"],
 ] as const) {
-  test(`a lookup right after a payment finds it ${released}, although the channel has the money`, async () => {
+  test(`a lookup right after a payment finds it ${released}, and the money still pending`, async () => {
     const lab = await startPair(...flags);
     await lab.payInvoice();
     assert.equal(await lab.describe(), `${released} ${released} true 50000 0`);
-    assert.equal(await lab.balance(), "50000");
+    assert.equal(await lab.balance(), "0");
     await lab.appClock.advance(60);
     assert.equal(await lab.describe(), "SETTLED SETTLED true 50000 1");
     assert.equal(await lab.balance(), "50000");
   });
 }
+
+test("an app that reads only its channels sees the HTLC pending, and then the money", async () => {
+  const lab = await startPair();
+  const describeChannel = async () => {
+    const [channel] = (await lab.payee.call(ln.ListChannels)).channels;
+    const { local_balance, unsettled_balance, total_satoshis_received } = channel ?? assert.fail();
+    return [
+      local_balance,
+      unsettled_balance,
+      total_satoshis_received,
+      channel?.pending_htlcs.length,
+    ];
+  };
+  await lab.payInvoice(30_000);
+  assert.deepEqual(await describeChannel(), ["0", "50000", "0", 2]);
+  await lab.appClock.advance(320);
+  assert.deepEqual(await describeChannel(), ["50000", "0", "50000", 0]);
+  assert.equal(await lab.describe(), "SETTLED SETTLED+SETTLED true 50000 1");
+});
+
+test("the events of an HTLC's removal wait until the balance shows it", async () => {
+  const lab = await startPair();
+  const [channels, htlcs] = [
+    lab.payee.stream(ln.SubscribeChannelEvents),
+    lab.payee.stream(router.SubscribeHtlcEvents),
+  ];
+  const takeEvents = async () => [
+    (await channels.take()).map(({ updated_channel }) => updated_channel?.channel?.local_balance),
+    (await htlcs.take()).some(({ final_htlc_event }) => final_htlc_event),
+  ];
+  await takeEvents();
+  await lab.payInvoice();
+  assert.deepEqual(await takeEvents(), [["0"], false]);
+  await lab.appClock.advance(400);
+  assert.deepEqual(await takeEvents(), [["50000"], true]);
+});
 
 test("an invoice settles without a lookup, on either clock", async () => {
   for (const clock of ["appClock", "clock"] as const) {

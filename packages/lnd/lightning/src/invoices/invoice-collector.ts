@@ -13,7 +13,7 @@ import {
   listUncollected,
 } from "./invoice-record.ts";
 import type { InvoiceRegistry } from "./invoice-registry.ts";
-import { ReleaseWindows } from "./release-windows.ts";
+import { type IncomingHtlc, ReleaseWindows } from "./release-windows.ts";
 
 /** The backoff after an outcome could not be stored. Mirrors: lnd invoices/settle_finality.go. */
 const retryMs = { first: 1000, max: 60_000 } as const;
@@ -78,6 +78,11 @@ export class InvoiceCollector implements Collector {
     return this.#deps.finalizes;
   }
 
+  /** Delays what the node reports about its channels until the released stage is over. */
+  get reports(): Pick<ReleaseWindows, "view" | "defer" | "flush" | "noteBalanceRead"> {
+    return this.#windows;
+  }
+
   /** Called after this process has stored an update to an invoice. */
   onUpdate(invoice: InvoiceRecord, isNewState: boolean): void {
     const { identity: to, collections } = this.#deps;
@@ -86,7 +91,7 @@ export class InvoiceCollector implements Collector {
     if (isNewState && invoice.state === "ACCEPTED") collections.onHeld?.({ to, hash });
     if (isNewState && invoice.state === "PENDING_SETTLE") {
       collections.onRelease({ to, hash });
-      this.#windows.open(hash);
+      this.#windows.open(hash, this.#findIncoming(invoice));
     }
     if (!isPending(invoice)) collections.forget({ to, hash });
     this.#passOnPreimage(invoice);
@@ -290,6 +295,18 @@ export class InvoiceCollector implements Collector {
       return kept.outcome && isChosen(htlc, invoice, kept.outcome);
     // A payment without a channel has arrived at once.
     return released ? released.isCollected(key) : true;
+  }
+
+  /** Finds an invoice's HTLCs in the ledger, which removes them as soon as it has the preimage. */
+  #findIncoming(invoice: InvoiceRecord): readonly IncomingHtlc[] {
+    const { ledger, identity } = this.#deps;
+    return listUncollected(invoice).flatMap(({ chanId, htlcIndex }) => {
+      const channel = ledger?.channelOf(chanId);
+      const htlc = channel?.htlcs.find(
+        ({ from, index }) => from !== identity && index === htlcIndex,
+      );
+      return channel && htlc ? { channelId: channel.id, htlc } : [];
+    });
   }
 
   #getKept({ hash }: InvoiceRecord) {

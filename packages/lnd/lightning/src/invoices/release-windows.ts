@@ -1,4 +1,5 @@
 import type { Clock, Timer } from "@leaderlab/clock";
+import type { Channel, Htlc } from "@leaderlab/ledger";
 import type { Collections } from "../htlc/collections.ts";
 import type { InvoiceRecord } from "./invoice-record.ts";
 import { PollForecast } from "./poll-forecast.ts";
@@ -19,7 +20,16 @@ const durations = {
 
 type ClockName = "app" | "node";
 
+/** An HTLC that pays a released invoice. */
+export interface IncomingHtlc {
+  readonly channelId: string;
+  readonly htlc: Htlc;
+}
+
 interface Window {
+  /** Counts the windows in the order in which they were opened. */
+  readonly number: number;
+  readonly htlcs: readonly IncomingHtlc[];
   /** Its age in milliseconds on each clock. */
   readonly ages: Record<ClockName, number>;
   /** The age at which it closes, unless a poll is due later. */
@@ -43,12 +53,16 @@ export interface ReleaseWindowsDeps {
 /**
  * Keeps each released invoice from being finalized for a moment. Real lnd needs that time for an
  * exchange of commitments, so a lookup right after a payment finds it released. The ledger needs no
- * time, so a window waits for that lookup instead, and closes soon if none comes.
+ * time, so a window waits for that lookup instead, and closes soon if none comes. Until then, the
+ * node reports the invoice's HTLCs as pending in their channels.
  */
 export class ReleaseWindows {
   readonly #deps: ReleaseWindowsDeps;
   readonly #windows = new Map<string, Window>();
   readonly #polls = new PollForecast();
+  /** The notifications that wait for the windows up to a number, oldest first. */
+  readonly #deferred: { readonly number: number; readonly publish: () => void }[] = [];
+  #openedCount = 0;
   #timers: readonly Timer[] = [];
 
   constructor(deps: ReleaseWindowsDeps) {
@@ -59,13 +73,15 @@ export class ReleaseWindows {
     return this.#windows.has(hash);
   }
 
-  open(hash: string): void {
+  open(hash: string, htlcs: readonly IncomingHtlc[]): void {
     const { collections, clock, hasSubscribers } = this.#deps;
     if (collections.clock === undefined) return;
     const usualMs = hasSubscribers() ? durations.subscribed : durations.default;
     const endMs = collections.msSinceLncli < durations.afterLncli ? durations.afterLncli : usualMs;
     const pollMs = this.#polls.waitMs;
     this.#windows.set(hash, {
+      number: ++this.#openedCount,
+      htlcs,
       ages: { app: 0, node: 0 },
       endMs,
       pollMs,
@@ -99,6 +115,31 @@ export class ReleaseWindows {
     this.#closeIfOver(hash, window);
   }
 
+  /** Records that a client has read the channels, which ends the wait for a first lookup. */
+  noteBalanceRead(): void {
+    for (const window of this.#windows.values())
+      window.endMs = Math.min(window.endMs, getAgeMs(window) + durations.afterLookup);
+  }
+
+  /** Returns a channel as the node reports it. Closes are never delayed. */
+  view(channel: Channel): Channel {
+    const htlcs = [...this.#windows.values()]
+      .flatMap((window) => window.htlcs)
+      .flatMap(({ channelId, htlc }) => (channelId === channel.id ? htlc : []));
+    return htlcs.length === 0 || channel.closing ? channel : channel.beforeSettling(htlcs);
+  }
+
+  /** Calls `publish` once the windows that are open now have closed, and `view` shows their payments. */
+  defer(publish: () => void): void {
+    if (this.#windows.size === 0) publish();
+    else this.#deferred.push({ number: this.#openedCount, publish });
+  }
+
+  /** Publishes what was deferred before the window with this number opened. By default, that is everything. */
+  flush(number = Number.POSITIVE_INFINITY): void {
+    while ((this.#deferred[0]?.number ?? number) < number) this.#deferred.shift()?.publish();
+  }
+
   /** Closes a window as soon as no poll is due. */
   fastForward(hash: string): void {
     const window = this.#windows.get(hash);
@@ -110,6 +151,7 @@ export class ReleaseWindows {
   /** Drops all windows, without reporting them as closed. */
   clear(): void {
     this.#windows.clear();
+    this.#deferred.length = 0;
     this.#stopTicking();
   }
 
@@ -120,6 +162,7 @@ export class ReleaseWindows {
     if (!wasSeen) this.#polls.noteMiss(hash, pollMs > 0, this.#deps.collections.clock?.now() ?? 0);
     if (this.#windows.size === 0) this.#stopTicking();
     this.#deps.onClose(hash);
+    this.flush(this.#windows.values().next().value?.number);
   }
 
   #startTicking(clock: Pick<Clock, "setTimer">, name: ClockName): Timer {

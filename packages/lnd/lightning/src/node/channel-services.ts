@@ -3,6 +3,7 @@ import type { Channel } from "@leaderlab/ledger";
 import type { ChannelSettings, LndConfig } from "@leaderlab/lnd-node";
 import { type ChannelBackup, createChannelBackup } from "../backup/channel-backup.ts";
 import { type Announcement, initialAnnouncement } from "../channels/announcement.ts";
+import type { InvoiceCollector } from "../invoices/invoice-collector.ts";
 import { Coins, type CoinsDeps } from "../onchain/coins.ts";
 import { ChannelAcceptors } from "../opening/channel-acceptors.ts";
 import { PsbtFundings } from "../opening/psbt-fundings.ts";
@@ -66,13 +67,15 @@ export function listReportedChannels({
   identity,
   lag,
   connections,
+  collector,
 }: Pick<ChannelServicesDeps, "ledger" | "identity"> &
   Pick<ChannelServices, "lag"> & {
     readonly connections: PeerConnections | undefined;
+    readonly collector: Pick<InvoiceCollector, "reports">;
   }): readonly Channel[] {
   return (ledger?.channelsOf(identity) ?? []).map((channel) =>
     channel.isActive && !connections?.has(channel.peerOf(identity))
       ? Object.assign(channel.snapshot(), { isActive: false })
-      : (lag?.view(channel) ?? channel),
+      : collector.reports.view(lag?.view(channel) ?? channel),
   );
 }

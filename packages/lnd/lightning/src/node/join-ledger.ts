@@ -20,6 +20,7 @@ import {
   toChannelPointMessage,
 } from "../channels/describe-channel.ts";
 import { describeGraphChange } from "../channels/describe-graph.ts";
+import type { InvoiceCollector } from "../invoices/invoice-collector.ts";
 import { describeTransactionEvents } from "../onchain/describe-transaction.ts";
 import { acceptChannel } from "../opening/accept-channel.ts";
 import { rebroadcastFundings } from "../opening/agreement.ts";
@@ -36,6 +37,8 @@ export interface JoinLedgerDeps extends ChannelServices {
   readonly identity: string;
   readonly release: LndRelease;
   readonly forwarder: HtlcInterceptor;
+  /** Holds back the news that an HTLC has left its channel, while its invoice is released. */
+  readonly releases: Pick<InvoiceCollector["reports"], "defer" | "flush">;
   /** The ports of `--listen`. */
   readonly peerPorts: readonly number[];
   /** See `LedgerNode`. */
@@ -167,9 +170,14 @@ function countFlap(peer: string, { flaps, clock }: JoinLedgerDeps): void {
  * next event may change the objects that it refers to.
  */
 function publish(event: LedgerEvent, inbox: Inbox, deps: JoinLedgerDeps): void {
-  const { ledger, identity, streams, lag } = deps;
-  const send = <T>(stream: { publish(message: T): void }, message: T) =>
-    inbox.run(() => stream.publish(message));
+  const { ledger, identity, streams, lag, releases } = deps;
+  const send = <T>(stream: { publish(message: T): void }, message: T) => {
+    const deliver = () => inbox.run(() => stream.publish(message));
+    if (reportsCommitment(event)) return releases.defer(deliver);
+    // An update must not follow the news that its channel is inactive or closed.
+    if (event.kind === "channel") releases.flush();
+    deliver();
+  };
   const publishLagging = <T>(stream: { publish(message: T): void }, message: T) =>
     lag ? lag.apply(event, () => send(stream, message)) : send(stream, message);
   switch (event.kind) {
@@ -211,6 +219,12 @@ function publish(event: LedgerEvent, inbox: Inbox, deps: JoinLedgerDeps): void {
     default:
       event satisfies never;
   }
+}
+
+/** Whether an event says that the sides of a channel have signed a new commitment. */
+function reportsCommitment(event: LedgerEvent): boolean {
+  if (event.kind === "htlc") return event.htlc.change.kind === "final";
+  return event.kind === "channel" && event.change === "CHANNEL_UPDATE";
 }
 
 /** Converts a channel change to a SubscribeChannelEvents message. */

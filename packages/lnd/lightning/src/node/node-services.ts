@@ -196,6 +196,7 @@ function createHtlcHooks(services: PaymentServices, release: LndRelease) {
     // lnd rejects an HTLC three blocks before it would have to go on chain for it.
     incomingBroadcastDelta: finalCltvRejectDelta(release) - 3,
     forwarder: services.htlcInterceptor,
+    releases: services.collector.reports,
   };
 }
 

@@ -31,6 +31,7 @@ export function channelHandlers({ getServices, release }: HandlerDeps): Lightnin
       if (ledger === undefined) return {};
       const peer = request.peer.toString("hex");
       const nowMs = invoiceDeps.clock.unixNow();
+      getServices().collector.reports.noteBalanceRead();
       const found = listReportedChannels(getServices()).filter((channel) => {
         if (channel.statusFor(identity) !== "open") return false;
         if (request.active_only && !channel.isActiveFor(identity)) return false;
@@ -99,6 +100,7 @@ export function listOpenChannels({ ledger, identity }: NodeServices): readonly C
 function describeBalance(services: NodeServices): lnd.ChannelBalanceResponseInput {
   const { identity } = services;
   const channels = listReportedChannels(services);
+  services.collector.reports.noteBalanceRead();
   const open = channels.filter((channel) => channel.statusFor(identity) === "open");
   const pending = channels.filter((channel) => channel.statusFor(identity) === "pending");
   const amount = (channels: readonly Channel[], getMsat: (channel: Channel) => bigint) => {
