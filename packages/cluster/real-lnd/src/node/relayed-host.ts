@@ -28,7 +28,8 @@ export interface RelayedHostOptions extends Omit<PeerPortOptions, "getPort"> {
 
 export const nativeSqlFlag = "--db.use-native-sql";
 /** The flags that the lab parses itself. lnd validates the rest. */
-const parsedFlags = /^--(lnddir|bitcoin\.(regtest|node)|(rpc|rest)listen|no-macaroons)(=|$)/;
+const parsedFlags =
+  /^--(lnddir|bitcoin\.(regtest|node)|(rpc|rest)listen|no-macaroons|invoices\.holdexpirydelta)(=|$)/;
 /** The flags of a simulated node that the host replaces. */
 const replacedFlags = /^--(bitcoin\.node|(rpc|rest)listen|externalip|sim\..*)=/;
 
