@@ -227,27 +227,6 @@ func (lab *LightningLab) FailNextPayment(reason string) string {
 	return request[struct{ Code string }](lab, "payments/fail-next", map[string]any{"reason": reason}).Code
 }
 
-// Mine mines blocks, and returns the last.
-func (lab *LightningLab) Mine(blocks int) Block {
-	return request[Block](lab, "chain/mine", map[string]any{"blocks": blocks})
-}
-
-// MineTo is like Mine, and pays the rewards to an address.
-func (lab *LightningLab) MineTo(blocks int, address string) Block {
-	return request[Block](lab, "chain/mine", map[string]any{"blocks": blocks, "address": address})
-}
-
-// Fund sends coins to a node ("lnd" is yours) or an address, mines a block if confirmed is true, and returns the txid.
-func (lab *LightningLab) Fund(to string, satoshis int64, confirmed bool) string {
-	body := map[string]any{"to": to, "satoshis": satoshis, "confirmed": confirmed}
-	return request[struct{ Txid string }](lab, "chain/fund", body).Txid
-}
-
-// SetFeeRate sets the fee rate that the chain estimates, and returns it.
-func (lab *LightningLab) SetFeeRate(satPerVbyte int) int {
-	return request[struct{ SatPerVbyte int }](lab, "chain/fee-rate", map[string]any{"satPerVbyte": satPerVbyte}).SatPerVbyte
-}
-
 // StopPeer takes a peer offline.
 func (lab *LightningLab) StopPeer(name string) PeerStatus {
 	return request[PeerStatus](lab, "peers/"+url.PathEscape(name)+"/stop", struct{}{})

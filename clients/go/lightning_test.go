@@ -74,6 +74,13 @@ func TestLightningLab(t *testing.T) {
 	expect("the unconfirmed balance", lab.REST("/v1/balance/blockchain", nil)["unconfirmed_balance"], "50000")
 	address := lab.REST("/v1/newaddress", nil)["address"].(string)
 	expect("the height", lab.MineTo(2, address).Height, height+2)
+
+	bumped := lab.ReplaceTransaction(lab.Fund(address, 1000, false, Output{address, 2000}), "bump")
+	expect("the height without the deposit", lab.Mine(1, bumped).Height, height+3)
+	lab.Mine(1)
+	before := lab.REST("/v1/balance/blockchain", nil)["confirmed_balance"]
+	expect("the height after a reorg", lab.Reorg(1, "unconfirm").Height, height+5)
+	expect("an undone deposit", lab.REST("/v1/balance/blockchain", nil)["confirmed_balance"] != before, true)
 }
 
 func TestStartsAndStops(t *testing.T) {

@@ -92,6 +92,6 @@ export const bitcoindDifferences: Differences = {
   Faucet:
     "If there are too few mature coins, `leaderlab fund` and the default wallet spend immature ones, which software that validates blocks rejects. Mine 100 blocks before you take 50 BTC or more.",
   "Raw transactions":
-    "`sendrawtransaction` and lnd's PublishTransaction refuse OP_CODESEPARATOR, reserved opcodes, taproot annexes and more than 250 signatures in an input. `sendrawtransaction` also refuses version 3. Only sweeps and rbf-coop-close transactions can be replaced.",
+    "`sendrawtransaction` and lnd's PublishTransaction refuse OP_CODESEPARATOR, reserved opcodes, taproot annexes and more than 250 signatures in an input. `sendrawtransaction` also refuses version 3.",
   Methods: "[Some methods](reference/bitcoind.md#methods) are not simulated.",
 };

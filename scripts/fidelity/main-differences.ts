@@ -16,7 +16,7 @@ export const mainDifferences: Differences = {
   "Old channel states":
     "The lab has no breaches or justice transactions. A real node that publishes a revoked state can lose the channel's funds. Never start lnd on a database backup or a lagging replica; keep [channel backups](guides/one-node-to-cluster.md#channel-backups) as a last resort.",
   Confirmations:
-    "The lab's chain has no reorgs, and mines transactions whatever their fee. On a real chain, a confirmation can be undone, and a cheap on-chain sweep can miss its deadline. Test reorgs and fee bumping with real lnd and bitcoind.",
+    "The lab mines transactions whatever their fee, and refuses a reorg or a replacement that reaches a channel's. On a real chain, a funding or a close can be undone, and a cheap sweep can miss its deadline. Test those with real lnd and bitcoind.",
   "Instant updates":
     "By default, balances, blocks and gossip are visible at once. Real nodes lag, and a new leader fails payments until its channels are active, which by default only [a sweep and `fail-at`](reference/sweep.md#inactive-channels) show. Run your tests with [`--lag`](reference/payments.md#lag) too.",
   "Failover time":

@@ -96,8 +96,7 @@ export const minorDifferences: Readonly<Record<string, Differences>> = {
       'The wallet `""` has at first 5,000 BTC or more. `listwallets` omits it, so that a set-up script goes on to create its own. With `--empty`, calls that name no wallet fail with `No wallet is loaded` until this wallet has coins, or an address from `getnewaddress` or `-generate`. A payment takes the largest coins first.',
     Faucet:
       "On an empty chain, `leaderlab fund` first mines 100 blocks. The faucet's own change does not count towards [the limit on unconfirmed chains](reference/bitcoind.md#unconfirmed-chains), and no closing transaction is refused because of that limit.",
-    "Raw transactions":
-      "A payment of the wallet signals that it can be replaced, although it cannot. Signature operations do not count towards the size.",
+    "Raw transactions": "Signature operations do not count towards the size.",
     Results:
       "Descriptors, key paths and the dates of keys are left out. `keypoolsize` is always 4,000, and `unbroadcast` and `initialblockdownload` are always false. `size_on_disk` is 0, and the mempool's `usage` is its serialized size. `validateaddress` locates one mistyped character, not two. `help` prints only usage lines, and the error for dust does not mention that a transaction without a fee may have some.",
   },

@@ -66,7 +66,8 @@ export async function timeRealPrograms(programs: string, etcd?: string) {
   await Promise.all([node, alice].map((each) => each.waitForState("SERVER_ACTIVE")));
   const standby = etcd ? await start("lnd-2", listClusterFlags("lnd-2")) : undefined;
 
-  await btcd.pay(addressToScript((await node.call("newaddress")).address) ?? "", 100_000_000n);
+  const script = addressToScript((await node.call("newaddress")).address) ?? "";
+  await btcd.faucet.pay([{ script, amount: 100_000_000n }]);
   await btcd.mine(1);
   const { identity_pubkey: pubkey } = await alice.call("getinfo");
   await node.call("peers", { addr: { pubkey, host: alice.peer } });

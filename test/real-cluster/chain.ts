@@ -27,7 +27,7 @@ export async function startChain(folder: string): Promise<Chain> {
 }
 
 /**
- * Sends the reward of the block at `height` to `address`, and mines a block. Unlike `Btcd.pay`, it
+ * Sends the reward of the block at `height` to `address`, and mines a block. Unlike `Btcd.faucet`, it
  * works on bitcoind too. btcd's createrawtransaction refuses native segwit addresses.
  */
 async function fund(chain: Chain, address: string, height: number): Promise<void> {

@@ -212,6 +212,74 @@ test("the wallet has a deposit as soon as it is sent, and the fee rate applies a
   await assert.rejects(counterparty.mine(0), { code: "LAB_INVALID_ARGUMENT" });
 });
 
+test("a deposit is replaced, held back and reorganized, and a channel is out of reach", async () => {
+  const { address } = await callRest(lab, "/v1/newaddress");
+  const getConfirmed = async () =>
+    Number((await callRest(lab, "/v1/balance/blockchain")).confirmed_balance);
+  const before = await getConfirmed();
+  const expectGain = async (satoshis: number) =>
+    assert.equal((await getConfirmed()) - before, satoshis);
+  const outputs = [{ to: address, satoshis: 10_000 }];
+  const slow = await counterparty.fund(address, 10_000, { confirmed: false, outputs });
+  const stolen = await counterparty.fund(address, 400_000, { confirmed: false });
+  await counterparty.replaceTransaction(stolen.txid, "redirect");
+  const { txid } = await counterparty.replaceTransaction(slow.txid);
+  await assert.rejects(counterparty.replaceTransaction(slow.txid), /is not in the mempool/);
+  await counterparty.mine(2, { exclude: [txid] });
+  await expectGain(0);
+  const { height } = await counterparty.mine();
+  await expectGain(20_000);
+  await assert.rejects(counterparty.mine(1, { exclude: [txid] }), /has confirmed/);
+
+  const tip = await counterparty.reorg(2);
+  const info = await callRest(lab, "/v1/getinfo");
+  assert.deepEqual([info.block_height, info.block_hash], [height + 1, tip.hash]);
+  await expectGain(20_000);
+  await counterparty.reorg(3, "unconfirm");
+  await expectGain(0);
+  await counterparty.mine();
+  await expectGain(20_000);
+  await counterparty.reorg(1, "drop");
+  await counterparty.mine();
+  await expectGain(0);
+  await assert.rejects(counterparty.reorg(99), {
+    code: "LAB_INVALID_ARGUMENT",
+    message: /does not simulate a reorg that reaches a channel's funding transaction/,
+  });
+  assert.equal(await pay((await counterparty.createInvoice({ satoshis: 1 })).invoice), "fee 0");
+});
+
+test("a withdrawal is replaced by a dearer one, and outlasts a reorg that drops deposits", async () => {
+  const { address } = await callRest(lab, "/v1/newaddress");
+  const { txid: txid_str } = await counterparty.fund(address, 300_000);
+  const sign = async (sat_per_vbyte: number) => {
+    const outputs = { bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080: 50_000 };
+    const raw = { inputs: [{ txid_str, output_index: 0 }], outputs };
+    const { funded_psbt, locked_utxos } = await callRest(lab, "/v2/wallet/psbt/fund", {
+      raw,
+      sat_per_vbyte,
+    });
+    const { raw_final_tx } = await callRest(lab, "/v2/wallet/psbt/finalize", { funded_psbt });
+    const [{ id, outpoint }] = locked_utxos;
+    await callRest(lab, "/v2/wallet/utxos/release", { id, outpoint });
+    return () => callRest(lab, "/v2/wallet/tx", { tx_hex: raw_final_tx });
+  };
+  const [cheap, slow, fast] = [await sign(2), await sign(5), await sign(30)];
+  assert.equal((await slow()).message, undefined);
+  assert.match((await cheap()).message, /^(tx rejected by mempool: )?insufficient fee$/);
+  assert.equal((await fast()).message, undefined);
+  await counterparty.mine();
+  await counterparty.reorg(1, "drop");
+  await counterparty.mine();
+  const { transactions } = await callRest(lab, "/v1/transactions");
+  const confirmed = transactions.filter(
+    (tx: { amount: string; num_confirmations: number }) =>
+      Number(tx.amount) < 0 && tx.num_confirmations === 1,
+  );
+  assert.equal(confirmed.length, 1);
+  assert.ok(Number(confirmed[0].total_fees) > 4000);
+});
+
 test("a new peer is paid over a new channel at once, and is removed with it", async () => {
   await lab.addPeer("bob");
   await lab.openChannel("alice:bob=1000000");

@@ -87,6 +87,8 @@ export const commands = {
   "close-channel": labCommand("close-channel", "network", "Closes a channel."),
   fund: labCommand("fund", "network", "Sends on-chain coins to a node or an address."),
   mine: labCommand("mine", "network", "Mines blocks."),
+  "replace-tx": labCommand("replace-tx", "network", "Replaces an unconfirmed deposit."),
+  reorg: labCommand("reorg", "network", "Replaces the last blocks."),
   "set-fee-rate": labCommand("set-fee-rate", "network", "Sets the chain's fee estimate."),
   kill: labCommand("kill", "nodes", "Kills one node of a lab, like kill -9."),
   stop: labCommand("stop", "nodes", "Stops one node, a peer or etcd. The lab keeps running."),

@@ -14,6 +14,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from . import InconclusiveError, LabError, UnsupportedError, _leaderlab_command, _opener, _wait_until
+from ._chain import ChainOperations
 from ._node import LabNode
 from ._payments import PaymentError, encode_record, format_amount, run_command, to_error
 from ._process import ProcessGroup
@@ -29,7 +30,7 @@ _UNSUPPORTED_EXIT_CODE = 77
 _START_TIMEOUT_SECONDS = 30
 
 
-class LightningLab:
+class LightningLab(ChainOperations):
     """A funded node with a channel to its peer alice. Use it as a context manager, or call `close`.
 
     Your app connects with `grpc_host` or `rest_url`, `cert_path` and `macaroon` (in hex). `env` has the same values
@@ -297,18 +298,6 @@ class LightningLab:
         With "stuck", it stays in flight until settle_invoice or cancel_invoice.
         """
         return self._request("payments/fail-next", {"reason": reason})
-
-    def mine(self, blocks: int = 1, *, address: str | None = None) -> Any:
-        """Mine blocks, and return the last. `address` gets the rewards."""
-        return self._request("chain/mine", {"blocks": blocks, "address": address})
-
-    def fund(self, to: str, satoshis: int, *, confirmed: bool = True) -> Any:
-        """Send coins to a node ("lnd" is yours) or an address, and mine a block unless `confirmed` is false."""
-        return self._request("chain/fund", {"to": to, "satoshis": satoshis, "confirmed": confirmed})
-
-    def set_fee_rate(self, sat_per_vbyte: int) -> Any:
-        """Set the fee rate that the chain estimates."""
-        return self._request("chain/fee-rate", {"satPerVbyte": sat_per_vbyte})
 
     def stop_peer(self, name: str) -> Any:
         """Take a peer offline."""

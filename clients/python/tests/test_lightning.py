@@ -71,6 +71,20 @@ def test_the_apps_payments_fail_or_are_held(shared):
     assert shared.cancel_invoice(shared.create_invoice()["invoice"])["state"] == "canceled"
 
 
+def test_a_deposit_is_replaced_held_back_and_undone(shared):
+    def confirmed():
+        return int(shared.rest("/v1/balance/blockchain")["confirmed_balance"])
+
+    before = confirmed()
+    deposit = shared.fund("lnd", 1000, confirmed=False, outputs=[("lnd", 2000)])
+    shared.mine(exclude=[shared.replace_transaction(deposit["txid"])["txid"]])
+    assert confirmed() == before
+    height = shared.mine()["height"]
+    assert confirmed() == before + 3000
+    assert shared.reorg(1, "drop")["height"] == height + 1
+    assert confirmed() == before
+
+
 def test_the_chain_and_the_peer_are_controlled(shared):
     height = shared.mine()["height"]
     shared.fund("lnd", 50_000, confirmed=False)

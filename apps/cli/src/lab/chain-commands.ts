@@ -1,6 +1,6 @@
 import { UsageError } from "@leaderlab/options";
 import { quoteInput } from "@leaderlab/text";
-import { anyString, flag, toggle } from "../command-line/flag.ts";
+import { anyString, flag, repeatedFlag, toggle } from "../command-line/flag.ts";
 import type { LabCommand } from "./lab-command.ts";
 
 interface ChainReply {
@@ -8,10 +8,17 @@ interface ChainReply {
   readonly hash: string;
 }
 
+const describeTip = (json: ChainReply) => ({ json, text: `block ${json.height}, ${json.hash}` });
+
 const mineFlags = {
   address: flag({
     placeholder: "ADDRESS",
     help: "Where block rewards go.",
+    read: anyString,
+  }),
+  exclude: repeatedFlag({
+    placeholder: "TXID",
+    help: "Leave this transaction in the mempool.",
     read: anyString,
   }),
 };
@@ -22,13 +29,17 @@ export const mineCommand: LabCommand<typeof mineFlags> = {
   about: "Mines blocks, one by default.",
   flags: mineFlags,
   examples: ["", "6"],
-  async run({ api, args, flags: { address } }) {
+  async run({ api, args, flags: { address, exclude } }) {
     const [count = "1", ...extraArgs] = args;
     if (!/^\d{1,4}$/.test(count) || extraArgs.length > 0) {
       throw new UsageError("expected a number of blocks, such as 6");
     }
-    const reply = await api.post<ChainReply>("chain/mine", { blocks: Number(count), address });
-    return { json: reply, text: `block ${reply.height}, ${reply.hash}` };
+    const reply = await api.post<ChainReply>("chain/mine", {
+      blocks: Number(count),
+      address,
+      ...(exclude.length > 0 && { exclude }),
+    });
+    return describeTip(reply);
   },
 };
 
@@ -40,24 +51,64 @@ const fundFlags = {
 
 /** Implements `leaderlab fund`, which sends coins to a node or an address. */
 export const fundCommand: LabCommand<typeof fundFlags> = {
-  form: "NODE|ADDRESS AMOUNT",
+  form: "NODE|ADDRESS AMOUNT …",
   about: `Sends faucet coins to a node (lnd means the cluster) or address, and mines a block.
 
-AMOUNT is in satoshis, or ends with btc: 100000, 0.5btc.`,
+AMOUNT is in satoshis, or ends with btc: 100000, 0.5btc. Further pairs add outputs.`,
   flags: fundFlags,
   examples: ["alice 1btc", "lnd 250000"],
   async run({ api, args, flags }) {
     const [to, amount, ...extraArgs] = args;
-    if (to === undefined || amount === undefined || extraArgs.length > 0) {
+    if (to === undefined || amount === undefined || extraArgs.length % 2 === 1) {
       throw new UsageError("expected a node and an amount, such as alice 1btc");
     }
-    const satoshis = parseAmount(amount);
+    const first = { to, satoshis: parseAmount(amount) };
+    const outputs = extraArgs.flatMap((to, index) =>
+      index % 2 === 0 ? [{ to, satoshis: parseAmount(extraArgs[index + 1] ?? "") }] : [],
+    );
     const reply = await api.post<{ readonly txid: string }>("chain/fund", {
-      to,
-      satoshis,
+      ...first,
+      ...(outputs.length > 0 && { outputs }),
       ...(flags.unconfirmed && { confirmed: false }),
     });
-    return { json: reply, text: `${to} got ${satoshis} satoshis: ${reply.txid}` };
+    const paid = [first, ...outputs].map(({ to, satoshis }) => `${to} got ${satoshis} satoshis`);
+    return { json: reply, text: `${paid.join(", ")}: ${reply.txid}` };
+  },
+};
+
+/** Implements `leaderlab replace-tx`. */
+export const replaceTransactionCommand: LabCommand = {
+  form: "TXID [bump|redirect]",
+  about: `Replaces an unconfirmed transaction that fund or bitcoind's wallet sent.
+
+bump, the default, pays the same outputs with a higher fee. redirect pays the sender instead.`,
+  flags: {},
+  examples: ["$TXID redirect"],
+  async run({ api, args }) {
+    const [txid, how = "bump", ...extraArgs] = args;
+    if (txid === undefined || !["bump", "redirect"].includes(how) || extraArgs.length > 0) {
+      throw new UsageError("expected a txid, and then bump or redirect");
+    }
+    const json = await api.post<{ readonly txid: string }>("chain/replace", { txid, how });
+    return { json, text: `replaced by ${json.txid}` };
+  },
+};
+
+/** Implements `leaderlab reorg`. */
+export const reorgCommand: LabCommand = {
+  form: "[DEPTH] [reconfirm|unconfirm|drop]",
+  about: `Replaces the last DEPTH blocks, one by default, by a longer chain.
+
+Their transactions confirm again (reconfirm, the default), return to the mempool (unconfirm), or are double-spent (drop).`,
+  flags: {},
+  examples: ["", "3 drop"],
+  async run({ api, args }) {
+    const hasDepth = /^\d{1,4}$/.test(args[0] ?? "");
+    const [depth, outcome = "reconfirm", ...extraArgs] = hasDepth ? args : ["1", ...args];
+    if (!["reconfirm", "unconfirm", "drop"].includes(outcome) || extraArgs.length > 0) {
+      throw new UsageError("expected a number of blocks, and then reconfirm, unconfirm or drop");
+    }
+    return describeTip(await api.post("chain/reorg", { depth: Number(depth), outcome }));
   },
 };
 

@@ -192,6 +192,19 @@ test("time is shown, stopped, advanced and sped up", async () => {
 test("blocks are mined, and amounts in bitcoin are converted without losing a satoshi", async () => {
   const block = { height: 7, hash: "ab" };
   await assertExchange("mine", 'POST chain/mine {"blocks":1}', block, "block 7, ab");
+  const exclude = 'POST chain/mine {"blocks":1,"exclude":["a","b"]}';
+  await assertExchange("mine --exclude a --exclude b", exclude, block, "block 7, ab");
+  const reorg = (depth: number) => `POST chain/reorg {"depth":${depth},"outcome":"drop"}`;
+  await assertExchange("reorg drop", reorg(1), block, "block 7, ab");
+  await assertExchange("reorg 3 drop", reorg(3), block, "block 7, ab");
+  const replace = 'POST chain/replace {"txid":"a","how":"bump"}';
+  await assertExchange("replace-tx a", replace, { txid: "b" }, "replaced by b");
+  await assertExchange(
+    "fund bob 1000 lnd 2000",
+    'POST chain/fund {"to":"bob","satoshis":1000,"outputs":[{"to":"lnd","satoshis":2000}]}',
+    { txid: "b" },
+    "bob got 1000 satoshis, lnd got 2000 satoshis: b",
+  );
   await assertExchange("mine 6", 'POST chain/mine {"blocks":6}', block, "block 7, ab");
   const amounts = { 5: 5, "5sat": 5, "1BTC": 1e8, "0.29btc": 29e6, "1.00000001btc": 1e8 + 1 };
   for (const [amount, satoshis] of Object.entries(amounts)) {
@@ -271,6 +284,8 @@ test("bad arguments are refused with exit code 2, before any request", async () 
     [/expected pause, resume/, "time x", "time speed", "time pause 1", "time speed 1 2"],
     [/speed takes a number/, "time speed fast"],
     [/expected a number of blocks/, "mine x", "mine 1 2", "mine 10000"],
+    [/reconfirm, unconfirm or drop/, "reorg 1 2", "reorg drop 1"],
+    [/expected a txid/, "replace-tx", "replace-tx a steal"],
     [/expected a node and an amount/, "fund", "fund bob", "fund bob 1 2"],
     [/expected an amount such as/, "fund bob 1.5", "fund bob btc", "fund bob 0.000000001btc"],
   ];

@@ -1,5 +1,11 @@
 import { callsCommand } from "./calls-command.ts";
-import { fundCommand, mineCommand, setFeeRateCommand } from "./chain-commands.ts";
+import {
+  fundCommand,
+  mineCommand,
+  reorgCommand,
+  replaceTransactionCommand,
+  setFeeRateCommand,
+} from "./chain-commands.ts";
 import { faultsCommand, healCommand } from "./fault-commands.ts";
 import { invariantsCommand } from "./invariants-command.ts";
 import {
@@ -50,6 +56,8 @@ export const labCommands = {
   time: timeCommand,
   mine: mineCommand,
   fund: fundCommand,
+  "replace-tx": replaceTransactionCommand,
+  reorg: reorgCommand,
   "set-fee-rate": setFeeRateCommand,
   pay: payCommand,
   "create-invoice": createInvoiceCommand,

@@ -10,29 +10,40 @@
 
 export { addressToScript, decodeAddress, scriptToAddress } from "./chain/address-codec.ts";
 export { deriveSpendingKey } from "./chain/addresses.ts";
-export { type ChainBlock, getMedianTime } from "./chain/block.ts";
+export {
+  buildCoinbase,
+  type ChainBlock,
+  encodeBlock,
+  getMedianTime,
+  mineBlock,
+  subsidyAt,
+} from "./chain/block.ts";
 export { bytesToHex, hexToBytes } from "./chain/bytes.ts";
 export {
   Chain,
   checkBlockCount,
+  coinbaseMaturity,
   maxBlocks,
 } from "./chain/chain.ts";
 export { decodeDetails, disassemble } from "./chain/decode.ts";
 export { decodeRawTransaction } from "./chain/decode-raw.ts";
+export type { ReplacementKind } from "./chain/double-spend.ts";
 export { checkFaucetAmount, faucetKeySeed } from "./chain/faucet.ts";
 export type { CoinLease } from "./chain/leases.ts";
 export { LedgerError } from "./chain/ledger-error.ts";
-export { getVsize, maxChainLength } from "./chain/mempool-chains.ts";
+export { getVsize, maxChainLength, sortParentsFirst } from "./chain/mempool-chains.ts";
 export type { NamedAccount } from "./chain/named-accounts.ts";
 export type { FundedPsbt, PsbtParts } from "./chain/psbt.ts";
 export type { RemovedTransaction } from "./chain/removed-transactions.ts";
 export { isPushOnly } from "./chain/script/parse-script.ts";
 export { classifyScript, readWitnessProgram, type ScriptType } from "./chain/script-types.ts";
 export type { CoinLock, OwnCoin, Selection, SpendOrder } from "./chain/spend.ts";
+export { lockTimeThreshold, replaceableSequence } from "./chain/time-locks.ts";
 export {
   encodeLegacyTransaction,
   type Outpoint,
   pointText,
+  readTransaction,
   type Transaction,
   type TxOutput,
 } from "./chain/transaction.ts";
@@ -48,6 +59,7 @@ export type {
 } from "./channels/channel-terms.ts";
 export type { Contract, DeferredClose } from "./channels/closing.ts";
 export type { ChannelPolicy } from "./channels/policy.ts";
+export type { ChannelRole } from "./contracts/channel-role.ts";
 export type { PendingSweep, SweepParams } from "./contracts/sweep-input.ts";
 export type { SweepWallet } from "./contracts/sweeper.ts";
 export { findNextChannel } from "./htlcs/choose-channel.ts";
@@ -69,6 +81,7 @@ export type { HtlcRefusal, InvoiceRefusal, WireFailure } from "./htlcs/htlc-refu
 export { Ledger } from "./ledger.ts";
 export type { ChannelChange, GraphChange, HtlcNotice, LedgerEvent } from "./network/events.ts";
 export type { LedgerNode } from "./network/ledger-node.ts";
+export { checkReorgDepth, type ReorgOutcome } from "./network/miner.ts";
 export type { OpenOrder } from "./network/openings.ts";
 export type { EdgeProbability } from "./routes/find-route.ts";
 export { GraphView } from "./routes/graph-view.ts";

@@ -45,7 +45,7 @@ export function getParentHash({ header }: ChainBlock): string {
 
 /** Mines the block that follows `parent`. */
 export function mineBlock(
-  parent: ChainBlock,
+  parent: Pick<ChainBlock, "height" | "hash">,
   timestamp: number,
   transactions: readonly Transaction[],
 ): ChainBlock {
@@ -82,7 +82,7 @@ const medianTimeSpan = 11;
 
 /** Returns the median time of a block and the ten before it, in Unix seconds (BIP 113). */
 export function getMedianTime(
-  chain: { blockAt(height: number): ChainBlock | undefined },
+  chain: { blockAt(height: number): Pick<ChainBlock, "timestamp"> | undefined },
   height: number,
 ): number {
   const times = Array.from(

@@ -15,7 +15,7 @@ export interface ReplacementRejection {
 const maxReplaced = 100;
 
 /**
- * Checks a transaction whose inputs exist against the unconfirmed ones that spend the same coins.
+ * Checks a transaction against the unconfirmed ones that spend the same coins.
  * These are the rules of BIP 125, except that those need not signal. Mirrors: Bitcoin Core
  * MemPoolAccept::ReplacementChecks, with an incremental relay fee of 1 sat/vbyte.
  */
@@ -26,7 +26,8 @@ export function findReplacementRejection(
   const { relatives } = chain;
   const { txid, inputs } = transaction;
   const conflicts = relatives.listConflicts(transaction);
-  if (conflicts.length === 0) return undefined;
+  const isSpendable = inputs.every((input) => chain.replaceableCoinAt(input));
+  if (conflicts.length === 0 || !isSpendable) return undefined;
   const ancestor = relatives.withAncestors(transaction).find((tx) => conflicts.includes(tx));
   if (ancestor !== undefined) {
     const detail = `${txid} spends conflicting transaction ${ancestor.txid}`;

@@ -57,6 +57,7 @@ function toTransaction(
 export function encodeLegacyTransaction(
   inputs: readonly (Outpoint & { readonly script: string })[],
   outputs: readonly TxOutput[],
+  sequence: number,
 ): string {
   const raw = RawOldTx.encode({
     version: 2,
@@ -64,7 +65,7 @@ export function encodeLegacyTransaction(
       txid: hexToBytes(txid),
       index,
       finalScriptSig: hexToBytes(script),
-      sequence: 0xffffffff,
+      sequence,
     })),
     outputs: outputs.map(({ amount, script }) => ({ amount, script: hexToBytes(script) })),
     lockTime: 0,

@@ -1,13 +1,23 @@
 import { type Clock, poll } from "@leaderlab/clock";
-import { type Channel, checkBlockCount, checkFaucetAmount, pointText } from "@leaderlab/ledger";
+import {
+  type Channel,
+  checkBlockCount,
+  checkFaucetAmount,
+  pointText,
+  type ReorgOutcome,
+  type ReplacementKind,
+  type TxOutput,
+} from "@leaderlab/ledger";
 import { type CallableNode, ChannelNetwork, unavailable, unsupported } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
+import pLimit from "p-limit";
 import type { Btcd } from "../programs/btcd.ts";
 import { startTimeoutMs } from "../programs/wait.ts";
 import type { FeeServer } from "./fee-server.ts";
 import { ignoreRpcError } from "./node-client.ts";
 import type { NodeMirror } from "./node-mirror.ts";
 import type { ObservedGraph } from "./observed-graph.ts";
+import { RealChain } from "./real-chain.ts";
 
 /** How long to wait for a wallet to see an unconfirmed transaction. Paying an external address always waits this long. */
 const mempoolTimeoutMs = 1000;
@@ -37,23 +47,58 @@ export class RealNetwork extends ChannelNetwork {
   /** Called after blocks have been mined. */
   onMined = (_blocks: number, _transactions: number) => {};
   readonly #deps: RealNetworkDeps;
+  readonly #chain: RealChain;
+  /** Changes the chain one call at a time. */
+  readonly #changes = pLimit(1);
 
   constructor(deps: RealNetworkDeps, nodes: () => readonly CallableNode[]) {
     super(deps.graph, nodes);
     this.#deps = deps;
+    this.#chain = new RealChain(deps);
   }
 
   setFeeRate(satPerVbyte: number): void {
     this.#deps.fees.satPerVbyte = satPerVbyte;
   }
 
-  protected async mineBlocks(blocks: number, script: string | undefined): Promise<void> {
+  protected async mineBlocks(
+    blocks: number,
+    script?: string,
+    exclude: readonly string[] = [],
+  ): Promise<void> {
     if (script !== undefined) throw unsupported("mine to an address", "Use fund instead.");
-    const { btcd, graph, listOnline } = this.#deps;
+    const { btcd } = this.#deps;
     checkBlockCount(blocks);
-    const { length: transactions } = await btcd.call<string[]>("getrawmempool");
-    graph.chain.tip = await btcd.mine(blocks);
-    this.onMined(blocks, transactions);
+    await this.#addBlocks(blocks, async () => {
+      if (exclude.length > 0) return this.#chain.mineWithout(blocks, exclude);
+      const { length: transactions } = await btcd.call<string[]>("getrawmempool");
+      await btcd.mine(blocks);
+      return transactions;
+    });
+  }
+
+  protected async reorganize(depth: number, outcome: ReorgOutcome): Promise<void> {
+    // The graph must have the channels that a node has just opened.
+    await refreshAll(this.#deps);
+    await this.#addBlocks(depth + 1, () => this.#chain.reorg(depth, outcome));
+  }
+
+  protected async replace(txid: string, how: ReplacementKind): Promise<string> {
+    await refreshAll(this.#deps);
+    const replacement = await this.#changes(() => this.#chain.replace(txid, how));
+    // No wallet learns of a transaction that pays only the faucet.
+    if (how === "bump") await this.#waitUntilSeen(replacement);
+    return replacement;
+  }
+
+  /** Runs `mine`, which resolves with the number of transactions in its blocks, and waits for the nodes. */
+  async #addBlocks(blocks: number, mine: () => Promise<number>): Promise<void> {
+    const { btcd, graph, listOnline } = this.#deps;
+    await this.#changes(async () => {
+      const transactions = await mine();
+      graph.chain.tip = await btcd.getTip();
+      this.onMined(blocks, transactions);
+    });
     const isSynced = async ({ client }: NodeMirror) => {
       const info = await client.call(GetInfo, {}).catch(ignoreRpcError);
       return !info || (info.synced_to_chain && info.block_height >= graph.chain.tip.height);
@@ -64,14 +109,16 @@ export class RealNetwork extends ChannelNetwork {
     await refreshAll(this.#deps);
   }
 
-  protected async send(script: string, amount: bigint, confirmed: boolean): Promise<string> {
-    const { btcd, clock, signal, graph, listOnline } = this.#deps;
-    checkFaucetAmount(amount);
-    const txid = await btcd.pay(script, amount);
-    if (confirmed) {
-      await this.mineBlocks(1, undefined);
-      return txid;
-    }
+  protected async send(outputs: readonly TxOutput[], confirmed: boolean): Promise<string> {
+    for (const { amount } of outputs) checkFaucetAmount(amount);
+    const txid = await this.#changes(() => this.#deps.btcd.faucet.pay(outputs));
+    await (confirmed ? this.mineBlocks(1) : this.#waitUntilSeen(txid));
+    return txid;
+  }
+
+  /** Waits until a wallet has an unconfirmed transaction, or gives up. */
+  async #waitUntilSeen(txid: string): Promise<void> {
+    const { clock, signal, graph, listOnline } = this.#deps;
     const hasSeen = async ({ client }: NodeMirror) => {
       const request = { start_height: graph.chain.tip.height, end_height: -1 };
       const reply = await client.call(GetTransactions, request).catch(ignoreRpcError);
@@ -80,7 +127,6 @@ export class RealNetwork extends ChannelNetwork {
     const isSeen = async () => (await Promise.all(listOnline().map(hasSeen))).includes(true);
     await poll(clock, isSeen, { timeoutMs: mempoolTimeoutMs, intervalMs: 10, signal });
     await refreshAll(this.#deps);
-    return txid;
   }
 
   protected async confirm(blocks: number): Promise<void> {
@@ -89,7 +135,7 @@ export class RealNetwork extends ChannelNetwork {
     const changing = graph.channels.filter(
       ({ status }) => status === "pending" || status === "closing",
     );
-    await this.mineBlocks(blocks, undefined);
+    await this.mineBlocks(blocks);
     const hasSettled = async (channel: Channel) => {
       const { status, isActive, terms } = channel;
       const sides = listOnline().filter(({ pubkey }) => channel.has(pubkey));

@@ -4,31 +4,18 @@ import { request } from "node:https";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { createSystemRandom } from "@leaderlab/clock";
-import { encodeLegacyTransaction } from "@leaderlab/ledger";
+import {
+  coinbaseMaturity,
+  hexToBytes,
+  readTransaction,
+  sortParentsFirst,
+  type Transaction,
+} from "@leaderlab/ledger";
 import { findFreePort } from "@leaderlab/rpc/ports";
-import pLimit from "p-limit";
+import { BtcdFaucet, miningAddress } from "./btcd-faucet.ts";
 import type { Launcher } from "./launcher.ts";
 
-/** The P2SH output of the script OP_TRUE, whose coins can be spent without a wallet. */
-const faucet = {
-  address: "2ND8PB9RrfCaAcjfjP1Y6nAgFd9zWHYX4DN",
-  script: "a914da1745e9b549bd0bfa1a569971c77eba30cd5a4b87",
-  inputScript: "0151",
-} as const;
-/** The address to which a `Btcd` mines. */
-export const miningAddress = faucet.address;
-/** How many confirmations a block's reward needs before it can be spent. */
-const maturity = 100;
-/** About 5 sat/vbyte, in satoshis. */
-const fees = { base: 500n, perInput: 250n } as const;
-const minChange = 1000n;
 const callTimeoutMs = 120_000;
-
-interface Coin {
-  readonly txid: string;
-  readonly index: number;
-  readonly amount: bigint;
-}
 
 /** The best block. */
 export interface Tip {
@@ -36,17 +23,18 @@ export interface Tip {
   readonly hash: string;
 }
 
+/** An unconfirmed transaction, with its fee in satoshis. */
+export interface MempoolEntry extends Transaction {
+  readonly fee: bigint;
+}
+
 /** A real btcd on regtest and loopback, without peers. Its rewards fund a faucet. */
 export class Btcd {
   /** The flags that connect lnd to it. */
   readonly lndFlags: readonly string[];
+  readonly faucet: BtcdFaucet = new BtcdFaucet(this);
   readonly #url: string;
   readonly #certPath: string;
-  /** The faucet's coins, apart from the rewards from `#nextReward` on. */
-  #coins: Coin[] = [];
-  #nextReward = 1;
-  /** Each payment spends the change of the one before. */
-  readonly #payments = pLimit(1);
 
   private constructor(address: string, password: string, certPath: string) {
     this.#url = `https://lab:${password}@${address}/`;
@@ -63,7 +51,7 @@ export class Btcd {
     launcher: Launcher,
     path: string,
     folder: string,
-    blocks = maturity,
+    blocks = coinbaseMaturity,
   ): Promise<Btcd> {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     const address = `127.0.0.1:${await findFreePort()}`;
@@ -74,7 +62,7 @@ export class Btcd {
       command: [
         path,
         ...["--regtest", "--txindex", "--nolisten", "--nodnsseed", "--rpcmaxwebsockets=200"],
-        ...[`--miningaddr=${faucet.address}`, `--rpclisten=${address}`, "--rpcuser=lab"],
+        ...[`--miningaddr=${miningAddress}`, `--rpclisten=${address}`, "--rpcuser=lab"],
         `--rpcpass=${password}`,
         ...files.map((flag) => `--${flag}=${join(folder, flag)}`),
       ],
@@ -106,29 +94,44 @@ export class Btcd {
     return this.getTip();
   }
 
-  /** Pays satoshis from the faucet to an output script, without mining. Resolves with the txid. */
-  pay(script: string, amount: bigint): Promise<string> {
-    return this.#payments(() => this.#pay(script, amount));
+  /** Returns a transaction of the chain or the mempool. */
+  async getTransaction(txid: string): Promise<Transaction> {
+    return readTransaction(hexToBytes(await this.call("getrawtransaction", txid, 0)));
   }
 
-  async #pay(script: string, amount: bigint): Promise<string> {
-    const getChange = () =>
-      this.#coins.reduce((sum, coin) => sum + coin.amount - fees.perInput, -amount - fees.base);
-    while (getChange() < minChange) this.#coins.push(await this.#takeReward());
-    const change = { script: faucet.script, amount: getChange() };
-    const inputs = this.#coins.map((coin) => ({ ...coin, script: faucet.inputScript }));
-    const raw = encodeLegacyTransaction(inputs, [{ script, amount }, change]);
-    const txid = await this.call<string>("sendrawtransaction", raw);
-    this.#coins = [{ txid, index: 1, amount: change.amount }];
-    return txid;
+  /** Returns the height of a transaction's block, or undefined if it is in the mempool. */
+  async getHeight(txid: string): Promise<number | undefined> {
+    const { blockhash } = await this.call<{ blockhash?: string }>("getrawtransaction", txid, 1);
+    return blockhash ? (await this.call<Tip>("getblockheader", blockhash)).height : undefined;
   }
 
-  async #takeReward(): Promise<Coin> {
-    if (this.#nextReward + maturity - 1 > (await this.getTip()).height)
-      throw new TypeError("the faucet has too few coins. Send less, or mine more blocks.");
-    const hash = await this.call("getblockhash", this.#nextReward++);
-    type Block = { rawtx: [{ txid: string; vout: [{ value: number }] }] };
-    const [{ txid, vout }] = (await this.call<Block>("getblock", hash, 2)).rawtx;
-    return { txid, index: 0, amount: BigInt(Math.round(vout[0].value * 1e8)) };
+  /** Returns the header of the best chain's block at a height. `time` is in Unix seconds. */
+  async getHeader(height: number): Promise<Tip & { readonly time: number }> {
+    return this.call("getblockheader", await this.call("getblockhash", height));
   }
+
+  /** Returns the transactions of the best chain's block at a height, starting with the coinbase. */
+  async listTransactions(height: number): Promise<readonly Transaction[]> {
+    const hash = await this.call("getblockhash", height);
+    const { rawtx } = await this.call<{ rawtx: { hex: string }[] }>("getblock", hash, 2);
+    return rawtx.map(({ hex }) => readTransaction(hexToBytes(hex)));
+  }
+
+  /** Returns the unconfirmed transactions, each after its parents. */
+  async listMempool(): Promise<readonly MempoolEntry[]> {
+    const fees = await this.call<Record<string, { fee: number }>>("getrawmempool", true);
+    const entries = new Map<string, MempoolEntry>();
+    for (const [txid, { fee }] of Object.entries(fees)) {
+      // A node may have replaced it in the meantime.
+      const transaction = await this.getTransaction(txid).catch(ignoreRefusal);
+      if (transaction) entries.set(txid, { ...transaction, fee: BigInt(Math.round(fee * 1e8)) });
+    }
+    return sortParentsFirst(entries);
+  }
+}
+
+/** Ignores btcd's refusal of a call, and throws any other error. */
+export function ignoreRefusal(error: unknown): undefined {
+  if (error instanceof TypeError) return undefined;
+  throw error;
 }

@@ -1,5 +1,6 @@
 export { findRefusedFlags } from "./allowed-flags.ts";
-export { Btcd, miningAddress } from "./btcd.ts";
+export { Btcd } from "./btcd.ts";
+export { miningAddress } from "./btcd-faucet.ts";
 export {
   type Environment,
   Launcher,

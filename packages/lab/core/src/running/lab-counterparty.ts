@@ -22,7 +22,14 @@ import {
 import { takesCalls } from "../nodes/takes-calls.ts";
 
 /** The operations that no obstacle delays, or that wait through the lab's life cycle. */
-const independentOperations = ["mine", "setFeeRate", "stopPeer", "startPeer"];
+const independentOperations = [
+  "mine",
+  "replaceTransaction",
+  "reorg",
+  "setFeeRate",
+  "stopPeer",
+  "startPeer",
+];
 
 /** Creates a lab's counterparty, which waits for nodes and controls peers as the lab itself does. */
 export function createLabCounterparty(

@@ -15,9 +15,9 @@ async function start() {
   const node = await lab.start();
   const { txid, outputs } = lab.ledger.fund(script, 10_000n);
   const coin = { txid, index: outputs.findIndex((output) => output.script === script) };
-  const publish = ({ version = 2, sequence = 0, lockTime = 0, from = coin }) => {
+  const publish = ({ version = 2, sequence = 0, lockTime = 0, from = coin, paid = 9000 }) => {
     const input = `${hex(from.txid).reverse().toString("hex")}${littleEndian(from.index)}00${littleEndian(sequence)}`;
-    const output = `${littleEndian(9000)}0000000022${script}`;
+    const output = `${littleEndian(paid)}0000000022${script}`;
     const raw = `${littleEndian(version)}000101${input}01${output}010151${littleEndian(lockTime)}`;
     return outcomeOf(node.call(kit.PublishTransaction, { tx_hex: hex(raw) }));
   };
@@ -30,6 +30,19 @@ test("a transaction is rejected until the chain has reached its locktime", async
   assert.equal(await publish({ lockTime }), "UNKNOWN tx rejected by mempool: non final");
   await mine();
   assert.equal(await publish({ lockTime }), "OK");
+});
+
+test("a transaction replaces an unconfirmed one only if it pays for both", async () => {
+  const { publish, ledger, mine } = await start();
+  assert.equal(await publish({}), "OK");
+  assert.equal(await publish({ paid: 8999 }), "UNKNOWN tx rejected by mempool: insufficient fee");
+  assert.equal(await publish({ paid: 8000 }), "OK");
+  assert.deepEqual(
+    ledger.chain.mempool.map(({ outputs }) => outputs[0]?.amount),
+    [8000n],
+  );
+  await mine();
+  assert.equal(await publish({ paid: 5000 }), "UNKNOWN transaction rejected: output already spent");
 });
 
 test("a locktime in seconds is compared with the median time of the last 11 blocks", async () => {

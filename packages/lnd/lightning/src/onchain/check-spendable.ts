@@ -1,10 +1,25 @@
 import type { Ledger, LedgerError, Transaction } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
 
+/** lnd's error for each reason for which the mempool refuses a replacement. */
+const replacementErrors = {
+  "bad-txns-spends-conflicting-tx": "spendsConflict",
+  "insufficient fee": "insufficientFee",
+  "too many potential replacements": "tooManyReplacements",
+  "replacement-adds-unconfirmed": "replacementAddsUnconfirmed",
+} as const;
+
 /** Throws an `LndError` if the mempool refuses a transaction because of the coins that it spends. */
-export function checkSpendable({ chain }: Ledger, transaction: Transaction): void {
+export function checkSpendable(
+  ledger: Ledger,
+  transaction: Transaction,
+  { mayReplace = false } = {},
+): void {
+  const { chain } = ledger;
   try {
-    chain.checkSpend(transaction);
+    const rejection = mayReplace ? ledger.replacements.check(transaction) : undefined;
+    if (rejection) throw new LndError(replacementErrors[rejection.reason]);
+    chain.checkSpend(transaction, { mayReplace });
   } catch (error) {
     if (isLedgerError(error, "immatureCoinbase")) throw new LndError("notFinal");
     throw isLedgerError(error, "missingInput") ? new LndError("doubleSpend") : error;

@@ -346,13 +346,13 @@ export class Coins {
   }
 
   /** Broadcasts a transaction. Throws an `LndError` if the mempool refuses it. */
-  publish(transaction: Transaction, label: string): void {
+  publish(transaction: Transaction, label: string, { mayReplace = false } = {}): void {
     const { ledger, identity } = this.#deps;
     if (ledger === undefined) return;
-    checkSpendable(ledger, transaction);
+    checkSpendable(ledger, transaction, { mayReplace });
     ledger.setLabel(identity, transaction.txid, label);
     this.published.add(transaction.txid);
-    ledger.broadcast(transaction);
+    ledger.replacements.broadcast(transaction);
   }
 
   /** Builds, signs and broadcasts a transaction. Rejects with an `LndError`. */

@@ -34,7 +34,9 @@ export function transactionHandlers({
       const transaction = readTransaction(tx_hex, ledger);
       const name = readLabel(label);
       await checkPublishable(ledger, transaction);
-      await coins.withCoinSelectLock(async () => coins.publish(transaction, name));
+      await coins.withCoinSelectLock(async () =>
+        coins.publish(transaction, name, { mayReplace: true }),
+      );
       return {};
     },
     async SendOutputs(request) {

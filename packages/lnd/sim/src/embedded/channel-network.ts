@@ -1,4 +1,10 @@
-import type { ChainBlock, Channel } from "@leaderlab/ledger";
+import type {
+  ChainBlock,
+  Channel,
+  ReorgOutcome,
+  ReplacementKind,
+  TxOutput,
+} from "@leaderlab/ledger";
 import {
   addressToScript,
   type ChannelGraph,
@@ -25,6 +31,12 @@ export interface ChannelOrder {
   readonly capacity: number;
   /** The amount pushed to `to` when the channel opens. Default 0. */
   readonly pushed?: number;
+}
+
+/** A payment to a node's name or an address. */
+interface Deposit {
+  readonly to: string;
+  readonly satoshis: number;
 }
 
 /** How to open a channel. */
@@ -75,12 +87,19 @@ export abstract class ChannelNetwork {
 
   /** Sets the fee rate that the chain estimates. */
   abstract setFeeRate(satPerVbyte: number): void;
-  /** Mines blocks, and pays their rewards to `script` if it is given. */
-  protected abstract mineBlocks(blocks: number, script: string | undefined): Promise<void>;
-  /** Pays an output script from the faucet, mines a block if `confirmed`, and returns the txid. */
+  /** Mines blocks, and pays their rewards to `script` if it is given. `exclude` stays unconfirmed. */
+  protected abstract mineBlocks(
+    blocks: number,
+    script?: string,
+    exclude?: readonly string[],
+  ): Promise<void>;
+  /** Replaces an unconfirmed payment of the lab, and returns the new txid. */
+  protected abstract replace(txid: string, how: ReplacementKind): string | Promise<string>;
+  /** Replaces the last `depth` blocks by `depth + 1` others. */
+  protected abstract reorganize(depth: number, outcome: ReorgOutcome): void | Promise<void>;
+  /** Pays outputs from the faucet, mines a block if `confirmed`, and returns the txid. */
   protected abstract send(
-    script: string,
-    amount: bigint,
+    outputs: readonly TxOutput[],
     confirmed: boolean,
   ): string | Promise<string>;
   /** Mines blocks, and waits until the channels that they confirm can carry payments. */
@@ -106,28 +125,50 @@ export abstract class ChannelNetwork {
   }
 
   /**
-   * Mines blocks, and yields to the event loop as it goes. `address` gets the rewards. Resolves with
-   * the new tip.
+   * Mines blocks, and yields to the event loop as it goes. `address` gets the rewards, and the
+   * transactions in `exclude` stay unconfirmed. Resolves with the new tip.
    */
-  async mineInTurns(blocks = 1, address?: string): Promise<Pick<ChainBlock, "height" | "hash">> {
+  async mineInTurns(
+    blocks = 1,
+    address?: string,
+    exclude?: readonly string[],
+  ): Promise<Pick<ChainBlock, "height" | "hash">> {
     this.requireChain("mine");
     const script = address === undefined ? undefined : tryParseAddress(address);
     if (address !== undefined && script === undefined) {
       throw new TypeError(`${address} is not an address on regtest`);
     }
-    await this.mineBlocks(blocks, script);
+    await this.mineBlocks(blocks, script, exclude);
+    return this.tip;
+  }
+
+  /** @internal Implements `Counterparty.replaceTransaction`. */
+  async replaceTransaction(txid: string, how: ReplacementKind): Promise<string> {
+    this.requireChain("replace the transaction");
+    return this.replace(txid, how);
+  }
+
+  /** @internal Implements `Counterparty.reorg`. */
+  async reorg(depth: number, outcome: ReorgOutcome): Promise<Pick<ChainBlock, "height" | "hash">> {
+    this.requireChain("reorganize the chain");
+    await this.reorganize(depth, outcome);
     return this.tip;
   }
 
   /**
-   * Pays satoshis to a node or an address, and mines a block unless `confirmed` is false. Resolves
-   * with the txid.
+   * Pays satoshis to a node or an address, and mines a block unless `confirmed` is false. The same
+   * transaction also pays `outputs`. Resolves with the txid.
    */
-  async fund(to: string, amount: number, { confirmed = true } = {}): Promise<string> {
+  async fund(
+    to: string,
+    amount: number,
+    { confirmed = true, outputs = [] as readonly Deposit[] } = {},
+  ): Promise<string> {
     this.requireChain("send coins");
     if (!Number.isSafeInteger(amount))
       throw new TypeError(`${amount} is not a whole number of satoshis`);
-    return this.#withClients((callNode) => this.#pay(to, amount, callNode, confirmed));
+    const deposits = [{ to, satoshis: amount }, ...outputs];
+    return this.#withClients((callNode) => this.#pay(deposits, callNode, confirmed));
   }
 
   /** Opens channels one after another, as `openChannel` does. */
@@ -205,7 +246,7 @@ export abstract class ChannelNetwork {
     const isUnusual =
       capacity < usualCapacity.min || capacity > usualCapacity.max || pushed >= capacity;
     const early = isUnusual ? await open().catch(ignoreLackOfFunds) : undefined;
-    await this.#pay(from, capacity + extraFunds, callNode);
+    await this.#pay([{ to: from, satoshis: capacity + extraFunds }], callNode);
     await this.catchUp();
     const point = early ?? (await open());
     const txid = Buffer.from(point.funding_txid_bytes ?? [])
@@ -233,7 +274,15 @@ export abstract class ChannelNetwork {
     });
   }
 
-  async #pay(to: string, amount: number, callNode: CallNode, confirmed = true): Promise<string> {
+  async #pay(deposits: readonly Deposit[], callNode: CallNode, confirmed = true): Promise<string> {
+    const outputs: TxOutput[] = [];
+    for (const { to, satoshis } of deposits)
+      outputs.push({ amount: BigInt(satoshis), script: await this.#findScript(to, callNode) });
+    return this.send(outputs, confirmed);
+  }
+
+  /** Returns the output script of an address, or of a new address of a node. */
+  async #findScript(to: string, callNode: CallNode): Promise<string> {
     const isNode = this.#nodes().some(({ name }) => name === to);
     const address = isNode
       ? await callNode(to, async (client, metadata) => {
@@ -246,7 +295,7 @@ export abstract class ChannelNetwork {
     if (script === undefined) {
       throw new TypeError(`${to} is neither a node (${this.#names()}) nor an address on regtest`);
     }
-    return this.send(script, BigInt(amount), confirmed);
+    return script;
   }
 
   /** Runs `work` with one shared connection per node, and closes them afterwards. */

@@ -1,5 +1,11 @@
 import { workInTurns } from "@leaderlab/clock";
-import type { ChainBlock, Ledger } from "@leaderlab/ledger";
+import type {
+  ChainBlock,
+  Ledger,
+  ReorgOutcome,
+  ReplacementKind,
+  TxOutput,
+} from "@leaderlab/ledger";
 import { type CallableNode, ChannelNetwork } from "./channel-network.ts";
 
 /** The chain and channels of simulated nodes, which a ledger holds. */
@@ -21,12 +27,27 @@ export class LabNetwork extends ChannelNetwork {
     this.#ledger.fees.setRate(satPerVbyte);
   }
 
-  protected async mineBlocks(blocks: number, script: string | undefined): Promise<void> {
-    await workInTurns(this.#ledger.miner.mineInSteps(blocks, script));
+  protected async mineBlocks(
+    blocks: number,
+    script?: string,
+    exclude?: readonly string[],
+  ): Promise<void> {
+    await workInTurns(this.#ledger.miner.mineInSteps(blocks, script, exclude));
   }
 
-  protected send(script: string, amount: bigint, confirmed: boolean): string {
-    return this.#ledger[confirmed ? "fund" : "deposit"](script, amount).txid;
+  protected send(outputs: readonly TxOutput[], confirmed: boolean): string {
+    const [{ script, amount }, ...others] = outputs as [TxOutput, ...TxOutput[]];
+    const { txid } = this.#ledger.deposit(script, amount, others);
+    if (confirmed) this.#ledger.mine(1);
+    return txid;
+  }
+
+  protected replace(txid: string, how: ReplacementKind): string {
+    return this.#ledger.replacements.replace(txid, how).txid;
+  }
+
+  protected reorganize(depth: number, outcome: ReorgOutcome): void {
+    this.#ledger.miner.reorg(depth, outcome);
   }
 
   protected confirm(blocks: number): void {

@@ -31,6 +31,7 @@ export const chainRoutes = [
     body: z.object({
       blocks: z.int("a whole number").default(1),
       address: z.string().optional().describe("Gets the rewards."),
+      exclude: z.array(z.string()).optional().describe("The txids that stay unconfirmed."),
     }),
     refusesNull: true,
     reply: ref("Block"),
@@ -40,12 +41,42 @@ export const chainRoutes = [
   route("POST /api/chain/fund", {
     summary:
       "Pays satoshis to a node or an address, and mines a block unless `confirmed` is false.",
-    body: z.object({ to: z.string(), satoshis: amount, confirmed: z.boolean().default(true) }),
+    body: z.object({
+      to: z.string(),
+      satoshis: amount,
+      confirmed: z.boolean().default(true),
+      outputs: z
+        .array(z.object({ to: z.string(), satoshis: amount }))
+        .optional()
+        .describe("Further outputs of the same transaction."),
+    }),
     refusesNull: true,
     reply: object({ txid: text }),
     errors: [409],
     handle: ({ counterparty }, { to, satoshis, ...options }) =>
       counterparty.fund(to, satoshis, options),
+  }),
+  route("POST /api/chain/replace", {
+    summary: "Replaces an unconfirmed deposit, with a higher fee or by paying its sender instead.",
+    body: z.object({ txid: z.string(), how: z.enum(["bump", "redirect"]).default("bump") }),
+    refusesNull: true,
+    reply: object({ txid: text }),
+    errors: [409],
+    handle: ({ counterparty }, { txid, how }) => counterparty.replaceTransaction(txid, how),
+  }),
+  route("POST /api/chain/reorg", {
+    summary: "Replaces the last `depth` blocks by `depth + 1` others; the reply is the new tip.",
+    body: z.object({
+      depth: z.int("a whole number").default(1),
+      outcome: z
+        .enum(["reconfirm", "unconfirm", "drop"])
+        .default("reconfirm")
+        .describe("What becomes of their transactions."),
+    }),
+    refusesNull: true,
+    reply: ref("Block"),
+    errors: [409],
+    handle: ({ counterparty }, { depth, outcome }) => counterparty.reorg(depth, outcome),
   }),
   route("POST /api/chain/fee-rate", {
     summary: "Sets the fee rate that the chain estimates.",

@@ -50,6 +50,15 @@ export function requireString(name: string, value: unknown): string {
   throw invalidArgument(name, value, "a string");
 }
 
+export function requireOneOf<Name extends string>(
+  name: string,
+  value: unknown,
+  names: readonly Name[],
+): Name {
+  if (names.includes(value as Name)) return value as Name;
+  throw invalidArgument(name, value, `one of ${names.join(", ")}`);
+}
+
 /** Converts `no_route`, `no-route` or `FAILURE_REASON_NO_ROUTE` to the last of these, and `stuck` to `IN_FLIGHT`. */
 export function parseFailure(reason: unknown): InjectedFailure | "IN_FLIGHT" {
   const name = requireString("reason", reason)

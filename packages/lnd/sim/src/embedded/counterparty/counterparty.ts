@@ -190,20 +190,58 @@ export interface Counterparty {
    * and the returned code is `IN_FLIGHT`.
    */
   failNextPayment(reason?: string): Promise<{ readonly code: string }>;
-  /** Mines blocks, one by default, and resolves with the last. `address` gets the rewards. */
+  /**
+   * Mines blocks, one by default, and resolves with the last. `address` gets the rewards. The
+   * transactions in `exclude` stay unconfirmed, and so do their descendants.
+   */
   mine(
     blocks?: number,
-    options?: { readonly address?: string | undefined },
+    options?: {
+      readonly address?: string | undefined;
+      readonly exclude?: readonly string[] | undefined;
+    },
   ): Promise<{ readonly height: number; readonly hash: string }>;
   /**
    * Sends at least 1,000 satoshis to a node or an address, and mines a block unless `confirmed` is
-   * false. If a cluster is starting or failing over, it waits for the leader.
+   * false. The same transaction also pays `outputs`, which may repeat an address. If a cluster is
+   * starting or failing over, it waits for the leader.
    */
   fund(
     to: string,
     satoshis: number,
-    options?: { readonly confirmed?: boolean | undefined },
+    options?: {
+      readonly confirmed?: boolean | undefined;
+      readonly outputs?: readonly { readonly to: string; readonly satoshis: number }[] | undefined;
+    },
   ): Promise<{ readonly txid: string }>;
+  /**
+   * Replaces an unconfirmed transaction that `fund` or a wallet of the lab's bitcoind sent, and
+   * resolves with the new txid. It mines nothing, and evicts whatever spends the old outputs.
+   *
+   * @param how With `bump`, the default, it pays the same outputs with a higher fee. With `redirect`,
+   * the coins go back to the sender.
+   * @example
+   * const { txid } = await counterparty.fund(address, 50_000, { confirmed: false });
+   * await counterparty.replaceTransaction(txid, "redirect");
+   */
+  replaceTransaction(txid: string, how?: "bump" | "redirect"): Promise<{ readonly txid: string }>;
+  /**
+   * Replaces the last `depth` blocks by `depth + 1` others, and resolves with the new tip. What was
+   * unconfirmed stays so. It rejects if those blocks have a channel's funding, close or sweep.
+   *
+   * @param depth From 1, the default, to 99.
+   * @param outcome What becomes of their transactions. With `reconfirm`, the default, they are in the
+   * first new block that may have them. With `unconfirm`, they return to the mempool. With `drop`,
+   * their senders double-spend them, and those that `replaceTransaction` cannot sign, such as your
+   * node's own, return to the mempool.
+   * @example
+   * await counterparty.fund(address, 50_000);
+   * await counterparty.reorg(1, "drop");
+   */
+  reorg(
+    depth?: number,
+    outcome?: "reconfirm" | "unconfirm" | "drop",
+  ): Promise<{ readonly height: number; readonly hash: string }>;
   /** Sets the fee rate that the chain estimates from now on. */
   setFeeRate(satPerVbyte: number): Promise<{ readonly satPerVbyte: number }>;
   /** Takes a peer offline, which makes its channels inactive. Does nothing if it is stopped. */

@@ -43,8 +43,8 @@ const optionNames = {
     payee: true,
     expirySeconds: true,
   },
-  mine: { address: true },
-  fund: { confirmed: true },
+  mine: { address: true, exclude: true },
+  fund: { confirmed: true, outputs: true },
   calls: { method: true, node: true, failed: true, limit: true },
 } as const;
 
@@ -115,6 +115,9 @@ export function createCounterparty(source: CounterpartyDeps | NodeDirectory): Co
       run("mine", (signal) => chain(signal).mine(blocks, options), options),
     fund: (to, satoshis, options = {}) =>
       run("fund", (signal) => chain(signal).fund(to, satoshis, options), options),
+    replaceTransaction: (txid, how) =>
+      run("replaceTransaction", (signal) => chain(signal).replaceTransaction(txid, how)),
+    reorg: (depth, outcome) => run("reorg", (signal) => chain(signal).reorg(depth, outcome)),
     setFeeRate: (satPerVbyte) =>
       run("setFeeRate", (signal) => chain(signal).setFeeRate(satPerVbyte)),
     stopPeer: (name) => run("stopPeer", (signal) => controlPeer("stop", name, directory, signal)),
