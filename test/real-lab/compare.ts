@@ -11,6 +11,7 @@ if (folder === undefined || !(onlyGroup === undefined || Object.hasOwn(groups, o
   console.error(`Usage: npm run compare -- FOLDER [${Object.keys(groups).join("|")} [PATTERN]]`);
   process.exit(2);
 }
+const filter = new RegExp(pattern);
 const real = resolve(process.env["INIT_CWD"] ?? "", folder);
 const lab = await startLab({ real, peers: [] });
 const { program, nodes } = lab.status();
@@ -22,7 +23,6 @@ const counts = { same: 0, different: 0, skipped: 0, unsupported: 0 };
 for (const [name, run] of Object.entries(groups)) {
   if (name !== (onlyGroup ?? name)) continue;
   console.log(`\n${name}`);
-  const filter = new RegExp(pattern);
   const simulated = await Array.fromAsync(run({ real: false, lndVersion }, filter));
   for await (const { result, text } of compareOutcomes(simulated, run({ real }, filter))) {
     counts[result] += 1;

@@ -65,9 +65,12 @@ async function* runDocumentedTests(backend: Backend, filter: RegExp): AsyncItera
 /** The default flows on the sample wallet. */
 async function* runStandardFlows(backend: Backend, filter: RegExp): AsyncIterable<Outcome> {
   const args = [`--test-name-pattern=${filter.source}`, "flows.test.mjs"];
-  const { output } = await runExample(args, { env: toEnvironment(backend) });
+  const { code, output } = await runExample(args, { env: toEnvironment(backend) });
   const [results = ""] = output.split("failing tests:");
-  const lines = results.matchAll(/^([✔✖﹣]) (.+?) \([\d.]+ms\)(?: # (.*))?$/gm);
+  const lines = [...results.matchAll(/^([✔✖﹣]) (.+?) \([\d.]+ms\)(?: # (.*))?$/gm)];
+  // A run that crashes reports no flow, and must not vanish behind the verdicts of other groups.
+  if (code !== 0 && !lines.some(([, mark]) => mark === "✖"))
+    yield { name: "flows.test.mjs", verdict: "fail", details: output };
   for (const [, mark, name = "", reason = ""] of lines) {
     const skipped = reason.startsWith("a lab on real lnd cannot") ? "unsupported" : "skipped";
     const verdict = mark === "✔" ? "pass" : mark === "✖" ? "fail" : skipped;

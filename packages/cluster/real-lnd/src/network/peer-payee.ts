@@ -93,7 +93,10 @@ export class PeerPayee implements RealPayee {
 
   async #admit({ r_hash, r_preimage, is_amp, payment_request }: lnd.Invoice): Promise<boolean> {
     const hash = r_hash.toString("hex");
-    if (is_amp) return this.#sent.admit((await this.#sent.findAmpPayment(payment_request)) ?? hash);
+    if (is_amp) {
+      const setId = await this.#sent.findAmpPayment(this.#peer.pubkey, payment_request);
+      return this.#sent.admit(setId ?? hash);
+    }
     if (r_preimage.length > 0) return this.#sent.admit(hash);
     // A hold invoice may accept the HTLC, which then waits there without delaying any other.
     this.#peer.follow(hash);

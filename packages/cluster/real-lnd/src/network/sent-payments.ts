@@ -42,13 +42,15 @@ export class SentPayments {
   }
 
   /**
-   * Returns the hash of an AMP payment in flight to this request, which is empty for a spontaneous
-   * one. It is the payer's set ID, and differs from the hashes of the invoice and of the HTLCs.
+   * Returns the hash of an AMP payment in flight to this payee and request, which is empty for a
+   * spontaneous one. It is the payer's set ID, and differs from the hashes of the invoice and of the HTLCs.
    */
-  async findAmpPayment(request: string): Promise<string | undefined> {
+  async findAmpPayment(payee: string, request: string): Promise<string | undefined> {
     await this.#refresh();
+    // A keysend has no request either. The destination is unknown until the payment has an attempt.
     const entries = [...this.#inFlight.values()].filter(
-      ({ payment }) => payment.request === request,
+      ({ payment }) =>
+        payment.request === request && payment.from !== payee && [payee, ""].includes(payment.to),
     );
     return (entries.find(({ hasArrived }) => !hasArrived) ?? entries.at(-1))?.payment.hash;
   }
