@@ -88,14 +88,15 @@ export const minorDifferences: Readonly<Record<string, Differences>> = {
       "`--sweeper.*` has no effect. A sweep's fee can differ by a few satoshis. Nodes react to each block before the next is mined; a real node's sweep during `generate 150` needs one more block.",
   },
   bitcoind: {
-    Chain: "Nodes count as synced at height 0.",
+    Chain:
+      "Nodes count as synced at height 0. Every transaction of a disconnected block returns to the mempool, and waits there for its time lock. bitcoind drops those that are locked, and those below the last ten blocks. `generateblock` applies the relay rules for scripts. A block must not leave out a sweep.",
     Network:
       "`addnode` has no effect. The cookie file works beside the password; bitcoind writes none if it has `-rpcpassword`. Core Lightning is untested.",
-    Fees: "The minimum relay fee is 1 sat/vbyte, not 0.1. A block takes up to 2,000 transactions, oldest first.",
+    Fees: "The minimum relay fee is 1 sat/vbyte, not 0.1. A block takes up to 2,000 transactions, oldest first. `prioritisetransaction` affects only what `generatetoaddress` mines.",
     Wallets:
       'The wallet `""` has at first 5,000 BTC or more. `listwallets` omits it, so that a set-up script goes on to create its own. With `--empty`, calls that name no wallet fail with `No wallet is loaded` until this wallet has coins, or an address from `getnewaddress` or `-generate`. A payment takes the largest coins first.',
     Faucet:
-      "On an empty chain, `leaderlab fund` first mines 100 blocks. The faucet's own change does not count towards [the limit on unconfirmed chains](reference/bitcoind.md#unconfirmed-chains), and no closing transaction is refused because of that limit.",
+      "On an empty chain, `leaderlab fund` first mines 100 blocks. The faucet's own change does not count towards [the limit on unconfirmed chains](reference/bitcoind.md#unconfirmed-chains), and no closing transaction is refused because of that limit. The faucet has one coin for each mature reward. With more unconfirmed payments than that, it refuses to replace or exclude one whose change another has spent.",
     "Raw transactions": "Signature operations do not count towards the size.",
     Results:
       "Descriptors, key paths and the dates of keys are left out. `keypoolsize` is always 4,000, and `unbroadcast` and `initialblockdownload` are always false. `size_on_disk` is 0, and the mempool's `usage` is its serialized size. `validateaddress` locates one mistyped character, not two. `help` prints only usage lines, and the error for dust does not mention that a transaction without a fee may have some.",

@@ -112,13 +112,8 @@ const knownDifferences: Readonly<Record<string, readonly KnownDifference[]>> = {
       ],
     },
     {
-      reason: "Replacements and transactions of version 3 are refused as not simulated.",
-      steps: [
-        "raw/testmempoolaccept: version 3",
-        "raw/sendrawtransaction: version 3",
-        "relatives/testmempoolaccept: replacement",
-        "relatives/sendrawtransaction: replacement",
-      ],
+      reason: "Transactions of version 3 are refused as not simulated.",
+      steps: ["raw/testmempoolaccept: version 3", "raw/sendrawtransaction: version 3"],
     },
     {
       reason:

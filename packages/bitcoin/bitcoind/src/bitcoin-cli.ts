@@ -13,7 +13,12 @@ import { readCookie } from "./cookie.ts";
 import { formatInfo } from "./format-info.ts";
 import { formatJson, isJsonObject, type JsonNumber, parseJson } from "./protocol/json.ts";
 import { errorCodes } from "./protocol/rpc-error.ts";
-import { isMethodName, listParameters, type Parameter } from "./protocol/signatures.ts";
+import {
+  isMethodName,
+  listNamedOptions,
+  listParameters,
+  type Parameter,
+} from "./protocol/signatures.ts";
 
 /** The environment of `runBitcoinCli`. */
 export interface BitcoinCliDeps {
@@ -92,6 +97,7 @@ async function runCommand(options: CliOptions, deps: BitcoinCliDeps): Promise<un
 /** Parses the arguments that are not strings as JSON. Mirrors: Bitcoin Core RPCConvertNamedValues. */
 function convertArguments(method: string, args: readonly string[], isNamed: boolean): unknown {
   const parameters = isMethodName(method) ? listParameters(method) : [];
+  const options = isMethodName(method) ? listNamedOptions(method) : [];
   const convert = (text: string, parameter: Parameter | undefined) => {
     if (parameter === undefined || parameter.type === "string") return text;
     try {
@@ -110,7 +116,7 @@ function convertArguments(method: string, args: readonly string[], isNamed: bool
         name,
         convert(
           value,
-          parameters.find(({ names }) => names.includes(name)),
+          [...parameters, ...options].find(({ names }) => names.includes(name)),
         ),
       );
   }

@@ -4,6 +4,7 @@ import { addressMethods } from "./methods/address-methods.ts";
 import { chainMethods } from "./methods/chain-methods.ts";
 import type { CallContext, Handlers } from "./methods/handlers.ts";
 import { mempoolMethods } from "./methods/mempool-methods.ts";
+import { miningMethods } from "./methods/mining-methods.ts";
 import { sendMethods } from "./methods/send-methods.ts";
 import { walletMethods } from "./methods/wallet-methods.ts";
 import { bindArguments, type Params } from "./protocol/arguments.ts";
@@ -24,6 +25,7 @@ export type JsonRpcHandler = (body: string, walletName?: string) => Promise<Http
 const handlers: Handlers = {
   ...chainMethods,
   ...mempoolMethods,
+  ...miningMethods,
   ...walletMethods,
   ...addressMethods,
   ...sendMethods,

@@ -87,8 +87,11 @@ test("a raw transaction moves through the mempool into a block", async () => {
   assert.deepEqual((await call("getrawmempool", [true]))[child].depends, [txid]);
   const { size, bytes, total_fee } = await call("getmempoolinfo");
   assert.deepEqual([size, bytes, total_fee], [2, 192, 0.00003]);
-  const rival = spend(parent, { amount: 50_000 });
-  assert.match(await fail("sendrawtransaction", [rival]), /^-8 .* not simulate replacing/);
+  const rival = spend(parent, { amount: 98_000 });
+  assert.match(
+    await fail("sendrawtransaction", [rival]),
+    /^-26 insufficient fee, .* less fees than conflicting txs; 0.00002 < 0.00003$/,
+  );
 
   ledger.mine(1);
   assert.equal(await fail("getmempoolentry", [txid]), "-5 Transaction not in mempool");
@@ -305,4 +308,41 @@ test("of two ways to decode a transaction, the one with valid scripts wins, and 
     ],
     [1, 0, 1],
   );
+});
+
+test("a raw transaction that pays enough replaces its conflict, but not as part of a package", async () => {
+  const { call, parent, idOf } = startFunded();
+  await call("sendrawtransaction", [spend(parent)]);
+  const rival = spend(parent, { amount: 90_000 });
+  const child = spend(await idOf(rival), { amount: 80_000 });
+  const [inPackage] = await call("testmempoolaccept", [[rival, child]]);
+  assert.equal(inPackage["reject-reason"], "bip125-replacement-disallowed");
+  assert.equal((await call("testmempoolaccept", [[rival]]))[0].allowed, true);
+  const txid = await call("sendrawtransaction", [rival]);
+  assert.deepEqual(await call("getrawmempool"), [txid]);
+});
+
+test("generateblock mines a valid conflict whatever its fee, and nothing that is invalid", async () => {
+  const { call, fail, parent, idOf } = startFunded();
+  const first = await call("sendrawtransaction", [spend(parent)]);
+  const free = spend(parent, { amount: 100_000 });
+  const child = spend(await idOf(free));
+  for (const [transactions, expected] of [
+    [[child, free], /^-25 TestBlockValidity failed: bad-txns-inputs-missingorspent/],
+    [[first, free], /missingorspent/],
+    [[spend(parent, { amount: 100_001 })], /bad-txns-in-belowout/],
+    [[spend(parent, { lockTime: 500 })], /bad-txns-nonfinal/],
+    [[spend(parent, { amount: 5, witness: ["03", puzzle] })], /block-script-verify-flag-failed/],
+    [[parent], /^-5 Transaction \w+ not in mempool\.$/],
+    [["00"], /^-22 Transaction decode failed for 00/],
+  ] as const)
+    assert.match(await fail("generateblock", [foreign, transactions]), expected);
+  await call("generateblock", ["raw(51)", []]);
+  assert.deepEqual(await call("getrawmempool"), [first]);
+  const { hash } = await call("generateblock", [`addr(${foreign})`, [free, child]]);
+  assert.deepEqual((await call("getblock", [hash])).tx.slice(1), [
+    await idOf(free),
+    await idOf(child),
+  ]);
+  assert.deepEqual(await call("getrawmempool"), []);
 });

@@ -15,6 +15,7 @@ export {
   type ChainBlock,
   encodeBlock,
   getMedianTime,
+  getParentHash,
   mineBlock,
   subsidyAt,
 } from "./chain/block.ts";
@@ -24,10 +25,11 @@ export {
   checkBlockCount,
   coinbaseMaturity,
   maxBlocks,
+  maxBlockWeight,
 } from "./chain/chain.ts";
 export { decodeDetails, disassemble } from "./chain/decode.ts";
 export { decodeRawTransaction } from "./chain/decode-raw.ts";
-export type { ReplacementKind } from "./chain/double-spend.ts";
+export { type AddressRecord, feeIncrement, type ReplacementKind } from "./chain/double-spend.ts";
 export { checkFaucetAmount, faucetKeySeed } from "./chain/faucet.ts";
 export type { CoinLease } from "./chain/leases.ts";
 export { LedgerError } from "./chain/ledger-error.ts";
@@ -35,6 +37,7 @@ export { getVsize, maxChainLength, sortParentsFirst } from "./chain/mempool-chai
 export type { NamedAccount } from "./chain/named-accounts.ts";
 export type { FundedPsbt, PsbtParts } from "./chain/psbt.ts";
 export type { RemovedTransaction } from "./chain/removed-transactions.ts";
+export { formatMoney } from "./chain/replacement-rules.ts";
 export { isPushOnly } from "./chain/script/parse-script.ts";
 export { classifyScript, readWitnessProgram, type ScriptType } from "./chain/script-types.ts";
 export type { CoinLock, OwnCoin, Selection, SpendOrder } from "./chain/spend.ts";

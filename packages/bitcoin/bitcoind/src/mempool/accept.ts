@@ -3,6 +3,7 @@ import {
   type Chain,
   decodeDetails,
   findInputFailure,
+  formatMoney,
   getVsize,
   type Ledger,
   type Outpoint,
@@ -10,7 +11,6 @@ import {
   type Transaction,
   type TxOutput,
 } from "@leaderlab/ledger";
-import { toBitcoins } from "../protocol/json.ts";
 import { notSimulated } from "../protocol/rpc-error.ts";
 import { countConfirmations, sumAmounts } from "../wallet/wallet.ts";
 import { findMalformation, findNonstandardInput } from "./standardness.ts";
@@ -92,33 +92,39 @@ export function precheck(
     spent,
     fee: sumAmounts(spent) - sumAmounts(transaction.outputs),
   };
-  const rejection = checkAmounts(ledger, candidate);
+  const rejection = checkAmounts(ledger, candidate) ?? checkRelayable(candidate);
   if (rejection !== undefined) return rejection;
   const detail = chain.limits.findExceededLimit(transaction);
   if (detail !== undefined) return { reason: "too-long-mempool-chain", detail };
-  const conflict = transaction.inputs.map((input) => chain.spenderOf(input)).find(Boolean);
-  if (conflict) throw notSimulated(`replacing the unconfirmed transaction ${conflict.txid}`);
   if (version === 3) throw notSimulated("the relay rules for transactions of version 3");
+  const replacement = ledger.replacements.check(transaction);
+  if (replacement !== undefined) return replacement;
   if (chain.mempool.length >= maxMempoolSize) return { reason: "mempool full" };
   return candidate;
 }
 
-function checkAmounts(ledger: Ledger, candidate: Candidate): Rejection | undefined {
+/** Checks what consensus requires of the coins that a transaction spends. Mirrors: Bitcoin Core CheckTxInputs. */
+export function checkAmounts(ledger: Ledger, candidate: Candidate): Rejection | undefined {
   const { transaction, spent, fee } = candidate;
   const { chain } = ledger;
   const reward = transaction.inputs
-    .flatMap((input) => chain.coinAt(input) ?? [])
+    .flatMap((input) => chain.replaceableCoinAt(input) ?? [])
     .find((coin) => chain.isRecentReward(coin));
   if (reward !== undefined) {
     const detail = `tried to spend coinbase at depth ${countConfirmations(ledger, reward)}`;
     return { reason: "bad-txns-premature-spend-of-coinbase", detail };
   }
-  if (fee < 0n) {
-    const format = (outputs: readonly TxOutput[]) =>
-      toBitcoins(sumAmounts(outputs)).text.replace(/0{1,6}$/, "");
-    const detail = `value in (${format(spent)}) < value out (${format(transaction.outputs)})`;
-    return { reason: "bad-txns-in-belowout", detail };
-  }
+  if (fee >= 0n) return undefined;
+  const [valueIn, valueOut] = [spent, transaction.outputs].map((outputs) =>
+    formatMoney(sumAmounts(outputs)),
+  );
+  return {
+    reason: "bad-txns-in-belowout",
+    detail: `value in (${valueIn}) < value out (${valueOut})`,
+  };
+}
+
+function checkRelayable({ transaction, spent, fee }: Candidate): Rejection | undefined {
   const reason = findNonstandardInput(transaction, spent);
   if (reason !== undefined) return { reason };
   const minFee = getFeeAtRate(transaction, minSatPerKvb);
@@ -128,17 +134,17 @@ function checkAmounts(ledger: Ledger, candidate: Candidate): Rejection | undefin
 }
 
 /** Runs the scripts of a candidate's inputs. Rejects with an RpcError if one is not simulated. */
-export async function checkScripts({
-  transaction,
-  spent,
-}: Candidate): Promise<Rejection | undefined> {
+export async function checkScripts(
+  { transaction, spent }: Candidate,
+  target: "mempool" | "block" = "mempool",
+): Promise<Rejection | undefined> {
   const failure = await workInTurns(findInputFailure(transaction, spent), 1);
   if (failure === undefined) return undefined;
   const { index, error } = failure;
   if (error.isUnsupported) throw notSimulated(`${error.message}, as in input ${index}`);
   const outpoint = pointText(transaction.inputs[index] as Outpoint);
   return {
-    reason: `mempool-script-verify-flag-failed (${error.message})`,
+    reason: `${target}-script-verify-flag-failed (${error.message})`,
     detail: `input ${index} of ${transaction.txid} (wtxid ${decodeDetails(transaction).wtxid}), spending ${outpoint}`,
   };
 }

@@ -1,4 +1,5 @@
 import {
+  type AddressRecord,
   bytesToHex,
   type ChainTransaction,
   type Coin,
@@ -13,7 +14,7 @@ import { summarize } from "../mempool/relatives.ts";
 import { readAddresses, readAmount, readInteger } from "../protocol/arguments.ts";
 import { toBitcoins } from "../protocol/json.ts";
 import { RpcError } from "../protocol/rpc-error.ts";
-import { type AddressRecord, countConfirmations, type Wallet } from "../wallet/wallet.ts";
+import { countConfirmations, type Wallet } from "../wallet/wallet.ts";
 import type { Handlers } from "./handlers.ts";
 
 /** Mirrors: Bitcoin Core DescribeAddress. */

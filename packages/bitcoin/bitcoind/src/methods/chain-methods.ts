@@ -1,17 +1,11 @@
-import { mapInTurns } from "@leaderlab/clock";
-import {
-  addressToScript,
-  bytesToHex,
-  type ChainBlock,
-  getMedianTime,
-  type Ledger,
-} from "@leaderlab/ledger";
+import { bytesToHex, getMedianTime, type Ledger } from "@leaderlab/ledger";
 import { minSatPerKvb } from "../mempool/accept.ts";
 import { checkEstimateRequest, readHash } from "../protocol/arguments.ts";
 import { toBitcoins } from "../protocol/json.ts";
 import { notSimulated, RpcError } from "../protocol/rpc-error.ts";
 import { formatUsage, isMethodName, type MethodName, signatures } from "../protocol/signatures.ts";
 import { countConfirmations } from "../wallet/wallet.ts";
+import { findBlock, readBlock } from "./branches.ts";
 import {
   describeBlock,
   describeHeader,
@@ -21,19 +15,12 @@ import {
 } from "./describe-chain.ts";
 import type { Handlers } from "./handlers.ts";
 
-const maxBlocksPerCall = 10_000;
 const maxAddedNodes = 1000;
 const genesisCoinbase = "4a5e1e4baab89f3a32518a88c31bc87f618f76673e2cc77ab2127b7afdeda33b";
 
 /** Returns the lab's fee estimate in satoshis per 1,000 vbytes. */
 export function estimateSatPerKvb({ fees }: Ledger): bigint {
   return BigInt(Math.round((fees.rate ?? 1) * 1000));
-}
-
-function findBlock({ chain }: Ledger, hash: string, name: string): ChainBlock {
-  const block = chain.blockOf(readHash(hash, name));
-  if (block === undefined) throw new RpcError("invalidAddressOrKey", "Block not found");
-  return block;
 }
 
 /** The methods that need no wallet. */
@@ -64,13 +51,13 @@ export const chainMethods = {
     };
   },
   getblock({ blockhash, verbosity = 1 }, { ledger }) {
-    const block = findBlock(ledger, blockhash, "blockhash");
+    const block = readBlock(ledger.chain, blockhash, "blockhash");
     return verbosity <= 0
       ? bytesToHex(ledger.encode(block))
       : describeBlock(ledger, block, verbosity);
   },
   getblockheader({ blockhash, verbose = true }, { ledger }) {
-    const block = findBlock(ledger, blockhash, "hash");
+    const block = readBlock(ledger.chain, blockhash, "hash");
     return verbose ? describeHeader(ledger, block) : bytesToHex(block.header);
   },
   getrawtransaction({ txid, verbosity = 0, blockhash }, { ledger }) {
@@ -82,12 +69,14 @@ export const chainMethods = {
         "The genesis block coinbase is not considered an ordinary transaction and cannot be retrieved",
       );
     }
-    const transaction = chain.transaction(id);
     const given =
-      blockhash === undefined ? undefined : chain.blockOf(readHash(blockhash, "parameter 3"));
+      blockhash === undefined ? undefined : findBlock(chain, readHash(blockhash, "parameter 3"));
     if (blockhash !== undefined && !given)
       throw new RpcError("invalidAddressOrKey", "Block hash not found");
-    if (transaction === undefined || (given && given.height !== transaction.height)) {
+    const transaction = given
+      ? given.transactions.find((tx) => tx.txid === id)
+      : chain.transaction(id);
+    if (transaction === undefined) {
       const problem = given
         ? "No such transaction found in the provided block"
         : "No such mempool or blockchain transaction";
@@ -97,25 +86,21 @@ export const chainMethods = {
       );
     }
     if (verbosity <= 0) return bytesToHex(transaction.raw);
-    const block = chain.blockAt(transaction.height ?? -1);
+    const block = given ?? chain.blockAt(chain.transaction(id)?.height ?? -1);
+    const isStale = chain.staleBlocks.has(block?.hash ?? "");
     const hasPrevouts = verbosity > 1 && block !== undefined;
     return {
-      in_active_chain: given && true,
+      in_active_chain: given && !isStale,
       ...describeTransaction(ledger, transaction, { hasFee: hasPrevouts, hasPrevouts }),
-      ...(block && {
-        blockhash: block.hash,
-        confirmations: countConfirmations(ledger, block),
-        time: block.timestamp,
-        blocktime: block.timestamp,
-      }),
+      blockhash: block?.hash,
+      ...(isStale && { confirmations: 0 }),
+      ...(block &&
+        !isStale && {
+          confirmations: countConfirmations(ledger, block),
+          time: block.timestamp,
+          blocktime: block.timestamp,
+        }),
     };
-  },
-  generatetoaddress({ nblocks, address }, { ledger }) {
-    const script = addressToScript(address);
-    if (script === undefined) throw new RpcError("invalidAddressOrKey", "Error: Invalid address");
-    if (nblocks > maxBlocksPerCall)
-      throw notSimulated(`mining more than ${maxBlocksPerCall} blocks in one call`);
-    return mapInTurns(Array.from({ length: nblocks }), () => ledger.mine(1, script)[0]?.hash);
   },
   estimatesmartfee({ conf_target, estimate_mode }, { ledger }) {
     checkEstimateRequest(conf_target, estimate_mode);

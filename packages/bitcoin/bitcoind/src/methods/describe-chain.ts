@@ -11,6 +11,7 @@ import {
   type Transaction,
 } from "@leaderlab/ledger";
 import { JsonNumber, toBitcoins } from "../protocol/json.ts";
+import { findOutput, findTransaction } from "../wallet/conflicts.ts";
 import { countConfirmations, sumAmounts } from "../wallet/wallet.ts";
 
 /** The proof of work of every regtest block. */
@@ -30,21 +31,24 @@ export function describeHeader(ledger: Ledger, block: ChainBlock) {
   const { hash, height, header, timestamp, transactions } = block;
   const view = new DataView(header.buffer, header.byteOffset);
   const version = view.getUint32(0, true);
+  const { chain } = ledger;
+  const stale = chain.listStaleBranch(block);
+  const ancestors = { blockAt: (at: number) => stale[height - at] ?? chain.blockAt(at) };
   return {
     hash,
-    confirmations: countConfirmations(ledger, block),
+    confirmations: stale.length > 0 ? -1 : countConfirmations(ledger, block),
     height,
     version,
     versionHex: version.toString(16).padStart(8, "0"),
     merkleroot: bytesToHex(header.subarray(36, 68).toReversed()),
     time: timestamp,
-    mediantime: getMedianTime(ledger.chain, height),
+    mediantime: getMedianTime(ancestors, height),
     nonce: view.getUint32(76, true),
     ...regtestWork,
     chainwork: getChainWork(height),
     nTx: transactions.length,
-    previousblockhash: ledger.chain.blockAt(height - 1)?.hash,
-    nextblockhash: ledger.chain.blockAt(height + 1)?.hash,
+    previousblockhash: ancestors.blockAt(height - 1)?.hash,
+    nextblockhash: stale.length > 0 ? undefined : chain.blockAt(height + 1)?.hash,
   };
 }
 
@@ -82,11 +86,11 @@ export function describeTransaction(
   const { txid, raw, weight, outputs } = transaction;
   const { wtxid, version, lockTime, inputs } = decodeDetails(transaction);
   const isCoinbase = transaction.inputs.length === 0;
-  const spent = transaction.inputs.flatMap((input) => chain.outputOf(input) ?? []);
+  const spent = transaction.inputs.flatMap((input) => findOutput(chain, input) ?? []);
   const vin = inputs.map(({ txid: parentId, index, script, witness, sequence }) => {
     const txinwitness = witness.length > 0 ? witness : undefined;
     if (isCoinbase) return { coinbase: script, txinwitness, sequence };
-    const parent = hasPrevouts ? chain.transaction(parentId) : undefined;
+    const parent = hasPrevouts ? findTransaction(chain, parentId) : undefined;
     const previous = parent?.outputs[index];
     return {
       txid: parentId,

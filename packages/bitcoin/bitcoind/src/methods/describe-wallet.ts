@@ -8,17 +8,25 @@ import {
 } from "@leaderlab/ledger";
 import { toBitcoins } from "../protocol/json.ts";
 import { sequences } from "../wallet/build-payment.ts";
+import { listDoubleSpends, listRemovedFamily, listWinners } from "../wallet/conflicts.ts";
 import { countConfirmations, sumAmounts, type Wallet } from "../wallet/wallet.ts";
 
-/** The comments that `sendtoaddress` stores with a transaction. */
+/** The comments that `sendtoaddress` and `bumpfee` store with a transaction. */
 export interface Comments {
   readonly comment: string | undefined;
   readonly to: string | undefined;
+  readonly replaces_txid?: string | undefined;
+  readonly replaced_by_txid?: string | undefined;
 }
 
 /** Returns the key of a transaction's comments in the ledger's records. */
 export function commentsKey(wallet: Wallet, txid: string): string {
   return `comments ${txid} ${wallet.name}`;
+}
+
+/** Returns the comments of a wallet's transaction. */
+export function getComments({ chain }: Ledger, wallet: Wallet, txid: string): Comments | undefined {
+  return chain.bitcoindRecords.get(commentsKey(wallet, txid)) as Comments | undefined;
 }
 
 /** Returns the fee that a wallet paid for a transaction, or undefined if it did not send it. */
@@ -40,8 +48,12 @@ export function describeStatus(ledger: Ledger, wallet: Wallet, transaction: Chai
   const { txid, height, timestamp } = transaction;
   const block = height === undefined ? undefined : ledger.chain.blockAt(height);
   const { wtxid } = decodeDetails(transaction);
+  const winners = listWinners(ledger.chain, transaction);
+  const conflictDepth = Math.max(0, ...winners.map((winner) => countConfirmations(ledger, winner)));
+  const toIds = (others: readonly Transaction[]) => others.map((other) => other.txid);
+  const withoutSignal = ledger.chain.removed.get(txid) ? "unknown" : "no";
   return {
-    confirmations: countConfirmations(ledger, transaction),
+    confirmations: countConfirmations(ledger, transaction) - conflictDepth,
     generated: transaction.inputs.length === 0 || undefined,
     blockhash: block?.hash,
     blockheight: height,
@@ -50,18 +62,22 @@ export function describeStatus(ledger: Ledger, wallet: Wallet, transaction: Chai
     trusted: block === undefined ? wallet.isTrusted(transaction) : undefined,
     txid,
     wtxid,
-    walletconflicts: [],
-    mempoolconflicts: [],
+    walletconflicts: toIds(
+      listDoubleSpends(ledger.chain, transaction).filter((other) => wallet.has(other)),
+    ),
+    mempoolconflicts: toIds(winners.filter((winner) => winner.height === undefined)),
     time: timestamp,
     timereceived: timestamp,
     "bip125-replaceable":
-      block === undefined && isReplaceable(ledger.chain, transaction) ? "yes" : "no",
-    ...(ledger.chain.bitcoindRecords.get(commentsKey(wallet, txid)) as Comments | undefined),
+      block === undefined && isReplaceable(ledger.chain, transaction) ? "yes" : withoutSignal,
+    ...getComments(ledger, wallet, txid),
   };
 }
 
 /** Lists what a transaction sent and received, without change. Mirrors: ListTransactions. */
-export function listEntries(wallet: Wallet, transaction: ChainTransaction) {
+export function listEntries({ chain }: Ledger, wallet: Wallet, transaction: ChainTransaction) {
+  // The wallet abandons the reward of a stale block, and whatever spends it.
+  const abandoned = listRemovedFamily(chain, transaction).some(({ inputs }) => inputs.length === 0);
   const fee = getFee(wallet, transaction);
   const isCoinbase = transaction.inputs.length === 0;
   const outputs = transaction.outputs
@@ -78,7 +94,7 @@ export function listEntries(wallet: Wallet, transaction: ChainTransaction) {
     label: own?.label,
     vout,
     fee: category === "send" ? toBitcoins(-(fee ?? 0n)) : undefined,
-    abandoned: false,
+    abandoned,
   });
   const sent =
     fee === undefined ? [] : outputs.map((output) => describe(output, "send", -output.amount));
@@ -86,7 +102,8 @@ export function listEntries(wallet: Wallet, transaction: ChainTransaction) {
     .filter(({ own }) => own !== undefined)
     .map((output) => {
       const reward = wallet.isImmature(transaction, output.script) ? "immature" : "generate";
-      return describe(output, isCoinbase ? reward : "receive", output.amount);
+      const category = abandoned ? "orphan" : reward;
+      return describe(output, isCoinbase ? category : "receive", output.amount);
     });
   return [...sent, ...received];
 }

@@ -21,7 +21,7 @@ import {
   precheck,
   type Rejection,
 } from "../mempool/accept.ts";
-import { calculateFee, summarize } from "../mempool/relatives.ts";
+import { summarize } from "../mempool/relatives.ts";
 import { readAmount, readHash, readString } from "../protocol/arguments.ts";
 import { toBitcoins } from "../protocol/json.ts";
 import { notSimulated, RpcError } from "../protocol/rpc-error.ts";
@@ -34,10 +34,10 @@ import type { Handlers } from "./handlers.ts";
 const maxPackageSize = 25;
 const defaultMaxSatPerKvb = 10_000_000n;
 const oneBitcoin = 100_000_000n;
-const decodeHint = "Make sure the tx has at least one input.";
+export const decodeHint = "Make sure the tx has at least one input.";
 
 /** Reads a transaction that is to be broadcast. As in bitcoind, one with outputs needs an input. */
-function readTransaction(hex: string, message: string): Transaction {
+export function readTransaction(hex: string, message: string): Transaction {
   const transaction = decodeRawTransaction(hex, true);
   if (transaction === undefined) throw new RpcError("deserialization", message);
   return transaction;
@@ -77,7 +77,11 @@ async function testPackage(
 ): Promise<readonly object[]> {
   const candidates: Candidate[] = [];
   for (const [index, transaction] of transactions.entries()) {
-    const outcome = precheck(ledger, transaction, transactions.slice(0, index));
+    const mayReplace = transactions.length === 1;
+    const outcome =
+      mayReplace || ledger.chain.relatives.listConflicts(transaction).length === 0
+        ? precheck(ledger, transaction, transactions.slice(0, index))
+        : { reason: "bip125-replacement-disallowed" };
     if ("reason" in outcome) return [...candidates.map(() => ({})), describeRejection(outcome)];
     candidates.push(outcome);
   }
@@ -104,7 +108,7 @@ function describeEntry(chain: Chain, transaction: ChainTransaction) {
   const { relatives } = chain;
   const ancestors = summarize(chain, relatives.withAncestors(transaction));
   const descendants = summarize(chain, relatives.withDescendants(transaction));
-  const fee = toBitcoins(calculateFee(chain, transaction));
+  const own = summarize(chain, [transaction]);
   const toIds = (transactions: readonly Transaction[]) =>
     transactions.map(({ txid }) => txid).sort();
   return {
@@ -118,10 +122,10 @@ function describeEntry(chain: Chain, transaction: ChainTransaction) {
     ancestorsize: ancestors.size,
     wtxid: decodeDetails(transaction).wtxid,
     fees: {
-      base: fee,
-      modified: fee,
-      ancestor: toBitcoins(ancestors.fees),
-      descendant: toBitcoins(descendants.fees),
+      base: toBitcoins(own.fees),
+      modified: toBitcoins(own.modifiedFees),
+      ancestor: toBitcoins(ancestors.modifiedFees),
+      descendant: toBitcoins(descendants.modifiedFees),
     },
     depends: toIds(relatives.listParents(transaction)),
     spentby: toIds(relatives.listChildren(transaction)),
@@ -168,7 +172,7 @@ export const mempoolMethods = {
     }
     // Other requests may have changed the chain while the scripts ran.
     check();
-    return ledger.broadcast(transaction).txid;
+    return ledger.replacements.broadcast(transaction).txid;
   },
   async testmempoolaccept({ rawtxs, maxfeerate }, { ledger }) {
     if (rawtxs.length < 1 || rawtxs.length > maxPackageSize) {

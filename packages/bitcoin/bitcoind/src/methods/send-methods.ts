@@ -1,18 +1,23 @@
-import type { Ledger } from "@leaderlab/ledger";
-import { minSatPerKvb } from "../mempool/accept.ts";
+import type { Ledger, TxOutput } from "@leaderlab/ledger";
+import { formatRejection, minSatPerKvb } from "../mempool/accept.ts";
 import {
   type Arguments,
   checkEstimateRequest,
   checkLength,
   readAddresses,
   readAmount,
+  readHash,
   readInteger,
+  readOptions,
 } from "../protocol/arguments.ts";
-import { RpcError } from "../protocol/rpc-error.ts";
+import { isJsonObject, toBitcoins } from "../protocol/json.ts";
+import { notSimulated, RpcError } from "../protocol/rpc-error.ts";
+import { buildBump, checkBumpable } from "../wallet/build-bump.ts";
 import { maxTransactionFee, type Recipient } from "../wallet/build-payment.ts";
+import { findTransaction } from "../wallet/conflicts.ts";
 import type { Wallet } from "../wallet/wallet.ts";
 import { estimateSatPerKvb } from "./chain-methods.ts";
-import { type Comments, commentsKey } from "./describe-wallet.ts";
+import { type Comments, commentsKey, getComments } from "./describe-wallet.ts";
 import type { Handlers } from "./handlers.ts";
 
 /** The arguments that `sendtoaddress` and `sendmany` share. */
@@ -22,7 +27,11 @@ type SendOptions = Pick<
 > & { readonly comment_to?: string | undefined };
 
 /** Returns the rate that a call asks for, if any. Mirrors: Bitcoin Core SetFeeEstimateMode. */
-function readFeeRate({ fee_rate, conf_target, estimate_mode }: SendOptions): bigint | undefined {
+function readFeeRate({
+  fee_rate,
+  conf_target,
+  estimate_mode,
+}: Pick<SendOptions, "fee_rate" | "conf_target" | "estimate_mode">): bigint | undefined {
   if (fee_rate === undefined) {
     checkEstimateRequest(conf_target, estimate_mode);
     return undefined;
@@ -95,6 +104,24 @@ function sendMoney(
   return options.verbose ? { txid, fee_reason: reason } : txid;
 }
 
+/** Reads a list of objects that map addresses to amounts. */
+function readOutputs(list: readonly unknown[]): readonly TxOutput[] {
+  if (list.length === 0)
+    throw new RpcError(
+      "invalidParameter",
+      "Invalid parameter, output argument cannot be an empty array",
+    );
+  if (!list.every(isJsonObject))
+    throw new RpcError(
+      "invalidParameter",
+      "Invalid parameter, key-value pair not an object as expected",
+    );
+  const entries = list.flatMap((output) => Object.entries(output));
+  if (entries.some(([key]) => key === "data")) throw notSimulated("bumpfee with a data output");
+  const scripts = readAddresses(entries.map(([address]) => address));
+  return scripts.map((script, index) => ({ script, amount: readAmount(entries[index]?.[1]) }));
+}
+
 /** The methods that pay from a wallet. */
 export const sendMethods = {
   sendtoaddress(args, { ledger, wallets, walletName }) {
@@ -107,6 +134,50 @@ export const sendMethods = {
     const wallet = wallets.select(walletName);
     if (dummy) throw new RpcError("invalidParameter", 'Dummy value must be set to ""');
     return sendMoney(ledger, wallet, { amounts, payers }, args);
+  },
+  bumpfee(args, { ledger, wallets, walletName }) {
+    const { chain, replacements } = ledger;
+    const wallet = wallets.select(walletName);
+    const txid = readHash(args.txid, "txid");
+    const options = readOptions("bumpfee", args.options);
+    if (options.original_change_index !== undefined)
+      throw notSimulated("bumpfee with original_change_index");
+    const satPerKvb = readFeeRate(options);
+    const outputs = options.outputs && readOutputs(options.outputs);
+    const original = findTransaction(chain, txid);
+    if (original === undefined || !wallet.has(original))
+      throw new RpcError("invalidAddressOrKey", "Invalid or non-wallet transaction id");
+    checkBumpable(ledger, wallet, original);
+    const comments = getComments(ledger, wallet, txid);
+    if (comments?.replaced_by_txid !== undefined) {
+      throw new RpcError(
+        "wallet",
+        `Cannot bump transaction ${txid} which was already bumped by transaction ${comments.replaced_by_txid}`,
+      );
+    }
+    const bumped = buildBump(ledger, wallet, {
+      original,
+      outputs: outputs ?? original.outputs,
+      satPerKvb,
+      usualSatPerKvb: wallet.satPerKvb || estimateSatPerKvb(ledger),
+      isReplaceable: options.replaceable ?? true,
+    });
+    const rejection = replacements.check(bumped);
+    if (rejection)
+      throw notSimulated(
+        `a bumped transaction that the mempool refuses: ${formatRejection(rejection)}`,
+      );
+    replacements.broadcast(bumped);
+    chain.bitcoindRecords.set(commentsKey(wallet, txid), {
+      ...comments,
+      replaced_by_txid: bumped.txid,
+    });
+    chain.bitcoindRecords.set(commentsKey(wallet, bumped.txid), {
+      ...comments,
+      replaces_txid: txid,
+    });
+    const [origfee, fee] = [original, bumped].map((tx) => toBitcoins(chain.calculateFee(tx)));
+    return { txid: bumped.txid, origfee, fee, errors: [] };
   },
   settxfee({ amount }, { wallets, walletName }) {
     const wallet = wallets.select(walletName);

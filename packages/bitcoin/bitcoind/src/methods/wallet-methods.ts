@@ -2,6 +2,7 @@ import { bytesToHex, type CoinLock, scriptToAddress } from "@leaderlab/ledger";
 import { checkLength, readHash } from "../protocol/arguments.ts";
 import { toBitcoins } from "../protocol/json.ts";
 import { notSimulated, RpcError } from "../protocol/rpc-error.ts";
+import { findTransaction } from "../wallet/conflicts.ts";
 import { sumAmounts } from "../wallet/wallet.ts";
 import { describeTransaction } from "./describe-chain.ts";
 import { describeStatus, describeTip, getFee, listEntries } from "./describe-wallet.ts";
@@ -112,7 +113,7 @@ export const walletMethods = {
     const newestFirst = [];
     for (const transaction of wallet.listTransactions().toReversed()) {
       if (newestFirst.length >= count + skip) break;
-      for (const entry of listEntries(wallet, transaction)) {
+      for (const entry of listEntries(ledger, wallet, transaction)) {
         if (label === "*" || (entry.label === label && entry.category !== "send"))
           newestFirst.push({ entry, transaction });
       }
@@ -127,7 +128,7 @@ export const walletMethods = {
   },
   gettransaction({ txid, verbose }, { ledger, wallets, walletName }) {
     const wallet = wallets.select(walletName);
-    const transaction = ledger.chain.transaction(readHash(txid, "txid"));
+    const transaction = findTransaction(ledger.chain, readHash(txid, "txid"));
     const received = transaction?.outputs.filter(({ script }) => wallet.findAddress(script)) ?? [];
     const fee = transaction && getFee(wallet, transaction);
     if (transaction === undefined || (received.length === 0 && fee === undefined)) {
@@ -140,7 +141,7 @@ export const walletMethods = {
       amount: toBitcoins(credit - wallet.sumDebits(transaction) + (fee ?? 0n)),
       fee: fee === undefined ? undefined : toBitcoins(-fee),
       ...describeStatus(ledger, wallet, transaction),
-      details: listEntries(wallet, transaction),
+      details: listEntries(ledger, wallet, transaction),
       hex: bytesToHex(transaction.raw),
       decoded: verbose
         ? { ...describeTransaction(ledger, transaction), hex: undefined }

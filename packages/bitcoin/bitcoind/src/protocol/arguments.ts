@@ -3,8 +3,10 @@ import { formatJson, isJsonObject, JsonNumber } from "./json.ts";
 import { notSimulated, RpcError } from "./rpc-error.ts";
 import {
   formatUsage,
+  listNamedOptions,
   listParameters,
   type MethodName,
+  type namedOptions,
   type Parameter,
   type signatures,
 } from "./signatures.ts";
@@ -39,7 +41,9 @@ export type Params = readonly unknown[] | Readonly<Record<string, unknown>>;
 /** Checks a request's arguments. Throws an RpcError. Mirrors: RPCHelpMan::HandleRequest. */
 export function bindArguments<M extends MethodName>(method: M, params: Params): Arguments<M> {
   const parameters = listParameters(method);
-  const values = isJsonObject(params) ? toPositional(parameters, params) : params;
+  const values = isJsonObject(params)
+    ? toPositional(parameters, nestOptions(method, params))
+    : params;
   const required = parameters.findLastIndex(({ isOptional }) => !isOptional) + 1;
   if (values.length < required || values.length > parameters.length) {
     throw new RpcError("misc", formatUsage(method));
@@ -60,6 +64,44 @@ export function bindArguments<M extends MethodName>(method: M, params: Params): 
     const value = values[index] ?? undefined;
     const isInteger = value !== undefined && (type === "number" || type === "verbosity");
     return [name, isInteger ? readInteger(value) : value];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** Moves the options that were passed by name into the parameter `options`. */
+function nestOptions(method: MethodName, named: Readonly<Record<string, unknown>>) {
+  const names = listNamedOptions(method).flatMap((option) => option.names);
+  const { options = [], others = [] } = Object.groupBy(Object.entries(named), ([name]) =>
+    names.includes(name) ? "options" : "others",
+  );
+  const [first] = options;
+  if (first === undefined) return named;
+  if ("options" in named)
+    throw new RpcError(
+      "invalidParameter",
+      `Parameter options conflicts with parameter ${first[0]}`,
+    );
+  return { ...Object.fromEntries(others), options: Object.fromEntries(options) };
+}
+
+/** Checks the members of a method's parameter `options`, and returns them. Throws an RpcError. */
+export function readOptions<M extends keyof typeof namedOptions>(
+  method: M,
+  options: Readonly<Record<string, unknown>> = {},
+): Arguments<M, (typeof namedOptions)[M]> {
+  const entries = Object.entries(options).map(([key, value]) => {
+    const option = listNamedOptions(method).find(({ names }) => names.includes(key));
+    if (option === undefined) throw new RpcError("type", `Unexpected key ${key}`);
+    const [{ names, type }, actual] = [option, typeName(value)];
+    if (actual !== type && actual !== "null" && type !== "amount")
+      throw new RpcError(
+        "type",
+        `JSON value of type ${actual} for field ${key} is not of expected type ${type}`,
+      );
+    return [
+      names[0],
+      actual === "number" && type === "number" ? readInteger(value) : (value ?? undefined),
+    ];
   });
   return Object.fromEntries(entries);
 }
@@ -133,6 +175,14 @@ export function readInteger(value: unknown): number {
     throw new RpcError("type", describeMismatch(typeName(value), "number"));
   const number = Number(value.text);
   if (/^-?\d+$/.test(value.text) && number === (number | 0)) return number;
+  throw new RpcError("misc", "JSON integer out of range");
+}
+
+/** Reads an integer of up to 18 digits. Throws an RpcError. */
+export function readInteger64(value: unknown): bigint {
+  if (!(value instanceof JsonNumber))
+    throw new RpcError("type", describeMismatch(typeName(value), "number"));
+  if (/^-?\d{1,18}$/.test(value.text)) return BigInt(value.text);
   throw new RpcError("misc", "JSON integer out of range");
 }
 

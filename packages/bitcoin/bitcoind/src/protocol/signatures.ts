@@ -11,6 +11,7 @@ export type Signature = Readonly<Record<string, ParameterType>>;
 /** The methods that are served, with Bitcoin Core's parameters. */
 export const signatures = {
   addnode: { node: "string", command: "string", "v2transport?": "bool" },
+  bumpfee: { txid: "string", "options?": "object" },
   createwallet: {
     wallet_name: "string",
     "disable_private_keys?": "bool",
@@ -23,6 +24,7 @@ export const signatures = {
   },
   decoderawtransaction: { hexstring: "string", "iswitness?": "bool" },
   estimatesmartfee: { conf_target: "number", "estimate_mode?": "string" },
+  generateblock: { output: "string", transactions: "array", "submit?": "bool" },
   generatetoaddress: { nblocks: "number", address: "string", "maxtries?": "number" },
   getaddressinfo: { address: "string" },
   getbalance: {
@@ -38,6 +40,7 @@ export const signatures = {
   getblockcount: {},
   getblockhash: { height: "number" },
   getblockheader: { blockhash: "string", "verbose?": "bool" },
+  getchaintips: {},
   getconnectioncount: {},
   getmempoolentry: { txid: "string" },
   getmempoolinfo: {},
@@ -50,6 +53,7 @@ export const signatures = {
   gettxout: { txid: "string", n: "number", "include_mempool?": "bool" },
   getwalletinfo: {},
   help: { "command?": "string" },
+  invalidateblock: { blockhash: "string" },
   listtransactions: {
     "label?": "string",
     "count?": "number",
@@ -66,6 +70,8 @@ export const signatures = {
   listwalletdir: {},
   listwallets: {},
   loadwallet: { filename: "string", "load_on_startup?": "bool" },
+  prioritisetransaction: { txid: "string", "dummy?": "amount", fee_delta: "amount" },
+  reconsiderblock: { blockhash: "string" },
   sendmany: {
     "dummy?": "string",
     amounts: "object",
@@ -98,6 +104,18 @@ export const signatures = {
   validateaddress: { address: "string" },
 } as const satisfies Readonly<Record<string, Signature>>;
 
+/** The members of a method's parameter `options`. A request may also pass them by name. */
+export const namedOptions = {
+  bumpfee: {
+    "conf_target|confTarget?": "number",
+    "fee_rate?": "amount",
+    "replaceable?": "bool",
+    "estimate_mode?": "string",
+    "outputs?": "array",
+    "original_change_index?": "number",
+  },
+} as const satisfies Readonly<Record<string, Signature>>;
+
 /** The name of a method that is served. */
 export type MethodName = keyof typeof signatures;
 
@@ -116,7 +134,17 @@ export function isMethodName(name: string): name is MethodName {
 
 /** Returns a method's parameters, in order. */
 export function listParameters(method: MethodName): readonly Parameter[] {
-  return Object.entries<ParameterType>(signatures[method]).map(([key, type]) => ({
+  return toParameters(signatures[method]);
+}
+
+/** Returns the options that a method takes by name. */
+export function listNamedOptions(method: MethodName): readonly Parameter[] {
+  const byMethod: Partial<Record<MethodName, Signature>> = namedOptions;
+  return toParameters(byMethod[method] ?? {});
+}
+
+function toParameters(signature: Signature): readonly Parameter[] {
+  return Object.entries(signature).map(([key, type]) => ({
     names: key.replace("?", "").split("|") as [string],
     type,
     isOptional: key.endsWith("?"),

@@ -5,6 +5,7 @@ import {
   LedgerError,
   maxChainLength,
   type OwnCoin,
+  replaceableSequence,
   type Selection,
   type SpendOrder,
   type Transaction,
@@ -35,7 +36,7 @@ export interface Payment extends PaymentOrder {
 }
 
 /** The sequence numbers of a wallet's inputs. Both leave the lock time in force. */
-export const sequences = { replaceable: 0xfffffffd, irreplaceable: 0xfffffffe } as const;
+export const sequences = { replaceable: replaceableSequence, irreplaceable: 0xfffffffe } as const;
 /** The highest fee of a wallet's transaction, in satoshis. Mirrors: bitcoind -maxtxfee. */
 export const maxTransactionFee = 10_000_000n;
 export const feeExceedsMaximum =
@@ -44,7 +45,7 @@ export const feeExceedsMaximum =
 /** These keep a transaction below the standard weight, and its signing below a few seconds. */
 const [maxInputs, maxRecipients] = [1000, 2000];
 /** These stand in for the change address until it is certain that there is change. */
-const changePlaceholders = {
+export const changePlaceholders = {
   witness: `0014${"00".repeat(20)}`,
   nested: `a914${"00".repeat(20)}87`,
   legacy: `76a914${"00".repeat(20)}88ac`,
@@ -147,7 +148,8 @@ function subtractFee(
   });
 }
 
-function trySelect(ledger: Ledger, order: SpendOrder): Selection | undefined {
+/** Selects coins, or returns undefined if they are insufficient. */
+export function trySelect(ledger: Ledger, order: SpendOrder): Selection | undefined {
   try {
     return ledger.selectCoins(order);
   } catch (error) {

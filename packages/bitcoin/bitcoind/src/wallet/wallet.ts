@@ -1,4 +1,5 @@
 import {
+  type AddressRecord,
   type ChainTransaction,
   type Coin,
   type CoinLock,
@@ -6,19 +7,11 @@ import {
   faucetKeySeed,
   type Ledger,
   type OwnCoin,
+  type Transaction,
 } from "@leaderlab/ledger";
 import { RpcError } from "../protocol/rpc-error.ts";
 import { buildPayment, type PaymentOrder } from "./build-payment.ts";
-
-/** An address that a wallet has issued. */
-export interface AddressRecord {
-  readonly wallet: string;
-  readonly lock: CoinLock;
-  /** The text from which its key is derived. */
-  readonly seed: string;
-  /** Undefined for a change address. */
-  readonly label: string | undefined;
-}
+import { findOutput } from "./conflicts.ts";
 
 /** A wallet's balances, in satoshis. */
 export interface Balances {
@@ -87,7 +80,7 @@ export class Wallet {
     return script;
   }
 
-  /** Returns the wallet's transactions, oldest first. */
+  /** Returns the wallet's transactions, oldest first, including those that can no longer confirm. */
   listTransactions(): readonly ChainTransaction[] {
     const { chain } = this.#ledger;
     const found = new Map<string, ChainTransaction>();
@@ -101,18 +94,32 @@ export class Wallet {
       ...blocks.flatMap((height) => chain.blockAt(height)?.transactions ?? []),
       ...chain.mempool,
     ];
-    return ordered.flatMap(({ txid }) => found.get(txid) ?? []);
+    const live = ordered.flatMap(({ txid }) => found.get(txid) ?? []);
+    const removed = new Set(
+      this.#addresses.keys().flatMap((script) => chain.removed.historyOf(script)),
+    );
+    const getPosition = ({ height, txid, entryHeight = 0 }: ChainTransaction) =>
+      height ??
+      (found.has(txid) ? chain.tip.height + 1 : Math.min(entryHeight, chain.tip.height) + 0.5);
+    return [...live, ...removed].sort((a, b) => getPosition(a) - getPosition(b));
+  }
+
+  /** Whether a transaction pays the wallet or spends its coins. */
+  has(transaction: Transaction): boolean {
+    const isPaid = transaction.outputs.some(({ script }) => this.#addresses.has(script));
+    return isPaid || this.sumDebits(transaction) > 0n;
   }
 
   /** Returns the value of the wallet's coins that a transaction spends. */
-  sumDebits({ inputs }: ChainTransaction): bigint {
-    const spent = inputs.flatMap((input) => this.#ledger.chain.outputOf(input) ?? []);
+  sumDebits({ inputs }: Transaction): bigint {
+    const spent = inputs.flatMap((input) => findOutput(this.#ledger.chain, input) ?? []);
     return sumAmounts(spent.filter(({ script }) => this.#addresses.has(script)));
   }
 
-  /** Whether a transaction is confirmed, or spends only the wallet's own coins. */
-  isTrusted({ height, inputs }: ChainTransaction): boolean {
+  /** Whether a transaction is confirmed, or is in the mempool and spends only the wallet's own coins. */
+  isTrusted({ txid, height, inputs }: ChainTransaction): boolean {
     const { chain } = this.#ledger;
+    if (chain.removed.get(txid) !== undefined) return false;
     return (
       height !== undefined ||
       inputs.every((input) => this.#addresses.has(chain.outputOf(input)?.script ?? ""))
@@ -124,7 +131,7 @@ export class Wallet {
     const isCoinbase = transaction.inputs.length === 0;
     return (
       isCoinbase &&
-      script !== faucetScript &&
+      (script !== faucetScript || transaction.height === undefined) &&
       countConfirmations(this.#ledger, transaction) < walletMaturity
     );
   }
@@ -147,7 +154,7 @@ export class Wallet {
   send(order: PaymentOrder): string {
     const transaction = buildPayment(this.#ledger, {
       ...order,
-      coins: this.listCoins("trusted").map((coin) => this.#withKey(coin)),
+      coins: this.listCoins("trusted").map((coin) => this.withKey(coin)),
       issueChange: (lock) => this.issueAddress(lock),
     });
     return this.#ledger.broadcast(transaction).txid;
@@ -166,8 +173,8 @@ export class Wallet {
       .filter((coin) => classify(coin) === kind);
   }
 
-  /** Derives the key only if the coin is selected, because that takes a millisecond. */
-  #withKey(coin: Coin): OwnCoin {
+  /** Adds the key to one of its coins. It is derived on first use, because that takes a millisecond. */
+  withKey(coin: Coin): OwnCoin {
     const { seed, lock } = this.#addresses.get(coin.script) as AddressRecord;
     return {
       ...coin,

@@ -4,6 +4,7 @@ import {
   type ChainBlock,
   genesis,
   getMedianTime,
+  getParentHash,
   mineBlock,
   subsidyAt,
 } from "./block.ts";
@@ -90,6 +91,15 @@ export class Chain extends TransactionIndex {
   /** The blocks that were disconnected from the best chain, by hash. */
   get staleBlocks(): ReadonlyMap<string, ChainBlock> {
     return this.#staleBlocks;
+  }
+
+  /** Returns a block and its ancestors, newest first, as far as they are stale. */
+  listStaleBranch({ hash }: ChainBlock): readonly ChainBlock[] {
+    const branch: ChainBlock[] = [];
+    let block = this.#staleBlocks.get(hash);
+    for (; block !== undefined; block = this.#staleBlocks.get(getParentHash(block)))
+      branch.push(block);
+    return branch;
   }
 
   /** The unconfirmed transactions, oldest first, but each after its parents. */
@@ -316,7 +326,7 @@ export class Chain extends TransactionIndex {
     const members = family.map(({ txid }) => this.transaction(txid) as ChainTransaction);
     const removed = sortParentsFirst(new Map(members.map((tx) => [tx.txid, tx]))).map((tx) => {
       const spent = tx.inputs.map((input) => this.outputOf(input) as TxOutput);
-      return { ...tx, height: undefined, reason, replacedBy, spent };
+      return { entryHeight: this.tip.height, ...tx, height: undefined, reason, replacedBy, spent };
     });
     for (const transaction of removed.toReversed()) {
       this.#mempool.delete(transaction.txid);

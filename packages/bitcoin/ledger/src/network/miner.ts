@@ -1,4 +1,4 @@
-import { type ChainBlock, getParentHash } from "../chain/block.ts";
+import type { ChainBlock } from "../chain/block.ts";
 import { type BlockContent, coinbaseMaturity, type TipChange } from "../chain/chain.ts";
 import { DoubleSpender } from "../chain/double-spend.ts";
 import { LedgerError } from "../chain/ledger-error.ts";
@@ -71,17 +71,13 @@ export class Miner {
    */
   setTip(block: ChainBlock): void {
     const { chain, replacements } = this.#deps;
-    const branch: ChainBlock[] = [];
-    for (let next: ChainBlock | undefined = chain.staleBlocks.get(block.hash); next;) {
-      branch.push(next);
-      next = chain.staleBlocks.get(getParentHash(next));
-    }
+    const branch = chain.listStaleBranch(block);
     const forkHeight = block.height - branch.length;
     this.#checkDisconnect(forkHeight);
     const returning = branch.flatMap(({ transactions }) => transactions);
     replacements.checkRemovable(returning.flatMap((tx) => chain.relatives.listReplaced(tx)));
     this.#disconnectTo(forkHeight);
-    for (const stale of branch.reverse()) this.#announce(chain.reconnect(stale));
+    for (const stale of branch.toReversed()) this.#announce(chain.reconnect(stale));
   }
 
   /**
