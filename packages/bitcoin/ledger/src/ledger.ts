@@ -29,7 +29,7 @@ import { Replacements } from "./network/replacements.ts";
 import { type BuildRouteRequest, buildRoute } from "./routes/build-route.ts";
 import { type FoundRoute, findRoute, type RouteOrder } from "./routes/find-route.ts";
 import { type RecordChange, type SavedRecord, StateRecords } from "./state/state-records.ts";
-import { TrackedMap } from "./state/state-table.ts";
+import { type StateTable, TrackedMap } from "./state/state-table.ts";
 
 const blockSeconds = 600;
 const noScripts: ReadonlySet<string> = new Set();
@@ -52,6 +52,8 @@ export class Ledger extends LedgerFunctions {
   readonly replacements: Replacements;
   readonly fees = new FeeEstimator();
   readonly accounts: NamedAccounts = new NamedAccounts();
+  /** Plain data that nodes save with the chain, keyed by their identity first. Do not mutate values. */
+  readonly walletRecords: Map<string, unknown> & StateTable = new TrackedMap();
   readonly #unixNow: () => number;
   readonly #faucet: Faucet;
   readonly #openings: Openings;
@@ -142,6 +144,7 @@ export class Ledger extends LedgerFunctions {
       ...this.accounts.stateTables(),
       watchedScripts: this.#watched,
       labels: this.#labels,
+      wallets: this.walletRecords,
     });
     if (saved.length > 0) this.#records.restore(saved);
     else if (initialBlocks !== 0) this.chain.mine(initialBlocks, this.#faucet.script, blockSeconds);

@@ -4,6 +4,7 @@ import type { ChannelSettings, LndConfig } from "@leaderlab/lnd-node";
 import { type ChannelBackup, createChannelBackup } from "../backup/channel-backup.ts";
 import { type Announcement, initialAnnouncement } from "../channels/announcement.ts";
 import type { InvoiceCollector } from "../invoices/invoice-collector.ts";
+import { TxNotifier } from "../notifier/tx-notifier.ts";
 import { Coins, type CoinsDeps } from "../onchain/coins.ts";
 import { ChannelAcceptors } from "../opening/channel-acceptors.ts";
 import { PsbtFundings } from "../opening/psbt-fundings.ts";
@@ -19,6 +20,8 @@ export interface ChannelServices {
   /** How often each peer has connected or disconnected, and when last, in Unix milliseconds. */
   readonly flaps: Map<string, { readonly count: number; readonly lastUnixMs: number }>;
   readonly coins: Coins;
+  /** Undefined if the node has no ledger. */
+  readonly notifier: TxNotifier | undefined;
   /** Undefined unless the node has `--sim.lag`. */
   readonly lag: Lag | undefined;
   readonly backup: ChannelBackup;
@@ -51,6 +54,7 @@ export function createChannelServices(deps: ChannelServicesDeps): ChannelService
     channelSettings,
     flaps: new Map(),
     coins,
+    notifier: ledger && new TxNotifier(ledger, identity, deps.release),
     lag,
     announcement: initialAnnouncement(identity, config, ledger?.nodeOf(identity)),
     backup: createChannelBackup(keys, random, ledger),

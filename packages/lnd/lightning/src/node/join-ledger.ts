@@ -1,5 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import type {
+  ChainBlock,
   Channel,
   ChannelChange,
   HeldForward,
@@ -182,10 +183,10 @@ function publish(event: LedgerEvent, inbox: Inbox, deps: JoinLedgerDeps): void {
     lag ? lag.apply(event, () => send(stream, message)) : send(stream, message);
   switch (event.kind) {
     case "block":
-      publishLagging(streams.blocks, event.block);
+      publishLagging({ publish: (block) => connectBlock(block, deps) }, event.block);
       break;
     case "blockDisconnected":
-      lag?.apply(event, () => {});
+      publishLagging({ publish: (height) => deps.notifier?.rewind(height) }, event.block.height - 1);
       break;
     case "transaction":
       for (const message of describeTransactionEvents(event.transaction, deps))
@@ -225,6 +226,11 @@ function publish(event: LedgerEvent, inbox: Inbox, deps: JoinLedgerDeps): void {
 function reportsCommitment(event: LedgerEvent): boolean {
   if (event.kind === "htlc") return event.htlc.change.kind === "final";
   return event.kind === "channel" && event.change === "CHANNEL_UPDATE";
+}
+
+function connectBlock(block: ChainBlock, { notifier, streams }: JoinLedgerDeps): void {
+  notifier?.connect(block);
+  streams.blocks.publish(block);
 }
 
 /** Converts a channel change to a SubscribeChannelEvents message. */

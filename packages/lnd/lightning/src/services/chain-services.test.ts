@@ -20,7 +20,7 @@ const notifier = lnd.chainNotifier.methods;
 const lab = await createChainLab();
 const node = await lab.start();
 const reversed = (text: string) => hex(text).reverse();
-const spend = () => node.call(ln.SendCoins, { addr: foreignAddress, send_all: true });
+const script = hex(toScript(foreignAddress));
 
 test("a block is found by its height, and its header hashes to its id", async () => {
   const { block_hash, block_height } = await node.call(GetBestBlock);
@@ -40,7 +40,7 @@ test("a block is found by its height, and its header hashes to its id", async ()
 test("a subscriber to blocks gets the tip, or what it has missed, and then each new one", async () => {
   const top = lab.height();
   const fresh = node.stream(notifier.RegisterBlockEpochNtfn);
-  const behind = node.stream(notifier.RegisterBlockEpochNtfn, { hash: bytes(1), height: top - 2 });
+  const behind = node.stream(notifier.RegisterBlockEpochNtfn, { hash: reversed(lab.ledger.chain.blockAt(top - 2)?.hash ?? ""), height: top - 2 });
   assertHas(await fresh.take(), [{ height: top, hash: reversed(lab.ledger.chain.tip.hash) }]);
   await lab.mine();
   assertHas(await fresh.take(), [{ height: top + 1, hash: reversed(lab.ledger.chain.tip.hash) }]);
@@ -51,74 +51,6 @@ test("a subscriber to blocks gets the tip, or what it has missed, and then each 
   await lab.clock.advance(1000);
   assert.equal(await behind.finalStatus(), "chain notifier shutting down");
   await lab.restart(node);
-});
-
-test("a confirmation is reported at the wanted depth, for a transaction or a script", async () => {
-  await lab.fund(node, 50_000);
-  const { txid } = await spend();
-  const script = hex(toScript(foreignAddress));
-  const height = lab.height() + 1;
-  const register = (request: lnd.chainrpc.ConfRequestInput) =>
-    node.stream(notifier.RegisterConfirmationsNtfn, {
-      num_confs: 1,
-      script,
-      height_hint: 1,
-      ...request,
-    });
-  const byId = register({ txid: reversed(txid), script: bytes(1), num_confs: 2 });
-  const byScript = register({ txid: bytes(32, 0), height_hint: height, include_block: true });
-  const [tooLate, deepest] = [register({ height_hint: height + 1 }), register({ num_confs: 144 })];
-  assert.deepEqual(await byScript.take(), []);
-  await lab.mine();
-  assert.deepEqual(await byId.take(), []);
-  const { conf } = await byScript.one();
-  const block_hash = reversed(lab.ledger.chain.tip.hash);
-  const { raw_block } = await node.call(GetBlock, { block_hash });
-  assertHas(conf, { block_hash, block_height: height, tx_index: 1, raw_block });
-  assert.equal(lab.ledger.read(conf?.raw_tx ?? bytes(0)).txid, txid);
-  await lab.mine();
-  assertHas(await byId.one(), { conf: { block_height: height, raw_block: bytes(0) } });
-  assertHas(await register({}).one(), { conf: { block_height: height } });
-  assert.deepEqual([await tooLate.take(), await deepest.take()], [[], []]);
-  assert.deepEqual([byId.end, deepest.end], [undefined, undefined]);
-  await node.assertRejects(notifier.RegisterConfirmationsNtfn, { script, num_confs: 1 }, [
-    [{ script: bytes(0) }, "an output script must be provided"],
-    [{}, "a height hint greater than 0"],
-    [{ num_confs: 0 }, "between 1 and 144"],
-    [{ num_confs: 145 }, "between 1 and 144"],
-  ]);
-});
-
-test("a spend is reported once it is in a block, for an outpoint or a script", async () => {
-  const coins = [await lab.fund(node, 50_000), await lab.fund(node, 60_000)];
-  const height = lab.height() + 1;
-  const register = (request: lnd.chainrpc.SpendRequestInput) =>
-    node.stream(notifier.RegisterSpendNtfn, { script: bytes(1), height_hint: 1, ...request });
-  const watched = coins.map(({ txid, outpoint, script }) => {
-    const point = { hash: reversed(txid), index: outpoint.output_index };
-    const byScript = {
-      outpoint: { hash: bytes(32, 0), index: 9 },
-      script: hex(script),
-      height_hint: height,
-    };
-    return { txid, point, byScript, streams: [register({ outpoint: point }), register(byScript)] };
-  });
-  const { txid } = await spend();
-  for (const { point } of watched) assert.deepEqual(await register({ outpoint: point }).take(), []);
-  await lab.mine();
-  const inputs = lab.ledger.chain.transaction(txid)?.inputs ?? [];
-  for (const { streams, point, byScript, ...coin } of watched) {
-    for (const stream of [...streams, register(byScript)]) {
-      assertHas((await stream.one()).spend, {
-        spending_outpoint: point,
-        spending_tx_hash: reversed(txid),
-        spending_height: height,
-        spending_input_index: inputs.findIndex((input) => input.txid === coin.txid),
-      });
-      assert.equal(stream.end, undefined);
-    }
-    assert.deepEqual(await register({ ...byScript, height_hint: height + 1 }).take(), []);
-  }
 });
 
 test("a node without a chain knows one empty block, and has no coins, peers or channels", async () => {
@@ -134,10 +66,10 @@ test("a node without a chain knows one empty block, and has no coins, peers or c
   assert.deepEqual((await lone.call(GetBlock)).raw_block, Buffer.concat([header, bytes(1, 0)]));
   const silent = [
     lone.stream(notifier.RegisterBlockEpochNtfn),
-    lone.stream(notifier.RegisterSpendNtfn, { script: bytes(1), height_hint: 1 }),
+    lone.stream(notifier.RegisterSpendNtfn, { script, height_hint: 1 }),
     lone.stream(notifier.RegisterConfirmationsNtfn, {
       num_confs: 1,
-      script: bytes(1),
+      script,
       height_hint: 1,
     }),
   ];

@@ -1,14 +1,15 @@
 import { partsInTurns } from "@leaderlab/clock";
-import type { ChainBlock, ChainTransaction, Ledger } from "@leaderlab/ledger";
+import type { ChainBlock, Ledger, Outpoint } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
 import { type Implementation, implement } from "@leaderlab/rpc";
+import { type MinedMatch, reorgSafetyLimit, toIndex } from "../notifier/tx-notifier.ts";
+import { requestConfirmation, requestSpend } from "../notifier/watch-request.ts";
 import { emptyStreamUntil } from "../streams/empty-stream.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 
 /** The size of a block header, and the offset of its timestamp. */
 const headerLayout = { size: 80, timestampOffset: 68 } as const;
-const maxConfirmations = 144;
 
 /** Hashes are displayed in reverse byte order. */
 const hashToBytes = (hash: string) => Buffer.from(hash, "hex").reverse();
@@ -58,14 +59,14 @@ export function createChainKit({ getNodeInfo, getServices }: HandlerDeps): Imple
 
 /** Creates the ChainNotifier service, which streams blocks, confirmations and spends. */
 export function createChainNotifier({ getNodeInfo, getServices }: HandlerDeps): Implementation {
-  const subscribeBlocks = (signal: AbortSignal) => getServices().streams.blocks.subscribe(signal);
   return implement(lnd.chainNotifier, {
     async *RegisterBlockEpochNtfn({ hash, height }, call) {
-      const { ledger } = getServices();
+      const { ledger, streams } = getServices();
       const { tip, isSyncedToChain } = getNodeInfo();
-      const newBlocks = subscribeBlocks(call.signal);
-      if (hash.length > 0 && ledger !== undefined) {
-        for await (const missedBlocks of partsInTurns(ledger.chain.blocksAfter(height))) {
+      const newBlocks = streams.blocks.subscribe(call.signal);
+      const bestHash = readHash(hash);
+      if (bestHash !== "" && height !== 0 && ledger !== undefined) {
+        for await (const missedBlocks of partsInTurns(listMissedBlocks(ledger, bestHash, height))) {
           for (const block of missedBlocks)
             yield { hash: hashToBytes(block.hash), height: block.height };
         }
@@ -78,102 +79,72 @@ export function createChainNotifier({ getNodeInfo, getServices }: HandlerDeps): 
       call,
     ) {
       if (script.length === 0) throw new LndError("noNotifierScript");
-      if (num_confs < 1 || num_confs > maxConfirmations)
-        throw new LndError("confirmationCount", maxConfirmations);
+      if (num_confs < 1 || num_confs > reorgSafetyLimit)
+        throw new LndError("confirmationCount", reorgSafetyLimit);
       if (height_hint === 0) throw new LndError("noHeightHint");
-      const { ledger } = getServices();
-      if (ledger === undefined) return yield* emptyStreamUntil(call.signal);
-      const newBlocks = subscribeBlocks(call.signal);
-      const hasTxid = txid.some((byte) => byte !== 0);
-      const find = () =>
-        hasTxid
-          ? ledger.chain.transaction(formatHash(txid))
-          : findPayment(ledger, script.toString("hex"), height_hint);
-      const isConfirmed = (found: ChainTransaction | undefined) =>
-        found?.height !== undefined && ledger.chain.tip.height - found.height + 1 >= num_confs;
-      if (!isConfirmed(find()))
-        for await (const _block of newBlocks) if (isConfirmed(find())) break;
-      const found = find();
-      if (found !== undefined && isConfirmed(found))
-        yield { conf: describeConfirmed(found, ledger, include_block) };
-      yield* emptyStreamUntil(call.signal);
+      const request = requestConfirmation(readHash(txid), script.toString("hex"));
+      const { ledger, notifier } = getServices();
+      if (!ledger || !notifier) return yield* emptyStreamUntil(call.signal);
+      const options = { heightHint: height_hint, confirmations: num_confs };
+      for await (const event of notifier.subscribe(request, options, call.signal)) {
+        if (event === "reorg") yield { reorg: {} };
+        else yield { conf: describeConfirmation(event, include_block ? ledger : undefined) };
+      }
     },
     async *RegisterSpendNtfn({ outpoint, script, height_hint }, call) {
       if (script.length === 0) throw new LndError("noNotifierScript");
       if (height_hint === 0) throw new LndError("noHeightHint");
-      const { ledger } = getServices();
-      if (ledger === undefined) return yield* emptyStreamUntil(call.signal);
-      const newBlocks = subscribeBlocks(call.signal);
-      const find = () => findSpend(ledger, outpoint, script.toString("hex"), height_hint);
-      if (find() === undefined)
-        for await (const _block of newBlocks) if (find() !== undefined) break;
-      const found = find();
-      if (found !== undefined) yield { spend: found };
-      yield* emptyStreamUntil(call.signal);
+      const point = { txid: outpoint ? readHash(outpoint.hash) : "", index: outpoint?.index ?? 0 };
+      const isZero = point.txid === "" && point.index === 0;
+      const request = requestSpend(isZero ? undefined : point, script.toString("hex"));
+      if (!outpoint && script[0] === 0x51 && script.length === 34)
+        throw new LndError("taprootSpendWithoutOutpoint");
+      const { notifier } = getServices();
+      if (!notifier) return yield* emptyStreamUntil(call.signal);
+      const options = { heightHint: height_hint };
+      for await (const event of notifier.subscribe(request, options, call.signal))
+        yield event === "reorg" ? { reorg: {} } : { spend: describeSpend(event) };
     },
   });
 }
 
-/** Returns the latest confirmed transaction that pays a script, at or after a height. */
-function findPayment(
-  { chain }: Ledger,
-  script: string,
-  minHeight: number,
-): ChainTransaction | undefined {
-  return chain
-    .historyOf(script)
-    .findLast(
-      ({ height = -1, outputs }) =>
-        height >= minHeight && outputs.some((output) => output.script === script),
-    );
-}
-
-function describeConfirmed(
-  { raw, txid, height = 0 }: ChainTransaction,
-  ledger: Ledger,
-  includeBlock: boolean,
-): lnd.chainrpc.ConfDetailsInput {
-  const block = ledger.chain.blockAt(height) as ChainBlock;
-  return {
-    raw_tx: raw,
-    block_hash: hashToBytes(block.hash),
-    block_height: height,
-    tx_index: block.transactions.findIndex((tx) => tx.txid === txid),
-    ...(includeBlock && { raw_block: ledger.encode(block) }),
-  };
+/** Pads or cuts bytes to a hash, as lnd does. Returns an empty string for the zero hash. */
+function readHash(bytes: Uint8Array): string {
+  const hash = Buffer.concat([bytes], 32);
+  return hash.some((byte) => byte !== 0) ? formatHash(hash) : "";
 }
 
 /**
- * Finds the confirmed transaction that spends an outpoint. If no outpoint is given, finds the first
- * transaction that spends from the script.
+ * Returns the blocks that follow a client's best one. For a block that the backend does not have at
+ * that height, lnd sends neither a backlog nor an error. Mirrors: lnd chainntnfs GetClientMissedBlocks.
  */
-function findSpend(
-  ledger: Ledger,
-  outpoint: lnd.chainrpc.Outpoint | null,
-  script: string,
-  minHeight: number,
-): lnd.chainrpc.SpendDetailsInput | undefined {
-  const { chain } = ledger;
-  const hasTxid = outpoint?.hash.some((byte) => byte !== 0) === true;
-  const spenders = hasTxid
-    ? [chain.spenderOf({ txid: formatHash(outpoint.hash), index: outpoint.index })]
-    : chain.historyOf(script).filter(({ height = -1 }) => height >= minHeight);
-  for (const spender of spenders) {
-    if (spender?.height === undefined) continue;
-    const inputIndex = spender.inputs.findIndex((input) =>
-      hasTxid
-        ? input.txid === formatHash(outpoint.hash) && input.index === outpoint.index
-        : chain.outputOf(input)?.script === script,
-    );
-    const spent = spender.inputs[inputIndex];
-    if (spent === undefined) continue;
-    return {
-      spending_outpoint: { hash: hashToBytes(spent.txid), index: spent.index },
-      raw_spending_tx: spender.raw,
-      spending_tx_hash: hashToBytes(spender.txid),
-      spending_input_index: inputIndex,
-      spending_height: spender.height,
-    };
-  }
-  return undefined;
+function listMissedBlocks({ chain }: Ledger, hash: string, height: number): readonly ChainBlock[] {
+  return chain.blockAt(height)?.hash === hash ? chain.blocksAfter(height) : [];
+}
+
+/** With a ledger, the details include the whole block. */
+function describeConfirmation(
+  match: MinedMatch,
+  ledger: Ledger | undefined,
+): lnd.chainrpc.ConfDetailsInput {
+  const { transaction, block } = match;
+  return {
+    raw_tx: transaction.raw,
+    block_hash: hashToBytes(block.hash),
+    block_height: block.height,
+    tx_index: toIndex(match),
+    ...(ledger && { raw_block: ledger.encode(block) }),
+  };
+}
+
+function describeSpend(match: MinedMatch): lnd.chainrpc.SpendDetailsInput {
+  const { transaction, inputIndex, block } = match;
+  const spent = transaction.inputs[inputIndex] as Outpoint;
+  return {
+    spending_outpoint: { hash: hashToBytes(spent.txid), index: spent.index },
+    raw_spending_tx: transaction.raw,
+    spending_tx_hash: hashToBytes(transaction.txid),
+    spending_input_index: inputIndex,
+    spending_height: block.height,
+  };
 }

@@ -94,6 +94,10 @@ export const coinErrors = {
       `address could not be found in the wallet database: address not found: addr=${address}`,
   ),
   noNotifierScript: goError("an output script must be provided"),
+  unsupportedScriptType: goError("unsupported script type"),
+  taprootSpendWithoutOutpoint: goError(
+    "cannot register witness v1 spend request without outpoint",
+  ),
   noHeightHint: goError("a height hint greater than 0 must be provided"),
   leaseLifetimeConflict: goError("no-expiry cannot be combined with a duration"),
   spendConfsRemoved: goError(

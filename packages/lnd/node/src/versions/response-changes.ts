@@ -275,6 +275,11 @@ export const responseChanges = {
     methods: lightning("NewAddress"),
     when: "with an UNUSED type",
   }),
+  heightHintCoverage: simulated(
+    "0.22",
+    "A later registration with a lower height hint scans the blocks that were skipped. Of several past matches for a script, it reports the oldest, not the newest.",
+    { methods: chainNotifier("RegisterConfirmationsNtfn", "RegisterSpendNtfn") },
+  ),
   spentLeases: simulated(
     "0.22",
     "A coin no longer counts as leased once an unconfirmed transaction spends it.",
