@@ -248,9 +248,9 @@ func (lab *LightningLab) Calls(method string) []Call {
 
 // MissedEvent is a change that your app must act on, and that no stream, lookup or list has sent to it.
 type MissedEvent struct {
-	Kind           string // "invoice" or "payment".
-	State          string // "held", "settled", "canceled" or "failed".
-	PaymentHash    string
+	Kind           string // "invoice", "payment" or "deposit".
+	State          string // "held", "settled", "canceled", "failed" or "confirmed".
+	PaymentHash    string // For a deposit, its transaction ID.
 	UnixMs         int64
 	Message, Cause string
 }

@@ -232,7 +232,15 @@ const emptyStatus = {
   pendingCloses: [],
   releasedInvoices: [],
   missedEvents: [],
-  eventCounts: { sent: 0, pending: 0, unresolved: 0, spontaneous: 0, foreign: 0, untracked: 0 },
+  eventCounts: {
+    sent: 0,
+    pending: 0,
+    unresolved: 0,
+    spontaneous: 0,
+    deposits: 0,
+    foreign: 0,
+    untracked: 0,
+  },
 };
 
 test("a cluster's status is compact only on a terminal, and its JSON is never wrapped", async () => {

@@ -189,13 +189,14 @@ function withVerdict(
 
 /** Judges whether the app missed any events, and returns the verdict with the lines to print. */
 function describeEvents({ missedEvents, eventCounts, unknowns }: LabStatus, hasWaited: boolean) {
-  const { sent, pending, unresolved, spontaneous, foreign, untracked } = eventCounts;
+  const { sent, pending, unresolved, spontaneous, deposits, foreign, untracked } = eventCounts;
   const report = {
     missed: missedEvents,
     sentCount: sent,
     pendingCount: pending,
     unresolvedCount: unresolved,
     spontaneousCount: spontaneous,
+    depositCount: deposits,
     foreignCount: foreign,
     untrackedCount: untracked,
   };

@@ -70,7 +70,15 @@ function list(changes: Partial<NetworkStatus>) {
     invoices: [],
     payments: [],
     missedEvents: [],
-    eventCounts: { sent: 0, pending: 0, unresolved: 0, spontaneous: 0, foreign: 0, untracked: 0 },
+    eventCounts: {
+      sent: 0,
+      pending: 0,
+      unresolved: 0,
+      spontaneous: 0,
+      deposits: 0,
+      foreign: 0,
+      untracked: 0,
+    },
     nextFailure: null,
     allowsDirectPayments: false,
   };

@@ -72,8 +72,9 @@ export function listActivityRows(
       .map(({ paymentHash }) => paymentHash),
   );
   const uncovered = invoices.filter(({ paymentHash }) => !covered.has(paymentHash));
+  const deposits = listDepositRows(network).map((row) => ({ ...row, missed: missed.get(row.key) }));
   return {
-    latest: sortRows([...payments, ...uncovered, ...listDepositRows(network)]),
+    latest: sortRows([...payments, ...uncovered, ...deposits]),
     invoices: sortRows(invoices),
     payments: sortRows(payments),
   };

@@ -39,10 +39,10 @@ const httpStatusByCode: Readonly<Record<number, number>> = {
 const noContent: HttpReply = { status: 204, body: "" };
 
 /** Creates the JSON-RPC 1.0 and 2.0 interface of a ledger. Mirrors: Bitcoin Core HTTPReq_JSONRPC. */
-export function createJsonRpc(ledger: Ledger): JsonRpcHandler {
+export function createJsonRpc(ledger: Ledger, onCall?: CallContext["onCall"]): JsonRpcHandler {
   const state = { ledger, wallets: new Wallets(ledger), addedNodes: new Set<string>() };
   return async (body, walletName) => {
-    const context = { ...state, walletName };
+    const context = { ...state, walletName, onCall };
     let request: unknown;
     try {
       request = parseJson(body);
@@ -123,6 +123,7 @@ function findProblem({
 }
 
 function call(method: string, params: Params, context: CallContext): unknown {
+  context.onCall?.(method);
   if (isMethodName(method)) return callHandler(method, params, context);
   throw new RpcError(
     "methodNotFound",

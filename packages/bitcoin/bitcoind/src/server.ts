@@ -22,6 +22,8 @@ export interface BitcoindOptions {
   readonly cookie?: { readonly path: string; readonly random: Random };
   /** Makes the ledger's changes durable. Each response waits for it. */
   readonly save?: () => Promise<void> | undefined;
+  /** Called with the name of each method that a client calls. */
+  readonly onCall?: (method: string) => void;
 }
 
 /** A running JSON-RPC server. */
@@ -41,7 +43,7 @@ export async function startBitcoind(options: BitcoindOptions): Promise<BitcoindS
   const { ledger, host = "127.0.0.1", port, user, password } = options;
   const cookie = options.cookie && createCookie(options.cookie.path, options.cookie.random);
   const accepted = [`${user}:${password}`, ...(cookie ? [cookie.credentials] : [])];
-  const handle = createJsonRpc(ledger);
+  const handle = createJsonRpc(ledger, options.onCall);
   const server = createServer({ keepAliveTimeout: idleTimeoutMs }, async (request, response) => {
     send(response, await serve(request, handle, accepted, options).catch(describeFailure));
   });

@@ -1,7 +1,8 @@
 export { isBackupOfWallet } from "./backup/channel-backup.ts";
 export { networkParams } from "./chain/network-params.ts";
 export { addressToScript } from "./chain/script.ts";
-export type { DeliveryLog, DeliveryReport } from "./deliveries/delivery-log.ts";
+export type { DeliveryLog } from "./deliveries/delivery-log.ts";
+export type { DeliveryReport } from "./deliveries/delivery-report.ts";
 export { baseGraceMs, maxGraceMs } from "./deliveries/grace-period.ts";
 export type { MissedEvent } from "./deliveries/tracked-item.ts";
 export type { Collected, Collector } from "./htlc/collections.ts";
@@ -50,6 +51,7 @@ export {
 } from "./routing/phantom-hop.ts";
 export { createLightningServer, type LightningServerOptions } from "./server/lightning-server.ts";
 export { observeCall } from "./server/observe-calls.ts";
+export { isIndirectRead } from "./server/observe-deposits.ts";
 export { readStateUpdates, type StateUpdate, stateReaders } from "./server/state-updates.ts";
 export { isShutdownStatus } from "./server/stream-shutdown.ts";
 export { listMethods, listSimulatedMethods } from "./services/list-endpoints.ts";

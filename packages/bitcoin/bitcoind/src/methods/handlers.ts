@@ -5,6 +5,8 @@ import type { Wallets } from "../wallet/wallets.ts";
 
 /** The state of a bitcoind, and the wallet that a request names. */
 export interface CallContext {
+  /** Called with the name of each method, before it runs. */
+  readonly onCall?: ((method: string) => void) | undefined;
   readonly ledger: Ledger;
   readonly wallets: Wallets;
   /** The addresses given to `addnode`. */

@@ -275,18 +275,44 @@ export class NodeMirror {
 
   async #readDeposits(): Promise<void> {
     const { height } = this.#options.graph.chain.tip;
-    if (this.#depositsHeight === height) return;
+    const log = this.records.deliveries?.deposits;
+    // The app may have seen a block before the lab has.
+    if (this.#depositsHeight === height && !log?.addresses.size) return;
     const { transactions } = await this.client.call(rpc.methods.GetTransactions, {
       end_height: -1,
     });
-    const deposits = transactions
-      .filter(({ previous_outpoints }) => !previous_outpoints.some((each) => each.is_our_output))
+    const received = transactions.filter(
+      ({ previous_outpoints }) => !previous_outpoints.some((each) => each.is_our_output),
+    );
+    const mined = transactions.find(({ num_confirmations }) => num_confirmations > 0);
+    const walletHeight = mined ? mined.block_height + mined.num_confirmations - 1 : height;
+    log?.noteChain(walletHeight, received.filter(isConfirmedDeposit).map(toConfirmedDeposit));
+    const deposits = received
       .map(toDeposit)
       .sort((a, b) => a.confirmations - b.confirmations || b.unixMs - a.unixMs)
       .slice(0, maxDeposits);
     this.#depositsHeight = height;
     this.records.activity.listDeposits = () => deposits;
   }
+}
+
+/** Leaves out block rewards, and the closes and sweeps that lnd labels. */
+function isConfirmedDeposit({ num_confirmations, label, previous_outpoints }: lnd.Transaction) {
+  const isReward = previous_outpoints.some(({ outpoint }) => /^0{64}:/.test(outpoint));
+  return num_confirmations > 0 && !isReward && !/^0:(closechannel|sweep)/.test(label);
+}
+
+function toConfirmedDeposit({
+  tx_hash,
+  block_height,
+  raw_tx_hex,
+  output_details,
+}: lnd.Transaction) {
+  const outputs = output_details.map(({ address, amount }) => ({
+    address,
+    satoshis: Number(amount),
+  }));
+  return { txid: tx_hash, height: block_height, raw: Buffer.from(raw_tx_hex, "hex"), outputs };
 }
 
 function toDeposit({ tx_hash, amount, num_confirmations, time_stamp }: lnd.Transaction): Deposit {

@@ -2,6 +2,7 @@
 import type { Clock } from "@leaderlab/clock";
 import {
   invoiceStates,
+  isIndirectRead,
   type LightningNetwork,
   observeCall,
   readStateUpdates,
@@ -45,9 +46,13 @@ export function observeApp(call: Call, deps: AppObserverDeps): readonly Intercep
   return [copyRecords, ...[observeDeliveries(call, deps) ?? []].flat()];
 }
 
-function observeDeliveries(call: Call, { node, trackReply }: AppObserverDeps) {
+function observeDeliveries(call: Call, { node, graph, trackReply }: AppObserverDeps) {
   const getLog = () => node.records.deliveries;
-  if (!impliesOutcome.test(call.method.name))
+  const { name } = call.method;
+  const deposits = getLog()?.deposits;
+  if (deposits) deposits.backendHeight = graph.chain.tip.height;
+  const mayRevealDeposit = isIndirectRead(name) && Boolean(deposits?.addresses.size);
+  if (!impliesOutcome.test(name) && !mayRevealDeposit)
     return observeCall(call, getLog, { node: node.name, trackReply });
   // The log takes the outcome from the records, so the reply counts once they have caught up.
   const signal = new AbortController().signal;

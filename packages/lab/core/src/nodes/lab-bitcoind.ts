@@ -16,6 +16,8 @@ export const bitcoindName = "bitcoind";
 export const usesBitcoind = ({ nodes }: LabSettings, isPeer: boolean) => !isPeer || nodes === 0;
 
 const passwordKey = "password";
+/** The methods from which an app can learn that a deposit to its node has confirmed. */
+const revealsDeposits = /^(getblock|getrawtransaction|gettransaction|gettxout|listtransactions)$/;
 
 /** A lab's bitcoind: the JSON-RPC server for its chain, and the chain backend of its nodes. */
 export class LabBitcoind {
@@ -69,7 +71,13 @@ export class LabBitcoind {
     };
     const cookiePath = join(folder, bitcoindName, "regtest", ".cookie");
     const cookie = { path: cookiePath, random };
-    const options = { ledger, host, port, user, password, cookie, save: () => lightning.save?.() };
+    const onCall = (method: string) => {
+      if (!revealsDeposits.test(method)) return;
+      for (const { deposits } of lightning.deliveries?.logs.values() ?? [])
+        deposits.noteIndirectRead(ledger.chain.tip.height);
+    };
+    const save = () => lightning.save?.();
+    const options = { ledger, host, port, user, password, cookie, save, onCall };
     const { url } = await this.#listen(options);
     // A restart keeps the port, even if it was a free one.
     this.#options = { ...options, port: Number(/\d+$/.exec(url)?.[0]) };

@@ -132,7 +132,7 @@ async function createNetwork(
     lightningNetworkDir === ""
       ? (stored?.store.lightning ?? (await createChainNetwork(clock, isEmpty ? { height: 0 } : {})))
       : createFolderNetwork(lightningNetworkDir, clock);
-  base.deliveries?.start(realClock);
+  base.deliveries?.start(realClock, stored && base.ledger?.walletRecords);
   base.collections.start(realClock);
   if (feeRate !== undefined) base.ledger?.fees.setRate(feeRate);
   // Set-up scripts dial the ports of their own compose file, which the lab cannot know.

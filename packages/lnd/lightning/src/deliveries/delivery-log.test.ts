@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import { DeliveryLog, DeliveryTracker, maxOpenItems } from "./delivery-log.ts";
+import { DeliveryLog, maxOpenItems } from "./delivery-log.ts";
+import { DeliveryTracker } from "./delivery-tracker.ts";
 import type { ItemKind, StoredInvoice, StoredPayment } from "./tracked-item.ts";
 
 /** The grace period of an app that has not shown how it reads. */

@@ -1,12 +1,18 @@
-import type { Clock } from "@leaderlab/clock";
 import { invoiceStates, paidMsat } from "../states/invoice-states.ts";
+import type { DeliveryReport } from "./delivery-report.ts";
+import { DepositLog } from "./deposit-log.ts";
 import { explainMiss } from "./explain-miss.ts";
 import { GracePeriod, minIntervalMs, PollDetector } from "./grace-period.ts";
 import { describeInvoiceChange } from "./invoice-change.ts";
+import { SavedItems } from "./saved-items.ts";
+import { setBounded } from "./set-bounded.ts";
+import { SpontaneousPayments } from "./spontaneous-payments.ts";
 import {
+  type AppClock,
   type AppStream,
   asksForReplay,
   type Change,
+  createItem,
   finalProgress,
   heldProgress,
   type ItemKind,
@@ -15,6 +21,7 @@ import {
   type StoredInvoice,
   type StoredPayment,
   type TrackedItem,
+  toKey,
 } from "./tracked-item.ts";
 
 /** How many items are followed while they can still change, or have an unsent change. */
@@ -22,27 +29,7 @@ export const maxOpenItems = 50_000;
 /** How many other items are remembered, only so that a repeated report of one is not counted again. */
 const maxFinishedItems = 10_000;
 
-/** What has and has not been sent to the app of one wallet. */
-export interface DeliveryReport {
-  /** Oldest first. */
-  readonly missed: readonly MissedEvent[];
-  /** How many changes are unsent, but still in their grace period. */
-  readonly pendingCount: number;
-  /** How many changes have been sent. */
-  readonly sentCount: number;
-  /** How many invoices and payments are held, released or in flight, and so have no outcome yet. */
-  readonly unresolvedCount: number;
-  /** How many keysend and AMP payments arrived without an invoice. They are not judged. */
-  readonly spontaneousCount: number;
-  /** How many other paid invoices and final payments are not known as the app's, and not judged. */
-  readonly foreignCount: number;
-  /** How many of the app's invoices and payments were not followed, because the log was full. */
-  readonly untrackedCount: number;
-}
-
 type UnjudgedKind = "spontaneous" | "foreign";
-
-const toKey = (kind: ItemKind, hash: string) => `${kind} ${hash}`;
 
 /**
  * Remembers which state of which invoice and payment has been sent to the app, across all nodes of
@@ -50,8 +37,11 @@ const toKey = (kind: ItemKind, hash: string) => `${kind} ${hash}`;
  * recorded independently.
  */
 export class DeliveryLog {
+  readonly deposits: DepositLog;
+  readonly spontaneous = new SpontaneousPayments();
   readonly #identity: string;
-  readonly #clock: Pick<Clock, "unixNow" | "timeZone">;
+  readonly #clock: AppClock;
+  readonly #saved: SavedItems;
   readonly #grace = { invoice: new GracePeriod(), payment: new GracePeriod() };
   /** An item stays here until the app has been sent its final state, and is never dropped. */
   readonly #open = new Map<string, TrackedItem>();
@@ -65,42 +55,46 @@ export class DeliveryLog {
   #sentCount = 0;
   #untrackedCount = 0;
 
-  constructor(identity: string, clock: Pick<Clock, "unixNow" | "timeZone">) {
+  constructor(identity: string, clock: AppClock, records?: Map<string, unknown>) {
     this.#identity = identity;
     this.#clock = clock;
+    this.deposits = new DepositLog(identity, clock, records);
+    this.#saved = new SavedItems(records, identity);
+    for (const key of this.#saved.listActive()) this.#restore(key);
   }
 
   /** How many of the app's invoices are held or released, plus how many of its payments are in flight. */
   get unresolvedCount(): number {
     let count = 0;
-    for (const { isUnresolved } of this.#open.values()) if (isUnresolved) count++;
+    for (const item of this.#open.values()) if (item.isUnresolved && this.#isJudged(item)) count++;
     return count;
   }
 
   /** The unsent changes whose grace period is not over. */
-  get pending(): Change[] {
-    return [...this.#unsent.values()].flatMap((item) =>
-      item.change === undefined || this.#isOverdue(item) ? [] : [item.change],
-    );
+  get pending(): readonly object[] {
+    const recent = this.#listJudged().filter((item) => !this.#isOverdue(item));
+    return [...recent.flatMap(({ change }) => change ?? []), ...this.deposits.pending];
   }
 
   /** Describes the changes that have not been sent, by default even those in their grace period. */
-  listUnsent(predicate: (item: TrackedItem) => boolean = () => true): MissedEvent[] {
-    return [...this.#unsent.values()].flatMap((item) =>
-      item.change !== undefined && predicate(item)
-        ? [explainMiss(item, item.change, this.#clock)]
-        : [],
-    );
+  listUnsent(onlyOverdue = false): MissedEvent[] {
+    return this.#listJudged()
+      .filter((item) => !onlyOverdue || this.#isOverdue(item))
+      .flatMap((item) => (item.change ? explainMiss(item, item.change, this.#clock) : []))
+      .concat(this.deposits.listUnsent(onlyOverdue))
+      .sort((a, b) => a.unixMs - b.unixMs);
   }
 
   report(): DeliveryReport {
-    const missed = this.listUnsent((item) => this.#isOverdue(item));
+    const ignoredCount = this.#unsent.size - this.#listJudged().length;
+    // The pending ones are counted first, so that one that expires meanwhile is not left out.
     return {
-      missed,
-      pendingCount: this.#unsent.size - missed.length,
-      sentCount: this.#sentCount,
+      pendingCount: this.pending.length,
+      missed: this.listUnsent(true),
+      sentCount: this.#sentCount + this.deposits.sentCount,
       unresolvedCount: this.unresolvedCount,
-      spontaneousCount: this.#unjudgedCounts.spontaneous,
+      spontaneousCount: this.#unjudgedCounts.spontaneous + ignoredCount,
+      depositCount: this.deposits.unjudgedCount,
       foreignCount: this.#unjudgedCounts.foreign,
       untrackedCount: this.#untrackedCount,
     };
@@ -109,10 +103,13 @@ export class DeliveryLog {
   /** Records that a process serves until `stopping` aborts. */
   noteServing(stopping: AbortSignal): void {
     if (stopping.aborted) return;
-    const periods = Object.values(this.#grace);
+    const periods = [...Object.values(this.#grace), this.deposits.grace];
     for (const grace of periods) grace.noteServing(this.#clock.unixNow());
     stopping.addEventListener("abort", () => {
-      for (const item of this.#unsent.values()) item.isOverdue = this.#isOverdue(item);
+      for (const item of this.#unsent.values()) {
+        item.isOverdue = this.#isOverdue(item);
+        this.#saved.save(item);
+      }
       for (const grace of periods) grace.noteStopped(this.#clock.unixNow());
     });
   }
@@ -122,25 +119,34 @@ export class DeliveryLog {
     const key = toKey(kind, hash);
     const finished = this.#finished.get(key);
     // A failed payment may be sent again, so it must outlast the items that finish meanwhile.
-    if (finished !== undefined) setBounded(this.#finished, key, finished);
+    if (finished !== undefined) setBounded(this.#finished, key, finished, maxFinishedItems);
     if (this.#find(kind, hash) !== undefined) return;
-    if (this.#open.size >= maxOpenItems) {
+    if (this.#open.size - this.spontaneous.open.size >= maxOpenItems) {
       this.#untrackedCount++;
       return;
     }
     if (this.#unjudged.delete(key)) this.#unjudgedCounts.foreign--;
-    const state = { index: 0, attempts: 0, isUnresolved: false, sentProgress: 0, isOverdue: false };
-    const item = { kind, hash, ...state, change: undefined, ownStream: undefined };
+    const item = createItem(kind, hash);
     this.#open.set(key, item);
+    this.#saved.save(item);
+  }
+
+  /** Records an invoice that the node has created, which a reply may contain before it is reported here. */
+  noteSpontaneous(hash: string): void {
+    if (this.#find("invoice", hash) !== undefined || !this.spontaneous.hasRoom) return;
+    const item = createItem("invoice", hash, true);
+    setBounded(this.#finished, toKey("invoice", hash), item, maxFinishedItems);
   }
 
   /** Stops following a payment that was refused before it started. */
   release(hash: string): void {
-    if (this.#find("payment", hash)?.index === 0) this.#open.delete(toKey("payment", hash));
+    if (this.#find("payment", hash)?.index !== 0) return;
+    for (const items of [this.#open, this.#saved]) items.delete(toKey("payment", hash));
   }
 
   /** Records an invoice as a node has stored it. */
   noteInvoice(invoice: StoredInvoice, node: string): void {
+    if (invoice.paymentRequest === "") this.noteSpontaneous(invoice.hash);
     const item = this.#find("invoice", invoice.hash);
     const { hash, state, memo, settledSets, htlcs } = invoice;
     const settleIndex = Math.max(invoice.settleIndex, ...Object.values(settledSets ?? {}));
@@ -182,6 +188,7 @@ export class DeliveryLog {
     }
     item.index = index;
     item.isUnresolved = status === "IN_FLIGHT" && item.change === undefined;
+    this.#saved.save(item);
     if (status === "IN_FLIGHT") return;
     const state = status === "SUCCEEDED" ? "settled" : "failed";
     const details = { memo: "", satoshis: Number(valueMsat) / 1000, settleIndex: 0 };
@@ -197,6 +204,8 @@ export class DeliveryLog {
     const item = this.#find(kind, hash);
     const replyProgress = progress ?? item?.change?.progress ?? 0;
     if (item === undefined || replyProgress <= item.sentProgress) return undefined;
+    // This is saved before the reply leaves, so that a crash cannot turn it into a miss.
+    if (this.#open.has(toKey(kind, hash))) this.#saved.save(item, replyProgress);
     const { attempts } = item;
     return () => {
       // A delayed reply says nothing about a retry that has started since.
@@ -208,6 +217,7 @@ export class DeliveryLog {
   noteRead(kind: ItemKind, hash: string | undefined): void {
     const item = hash === undefined ? undefined : this.#find(kind, hash);
     if (item !== undefined) item.polls ??= new PollDetector();
+    this.spontaneous.noteLookup(item);
     this.#grace[kind].noteRead(
       this.#clock.unixNow(),
       hash === undefined ? "list" : "lookup",
@@ -232,6 +242,7 @@ export class DeliveryLog {
     else {
       const item = this.#find(kind, hash);
       if (item !== undefined) item.ownStream = stream;
+      this.spontaneous.noteLookup(item);
     }
     return (code, message) => {
       const unixMs = this.#clock.unixNow();
@@ -246,6 +257,7 @@ export class DeliveryLog {
 
   #noteGlobalStream(stream: AppStream): void {
     this.#grace[stream.kind].noteSubscription();
+    if (stream.kind === "invoice") this.spontaneous.noteSubscription();
     this.#openGlobalStreams.add(stream);
     this.#latestGlobalStreams[stream.kind] = stream;
     for (const { kind, change } of this.#unsent.values()) {
@@ -261,27 +273,49 @@ export class DeliveryLog {
 
   #find(kind: ItemKind, hash: string): TrackedItem | undefined {
     const key = toKey(kind, hash);
-    return this.#open.get(key) ?? this.#finished.get(key);
+    return this.#open.get(key) ?? this.#finished.get(key) ?? this.#restore(key);
+  }
+
+  /** Follows an item from an earlier run of the lab. An unpaid invoice takes no room until it is used. */
+  #restore(key: string): TrackedItem | undefined {
+    const item = this.#saved.load(key);
+    if (item === undefined) return undefined;
+    this.#open.set(key, item);
+    if (item.isSpontaneous) this.spontaneous.open.add(item.hash);
+    if (item.sentProgress < (item.change?.progress ?? 0)) this.#unsent.set(key, item);
+    return item;
+  }
+
+  #isJudged({ isSpontaneous }: TrackedItem): boolean {
+    return !isSpontaneous || this.spontaneous.areJudged;
+  }
+
+  #listJudged(): TrackedItem[] {
+    return [...this.#unsent.values()].filter((item) => this.#isJudged(item));
   }
 
   #finish(item: TrackedItem): void {
     const key = toKey(item.kind, item.hash);
-    if (this.#open.delete(key)) setBounded(this.#finished, key, item);
+    if (this.#open.delete(key)) setBounded(this.#finished, key, item, maxFinishedItems);
+    if (item.isSpontaneous) this.spontaneous.open.delete(item.hash);
+    this.#saved.delete(key);
   }
 
   #reopen(item: TrackedItem): void {
     const key = toKey(item.kind, item.hash);
     if (this.#finished.delete(key)) this.#open.set(key, item);
+    if (item.isSpontaneous) this.spontaneous.open.add(item.hash);
   }
 
   #noteUnjudged(key: string, kind: UnjudgedKind): void {
     if (!this.#unjudged.has(key)) this.#unjudgedCounts[kind]++;
-    setBounded(this.#unjudged, key, kind);
+    setBounded(this.#unjudged, key, kind, maxFinishedItems);
   }
 
   #countSent(item: TrackedItem): void {
     this.#sentCount++;
     if ((item.change?.progress ?? 0) >= finalProgress) this.#finish(item);
+    else this.#saved.save(item);
   }
 
   #noteChange(item: TrackedItem, change: Change, node: string): void {
@@ -296,6 +330,7 @@ export class DeliveryLog {
     item.isOverdue = false;
     // A database that was rolled back can revive a canceled invoice.
     this.#reopen(item);
+    this.#saved.save(item);
     if (item.sentProgress >= change.progress) this.#countSent(item);
     else {
       // Misses are listed in the order of their latest changes.
@@ -323,35 +358,5 @@ export class DeliveryLog {
 
   #isOverdue({ kind, change, isOverdue }: TrackedItem): boolean {
     return isOverdue || this.#grace[kind].isOver(change?.unixMs ?? 0, this.#clock.unixNow());
-  }
-}
-
-/** Adds an entry as the newest, and drops the oldest if there are too many. */
-function setBounded<T>(map: Map<string, T>, key: string, value: T): void {
-  map.delete(key);
-  map.set(key, value);
-  if (map.size > maxFinishedItems) map.delete(map.keys().next().value as string);
-}
-
-/** The delivery logs of a network's wallets. It records nothing until a lab starts it. */
-export class DeliveryTracker {
-  /** By the wallet's public key in hex. */
-  readonly logs = new Map<string, DeliveryLog>();
-  #clock: Pick<Clock, "unixNow" | "timeZone"> | undefined;
-
-  get isRecording(): boolean {
-    return this.#clock !== undefined;
-  }
-
-  /** Starts to record. `clock` is the app's, which pausing or speeding up the lab does not affect. */
-  start(clock: Pick<Clock, "unixNow" | "timeZone">): void {
-    this.#clock ??= clock;
-  }
-
-  /** Returns a wallet's log, or undefined if nothing is being recorded. */
-  open(identity: string): DeliveryLog | undefined {
-    if (this.#clock === undefined) return undefined;
-    if (!this.logs.has(identity)) this.logs.set(identity, new DeliveryLog(identity, this.#clock));
-    return this.logs.get(identity);
   }
 }

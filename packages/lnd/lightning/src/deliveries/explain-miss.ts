@@ -32,7 +32,7 @@ export function explainMiss(
   const formatTime = (unixMs: number) => formatTimeOfDay(unixMs, clock).slice(0, 8);
   const { kind, hash } = item;
   const { state, unixMs } = change;
-  const outcome = outcomes[kind][state];
+  const outcome = item.isSpontaneous && state === "settled" ? "arrived" : outcomes[kind][state];
   const suffix = state === "canceled" ? describeCancellation(change) : "";
   const moment = `It ${outcome} at ${formatTime(unixMs)}, ${describeStreamsAtChange(change)}.`;
   return {
@@ -45,12 +45,38 @@ export function explainMiss(
   };
 }
 
+/** Describes an unsent deposit. `stream` is the app's latest call of SubscribeTransactions. */
+export function explainMissedDeposit(
+  deposit: Readonly<Record<"height" | "satoshis" | "dueUnixMs", number> & { txid: string }>,
+  stream: Pick<AppStream, "openedUnixMs" | "end"> | undefined,
+  clock: Pick<Clock, "timeZone">,
+): MissedEvent {
+  const { txid, height, satoshis, dueUnixMs } = deposit;
+  const formatTime = (unixMs: number) => formatTimeOfDay(unixMs, clock).slice(0, 8);
+  const sentences = [`It confirmed in block ${height}.`];
+  if (stream?.end) sentences.push(describeEnd("SubscribeTransactions", stream.end, formatTime));
+  else if (stream) {
+    const time = formatTime(stream.openedUnixMs);
+    sentences.push(`SubscribeTransactions has been open since ${time}, and replays nothing.`);
+  }
+  return {
+    kind: "deposit",
+    paymentHash: txid,
+    state: "confirmed",
+    unixMs: Math.round(dueUnixMs),
+    message: `Your app was never told that on-chain deposit ${txid.slice(0, 12)}… (${satoshis.toLocaleString("en-US")} sat) confirmed.`,
+    cause: `${sentences.join(" ")} No stream, lookup or list has returned it as confirmed.`,
+  };
+}
+
 function describeCancellation({ collectedSatoshis }: ObservedChange): string {
   if (collectedSatoshis === undefined) return " while it held a payment";
   return ` after its preimage was released, with ${collectedSatoshis.toLocaleString("en-US")} sat collected`;
 }
 
-function nameItem({ kind, hash }: TrackedItem, { memo, satoshis }: ObservedChange): string {
+function nameItem(item: TrackedItem, { memo, satoshis }: ObservedChange): string {
+  const { hash, isSpontaneous } = item;
+  const kind = isSpontaneous ? "keysend or AMP payment" : item.kind;
   const characters = [...memo];
   const shortMemo = characters.slice(0, maxMemoLength).join("");
   const ellipsis = characters.length > maxMemoLength ? "…" : "";
@@ -69,6 +95,7 @@ function findOmission({ method }: AppStream, { state, progress }: ObservedChange
 
 function describeStreamsAtChange(change: ObservedChange): string {
   const { openStream: stream, node } = change;
+  if (change.isRestored) return "before the lab restarted";
   if (stream === undefined) return "while no stream was open for it";
   const omission = findOmission(stream, change);
   if (omission !== undefined) return `while only ${stream.method} was open, which ${omission}`;
@@ -94,14 +121,20 @@ function describeStreamsSince(
     .filter((stream) => stream !== undefined)
     .filter((stream) => findOmission(stream, change) === undefined)
     .sort((a, b) => b.openedUnixMs - a.openedUnixMs);
-  if (last?.end === undefined) return neverRead;
-  const { unixMs, code, message } = last.end;
+  return last?.end === undefined ? neverRead : describeEnd(last.method, last.end, formatTime);
+}
+
+function describeEnd(
+  method: string,
+  { unixMs, code, message }: NonNullable<AppStream["end"]>,
+  formatTime: (unixMs: number) => string,
+): string {
   const time = formatTime(unixMs);
   const ending =
     code === "CANCELLED"
       ? `was canceled or lost its connection at ${time}`
       : `ended at ${time} with ${code === "OK" ? "status OK" : `the error "${message}"`}`;
-  return `${last.method} ${ending}, and the app has not subscribed again.`;
+  return `${method} ${ending}, and the app has not subscribed again.`;
 }
 
 function describeReplay(stream: AppStream, change: ObservedChange): string {

@@ -1,15 +1,24 @@
+import type { Clock } from "@leaderlab/clock";
 import type { HtlcState, InvoiceState } from "../states/invoice-states.ts";
 import type { PollDetector } from "./grace-period.ts";
 
 /** Whether an event concerns an invoice or an outgoing payment. */
 export type ItemKind = "invoice" | "payment";
 
+/** The app's clock, which pausing or speeding up the lab does not affect. */
+export type AppClock = Pick<Clock, "unixNow" | "timeZone">;
+
+/** Returns the key under which an item is kept. */
+export const toKey = (kind: ItemKind, hash: string) => `${kind} ${hash}`;
+
 /** A change that your app must act on, and that no stream, lookup or list has sent to it. */
 export interface MissedEvent {
-  readonly kind: ItemKind;
+  /** A keysend is an `invoice`, and a `deposit` is on chain. */
+  readonly kind: ItemKind | "deposit";
+  /** For a deposit, its transaction ID. */
   readonly paymentHash: string;
-  /** The state that was not sent. Only an invoice is `held` or `canceled`, and only a payment is `failed`. */
-  readonly state: "held" | "settled" | "canceled" | "failed";
+  /** The state that was not sent. Only an invoice is `held` or `canceled`, only a payment is `failed`, and a deposit is `confirmed`. */
+  readonly state: "held" | "settled" | "canceled" | "failed" | "confirmed";
   /** When the state changed, in Unix milliseconds on your app's clock, which `time` does not move. */
   readonly unixMs: number;
   /** Such as `Your app was never told that invoice "Order 1043" (18,000 sat) was paid.` */
@@ -58,7 +67,8 @@ export interface StoredPayment {
 }
 
 /** A state that the app must act on. */
-export interface Change extends Pick<MissedEvent, "state"> {
+export interface Change {
+  readonly state: Exclude<MissedEvent["state"], "confirmed">;
   /** See `TrackedItem.sentProgress`. */
   readonly progress: number;
   readonly memo: string;
@@ -81,19 +91,23 @@ export interface ObservedChange extends Change {
   readonly unixMs: number;
   readonly node: string;
   /** A stream that covered the item and was open. */
-  readonly openStream: AppStream | undefined;
+  readonly openStream?: AppStream | undefined;
   /** The latest stream for all items of this kind, open or not. */
-  readonly globalStream: AppStream | undefined;
+  readonly globalStream?: AppStream | undefined;
+  /** Set if it happened before the lab's restart, so that its streams are unknown. */
+  readonly isRestored?: true;
   /** The first such stream after the change, apart from refused ones and interrupted replays. */
   nextGlobalStream?: AppStream;
   /** The latest stream before that one whose replay included the change, but did not deliver it. */
   interruptedReplay?: AppStream;
 }
 
-/** An invoice that the app created, or a payment that it started. */
+/** An invoice that the app created or that arrived with its payment, or a payment that the app started. */
 export interface TrackedItem {
   readonly kind: ItemKind;
   readonly hash: string;
+  /** Whether the node created the invoice, for a payment that came without one. */
+  readonly isSpontaneous: boolean;
   /** A payment's index. A failed payment that is sent again keeps its hash, and gets a new index. */
   index: number;
   /** How many times a payment with this hash has been in flight. */
@@ -112,6 +126,12 @@ export interface TrackedItem {
   ownStream: AppStream | undefined;
   /** Created by the item's first lookup. */
   polls?: PollDetector;
+}
+
+/** Returns an item that has not changed yet. */
+export function createItem(kind: ItemKind, hash: string, isSpontaneous = false): TrackedItem {
+  const state = { index: 0, attempts: 0, isUnresolved: false, sentProgress: 0, isOverdue: false };
+  return { kind, hash, isSpontaneous, ...state, change: undefined, ownStream: undefined };
 }
 
 /** The progress of a held invoice. */

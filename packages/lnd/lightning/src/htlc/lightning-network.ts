@@ -1,6 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Channel, Ledger } from "@leaderlab/ledger";
-import { DeliveryTracker } from "../deliveries/delivery-log.ts";
+import { DeliveryTracker } from "../deliveries/delivery-tracker.ts";
 import { Collections } from "./collections.ts";
 import type { DialHold } from "./dial-hold.ts";
 import type { IncomingPayment, PaymentOutcome } from "./incoming-payment.ts";

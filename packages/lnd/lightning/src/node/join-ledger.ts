@@ -22,6 +22,7 @@ import {
 } from "../channels/describe-channel.ts";
 import { describeGraphChange } from "../channels/describe-graph.ts";
 import type { InvoiceCollector } from "../invoices/invoice-collector.ts";
+import type { DepositLog } from "../deliveries/deposit-log.ts";
 import { describeTransactionEvents } from "../onchain/describe-transaction.ts";
 import { acceptChannel } from "../opening/accept-channel.ts";
 import { rebroadcastFundings } from "../opening/agreement.ts";
@@ -31,6 +32,7 @@ import type { ChannelServices } from "./channel-services.ts";
 import { resumeDeferredCloses } from "./close-when-drained.ts";
 import { Inbox } from "./inbox.ts";
 import type { PeerConnections } from "./peer-connections.ts";
+import { trackDeposits } from "./track-deposits.ts";
 
 /** The dependencies of `joinLedger`. */
 export interface JoinLedgerDeps extends ChannelServices {
@@ -51,6 +53,8 @@ export interface JoinLedgerDeps extends ChannelServices {
   /** Whether the lab is still starting. If so, the node skips the dial delay of `--sim.lag`. */
   readonly isSettingUp: boolean;
   readonly channelStore: ChannelStore;
+  /** Undefined unless the lab records what the app is sent. */
+  readonly deposits: DepositLog | undefined;
   /** Aborts when the node shuts down. */
   readonly signal: AbortSignal;
   /** See `ChannelPersisterDeps`. */
@@ -124,11 +128,13 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<void> {
     stored: await channelStore.read(),
     onReplaced: () => connections.onReplaced(),
     onEvent(event) {
+      if (event.kind === "block") onChainChange?.();
       inbox.run(() => applyEvent(event, persister, deps));
       publish(event, inbox, deps);
     },
   };
   if (deps.signal.aborted) return;
+  const onChainChange = deps.deposits && trackDeposits(deps.deposits, coins, ledger);
   connections.join(node);
   resumeChannels(deps);
 }

@@ -141,6 +141,7 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     release,
     isSettingUp: deps.isSettingUp?.() === true,
     peerPorts,
+    deposits: paymentServices.deliveries?.deposits,
     // A shared database gets every write at once, because its traffic is part of what is simulated.
     batchClock: config.db.backend === "bolt" ? clock : undefined,
     ...createHtlcHooks(paymentServices, release),

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Clock } from "@leaderlab/clock";
 import { requirePosix } from "@leaderlab/files/system";
 import { makeFolder, socketNameDigits } from "@leaderlab/lnd-node";
-import { DeliveryTracker } from "../deliveries/delivery-log.ts";
+import { DeliveryTracker } from "../deliveries/delivery-tracker.ts";
 import { Collections } from "../htlc/collections.ts";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
 import { PaymentFailures } from "../htlc/payment-failures.ts";

@@ -95,6 +95,8 @@ export function createLightningServer(
     endStreams: () => shutdown.endOpenStreams(),
     routerOptions: () => ({
       interceptors: [
+        // Responses pass in reverse order, so this also saves what the others have recorded.
+        ...saveBeforeReplies(lightning),
         (call) => {
           if (call.metadata(labClientKey).includes("lncli")) lightning?.collections.noteLncli();
           return undefined;
@@ -104,7 +106,6 @@ export function createLightningServer(
             ? observeCall(call, () => services?.deliveries, replies)
             : undefined,
         ...counters.map((counter) => counter.interceptor),
-        ...saveBeforeReplies(lightning),
       ],
       view: createApiView(release, counters),
     }),

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { settle } from "@leaderlab/clock";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
+import { keysendType } from "../htlc/custom-records.ts";
 import {
   bytes,
   createChainLab,
@@ -320,4 +321,22 @@ test("the log keeps every miss, however many invoices follow it", async () => {
   for (let index = 1; index <= 1001; index++) noteSettled(`i${index}`);
   const missed = await readMissed(20_000);
   assert.deepEqual([missed.length, missed[0]?.includes('"i0"')], [1002, true]);
+});
+
+test("a keysend is missed by an app that relies on its stream, and not judged for one that may ignore it", async () => {
+  const { node, peer, log, readMissed, addOrder } = await startLab(["--accept-keysend"]);
+  const dest_custom_records = { [String(keysendType)]: preimage };
+  await pay(peer, { dest: node.keyBytes, amt: 900, payment_hash: hash, dest_custom_records });
+  const isUnjudged = async () =>
+    (await readMissed(20_000)).length === 0 && log.report().spontaneousCount === 1;
+  assert.ok(await isUnjudged());
+  await node.stream(ln.SubscribeInvoices, {}).take();
+  assert.match(
+    String(await readMissed()),
+    /^Your app was never told that keysend or AMP payment HASH \(900 sat\) arrived\. .* without a settle_index/,
+  );
+  await node.call(ln.LookupInvoice, { r_hash: (await addOrder()).r_hash });
+  assert.ok(await isUnjudged());
+  await node.call(ln.ListInvoices, {});
+  assert.deepEqual([log.report().sentCount, log.report().spontaneousCount], [1, 0]);
 });

@@ -13,6 +13,7 @@ import {
 import { sha256Hex } from "../htlc/amp.ts";
 import { maxRequestLength } from "../payment-request/payment-request.ts";
 import { peekPaymentHash } from "../payment-request/request-fields.ts";
+import { observeDeposits } from "./observe-deposits.ts";
 import { readStateUpdates, type StateUpdate } from "./state-updates.ts";
 
 /** The fields with which the observed requests and responses name an invoice or a payment. */
@@ -25,6 +26,7 @@ interface Message {
   readonly payment_hash_string?: string;
   readonly payment_request?: string;
   readonly settle_index?: string | number;
+  readonly pending_only?: boolean;
 }
 
 /** Records that a reply contains a state. Without `progress`, it is the current one. */
@@ -157,13 +159,15 @@ export function observeCall(
 ): Interceptor | undefined {
   const { name: method, kind: callKind } = call.method;
   const rule = rules[method];
-  if (rule === undefined || !isAppCall(call)) return undefined;
-  const { kind, role, getHash, getClaim, onResponse } = rule;
+  if (!isAppCall(call)) return undefined;
   const { node, trackReply = (_peer, onSent) => onSent() } = context;
-  const note: NoteState = (...state) => {
-    const onSent = getLog()?.noteReply(...state);
+  const afterReply = (onSent: (() => void) | undefined) => {
     if (onSent && !call.signal.aborted) trackReply(call.peer, onSent);
   };
+  if (method === "CreateOffer") getLog()?.spontaneous.noteExpected();
+  if (rule === undefined) return observeDeposits(method, () => getLog()?.deposits, afterReply);
+  const { kind, role, getHash, getClaim, onResponse } = rule;
+  const note: NoteState = (...state) => afterReply(getLog()?.noteReply(...state));
   let hash: string | undefined;
   let noteEnd: ReturnType<DeliveryLog["noteStream"]> | undefined;
   return {
@@ -172,6 +176,7 @@ export function observeCall(
       hash = getHash?.(request);
       if (role === "send" && hash) getLog()?.claim(kind, hash);
       if (role === "read") getLog()?.noteRead(kind, hash);
+      if (request.pending_only) getLog()?.spontaneous.notePendingList();
       if (callKind === "serverStream" && role !== "other") {
         const settleIndex = Number(request.settle_index ?? 0);
         noteEnd = getLog()?.noteStream({ kind, method, node, settleIndex }, hash);
@@ -182,7 +187,9 @@ export function observeCall(
       if (getClaim) getLog()?.claim(kind, getClaim(message as Message, hash ?? ""));
       for (const update of readStateUpdates(method, message)) {
         const progress = getProgress(update);
-        if (progress !== undefined) note(kind, update.hash, progress);
+        if (progress === undefined) continue;
+        if (update.isSpontaneous) getLog()?.noteSpontaneous(update.hash);
+        note(kind, update.hash, progress);
       }
       onResponse?.(note, message as never, hash ?? "");
       return "pass";

@@ -19,6 +19,8 @@ export interface StateUpdate {
   readonly ampSettleIndex?: number;
   /** Set for an invoice in the released stage, under either of its names. */
   readonly isUncollected?: true;
+  /** Set for an invoice that the node created, for a payment that came without one. */
+  readonly isSpontaneous?: true;
 }
 
 /** How a method's responses report states. */
@@ -41,6 +43,7 @@ function readInvoice(invoice: lnd.InvoiceInput): StateUpdate {
       createdUnixMs: 1000 * Number(creation_date),
     },
     ...(readInvoiceState(invoice) === "PENDING_SETTLE" && { isUncollected: true }),
+    ...(invoice.payment_request === "" && { isSpontaneous: true }),
     ...(sets.length > 0 && { ampSettleIndex: Math.max(...sets) }),
   };
 }

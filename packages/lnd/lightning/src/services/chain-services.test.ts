@@ -40,7 +40,10 @@ test("a block is found by its height, and its header hashes to its id", async ()
 test("a subscriber to blocks gets the tip, or what it has missed, and then each new one", async () => {
   const top = lab.height();
   const fresh = node.stream(notifier.RegisterBlockEpochNtfn);
-  const behind = node.stream(notifier.RegisterBlockEpochNtfn, { hash: reversed(lab.ledger.chain.blockAt(top - 2)?.hash ?? ""), height: top - 2 });
+  const behind = node.stream(notifier.RegisterBlockEpochNtfn, {
+    hash: reversed(lab.ledger.chain.blockAt(top - 2)?.hash ?? ""),
+    height: top - 2,
+  });
   assertHas(await fresh.take(), [{ height: top, hash: reversed(lab.ledger.chain.tip.hash) }]);
   await lab.mine();
   assertHas(await fresh.take(), [{ height: top + 1, hash: reversed(lab.ledger.chain.tip.hash) }]);

@@ -95,9 +95,7 @@ export const coinErrors = {
   ),
   noNotifierScript: goError("an output script must be provided"),
   unsupportedScriptType: goError("unsupported script type"),
-  taprootSpendWithoutOutpoint: goError(
-    "cannot register witness v1 spend request without outpoint",
-  ),
+  taprootSpendWithoutOutpoint: goError("cannot register witness v1 spend request without outpoint"),
   noHeightHint: goError("a height hint greater than 0 must be provided"),
   leaseLifetimeConflict: goError("no-expiry cannot be combined with a duration"),
   spendConfsRemoved: goError(

@@ -74,9 +74,9 @@ const payment = object({
 });
 
 const missedEvent = object({
-  kind: oneOf("invoice", "payment"),
-  paymentHash: text,
-  state: oneOf("held", "settled", "canceled", "failed"),
+  kind: oneOf("invoice", "payment", "deposit"),
+  paymentHash: described(text, "For a deposit, its transaction ID."),
+  state: oneOf("held", "settled", "canceled", "failed", "confirmed"),
   unixMs: described(number, "When the state changed, in real time."),
   message: text,
   cause: text,
@@ -91,10 +91,11 @@ export const deliveryFields = {
       pending: number,
       unresolved: number,
       spontaneous: number,
+      deposits: number,
       foreign: number,
       untracked: number,
     }),
-    "The other changes: those sent to your app, and those that it still has time to catch up on. `unresolved` counts its held invoices and payments in flight. Not judged are `spontaneous` keysend and AMP payments, and `foreign` invoices and payments, which are not known as your app's. `untracked` counts those that did not fit in the lab's log, which makes a verdict without a miss inconclusive.",
+    "The other changes: those sent to your app, and those that it still has time to catch up on. `unresolved` counts its held invoices and payments in flight. Not judged are the `spontaneous` keysend and AMP payments and the on-chain `deposits` that your app may not need, and `foreign` invoices and payments, which are not known as your app's. `untracked` counts those that did not fit in the lab's log, which makes a verdict without a miss inconclusive.",
   ),
 };
 

@@ -10,6 +10,7 @@ const emptyReport: DeliveryReport = {
   sentCount: 0,
   unresolvedCount: 0,
   spontaneousCount: 0,
+  depositCount: 0,
   foreignCount: 0,
   untrackedCount: 0,
 };

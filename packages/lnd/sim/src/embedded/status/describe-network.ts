@@ -39,6 +39,7 @@ export function describeNetwork(options: DescribeNetworkOptions): NetworkStatus 
       pending: report?.pendingCount ?? 0,
       unresolved: report?.unresolvedCount ?? 0,
       spontaneous: report?.spontaneousCount ?? 0,
+      deposits: report?.depositCount ?? 0,
       foreign: report?.foreignCount ?? 0,
       untracked: report?.untrackedCount ?? 0,
     },

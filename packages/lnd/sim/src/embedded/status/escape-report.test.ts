@@ -12,6 +12,7 @@ test("a memo can neither control the terminal nor add a line to the verdict", ()
     sentCount: 0,
     unresolvedCount: 0,
     spontaneousCount: 0,
+    depositCount: 0,
     foreignCount: 0,
     untrackedCount: 0,
   });

@@ -3,7 +3,13 @@ import { test } from "node:test";
 import { judgeEvents } from "./judge-events.ts";
 
 test("a log that had no room for an item is no pass", () => {
-  const counts = { pendingCount: 0, unresolvedCount: 0, spontaneousCount: 0, foreignCount: 0 };
+  const counts = {
+    pendingCount: 0,
+    unresolvedCount: 0,
+    spontaneousCount: 0,
+    depositCount: 0,
+    foreignCount: 0,
+  };
   const report = { ...counts, missed: [], sentCount: 5, untrackedCount: 0 };
   assert.equal(judgeEvents(report).status, "pass");
   const { status, message } = judgeEvents({ ...report, untrackedCount: 3 });

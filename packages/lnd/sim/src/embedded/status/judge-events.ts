@@ -1,7 +1,7 @@
 import type { DeliveryReport } from "@leaderlab/lnd-lightning";
 import { pluralize } from "@leaderlab/text";
 
-/** Whether an app was sent every change of its invoices and payments. */
+/** Whether an app was sent every change of its invoices, payments and deposits. */
 export interface EventVerdict {
   readonly status: "pass" | "fail" | "inconclusive";
   /** What was judged or missed, in one or more lines. */
@@ -41,25 +41,28 @@ export function judgeEvents(report: DeliveryReport, unknowns?: string): EventVer
         "  Pay an invoice that your app created, or let it finish a payment.",
     };
   }
+  const omissions = describeOmissions(report);
   return {
     status: "pass",
     message:
-      `✓ Judged ${pluralize(sentCount, "change")} of your app's invoices and payments, and it missed none.\n` +
-      describeOmissions(report) +
+      `✓ Judged ${pluralize(sentCount, "change")} of your app's invoices and payments, and it missed none${omissions && " of those"}.\n` +
+      omissions +
       "  The lab sees what was sent, but not your app's own books. Compare its balance with the node's.",
   };
 }
 
 /** Returns a line that lists what a verdict does not cover, or nothing if it covers everything. */
 function describeOmissions(report: DeliveryReport): string {
-  const { unresolvedCount, pendingCount, spontaneousCount, foreignCount } = report;
+  const { unresolvedCount, pendingCount, spontaneousCount, depositCount, foreignCount } = report;
   const foreign = foreignCount === 1 ? "invoice or payment" : "invoices or payments";
   const omissions = [
     unresolvedCount > 0 &&
       `the outcome of ${pluralize(unresolvedCount, "payment")} still in flight`,
     pendingCount > 0 && `${pluralize(pendingCount, "change")} that happened during the wait`,
     spontaneousCount > 0 &&
-      `${pluralize(spontaneousCount, "keysend or AMP payment")} that arrived without an invoice`,
+      `${pluralize(spontaneousCount, "keysend or AMP payment")} that your app was never sent, and may ignore on purpose`,
+    depositCount > 0 &&
+      `${pluralize(depositCount, "on-chain deposit")} that no stream or list has sent to your app, which may watch the chain in another way, or wait for more confirmations`,
     foreignCount > 0 && `${foreignCount} ${foreign} that the lab did not see your app create`,
   ].filter(Boolean);
   return omissions.length > 0 ? `  Not judged: ${omissions.join(", and ")}.\n` : "";

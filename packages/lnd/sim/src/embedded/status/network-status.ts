@@ -110,8 +110,10 @@ export interface NetworkStatus {
     readonly pending: number;
     /** How many of its invoices and payments are held, released or in flight. */
     readonly unresolved: number;
-    /** How many keysend and AMP payments arrived without an invoice. They are not judged. */
+    /** How many keysend and AMP payments were not sent, and are not judged because the app may ignore them. */
     readonly spontaneous: number;
+    /** How many confirmed on-chain deposits were not sent, and are not judged. */
+    readonly deposits: number;
     /** How many other paid invoices and final payments are not known as the app's, and not judged. */
     readonly foreign: number;
     /** How many of its invoices and payments were not followed, because the log was full. */
