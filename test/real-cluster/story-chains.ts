@@ -8,13 +8,14 @@ import { toScript } from "../../packages/lnd/lightning/src/testing/memory-lab.ts
 import type { CliResult, StoryNetwork } from "../conformance/stories/story-network.ts";
 import { foreignAddress } from "../conformance/stories/values.ts";
 import { freePort } from "../harness/free-port.ts";
+import { createBtcdMiner } from "./btcd-miner.ts";
 import { type Chain, startChain } from "./chain.ts";
 import type { Resources } from "./environment.ts";
 import { programs } from "./programs.ts";
 import { RealBitcoind } from "./real-bitcoind.ts";
 
 /** A story's real chain backend, with the flags that connect lnd to it. */
-interface StoryChain extends Pick<StoryNetwork, "mine" | "fund" | "bitcoind"> {
+interface StoryChain extends Pick<StoryNetwork, "mine" | "fund" | "bitcoind" | "miner"> {
   readonly lndFlags: readonly string[];
 }
 
@@ -48,6 +49,7 @@ export async function startStoryBtcd({ folder, defer }: Resources): Promise<Stor
   let rewardHeight = 0;
   return {
     lndFlags: [...chain.lndFlags, `--fee.url=http://127.0.0.1:${port}`],
+    miner: createBtcdMiner(chain),
     mine: (blocks) => chain.call("generate", blocks),
     fund: (address, satoshis) => payFromReward(chain, ++rewardHeight, address, satoshis),
   };

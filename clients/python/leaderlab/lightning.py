@@ -313,7 +313,7 @@ class LightningLab(ChainOperations):
         return self._request(f"calls?{query}")
 
     def missed_events(self) -> Any:
-        """Return the changes of your app's invoices and payments that were never sent to it, once it has had time to catch up."""
+        """Return the changes of your app's invoices, payments and deposits that were never sent to it, once it has had time to catch up."""
         return self._request("missed-events")
 
     def assert_no_missed_events(self) -> str:

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import type { Socket } from "node:net";
 import { duplexPair } from "node:stream";
 import { settle } from "@leaderlab/clock";
+import type { Ledger } from "@leaderlab/ledger";
 import type { HttpListener } from "@leaderlab/rpc";
 import {
   createChainLab,
@@ -11,7 +12,7 @@ import { MemoryNode } from "../../../packages/lnd/lightning/src/testing/memory-n
 import { createRestListener } from "../../../packages/lnd/node/src/host/listeners.ts";
 import type { StoryDefinition } from "./play-story.ts";
 import { startSimulatedBitcoind } from "./regtest/simulated-bitcoind.ts";
-import type { StoryNetwork } from "./story-network.ts";
+import type { StoryMiner, StoryNetwork } from "./story-network.ts";
 import { type NodeName, nodeNames } from "./values.ts";
 
 /** A request and its response need fewer event loop turns than this over an in-memory socket. */
@@ -76,6 +77,7 @@ export async function startSimulatedNetwork(
       const file = nodes[name].files.get("/lnd/data/chain/bitcoin/regtest/admin.macaroon");
       return Buffer.from(file ?? assert.fail(`${name} has no macaroon`)).toString("hex");
     },
+    miner: createMiner(ledger),
     mine: (blocks) => lab.mine(blocks),
     fund: async (address, satoshis) => ledger.fund(toScript(address), BigInt(satoshis)).txid,
     async stop(name) {
@@ -91,6 +93,19 @@ export async function startSimulatedNetwork(
     async [Symbol.asyncDispose]() {
       await Promise.all(nodeNames.map((name) => nodes[name].process.kill()));
       await bitcoind?.stop();
+    },
+  };
+}
+
+function createMiner(ledger: Ledger): StoryMiner {
+  const { chain, miner } = ledger;
+  const read = (transaction: string) => ledger.read(Buffer.from(transaction, "hex"));
+  return {
+    readTransaction: async (txid) => Buffer.from(chain.transaction(txid)?.raw ?? []).toString("hex"),
+    broadcast: async (transaction) => void ledger.replacements.broadcast(read(transaction)),
+    async mineBranch(depth, blocks) {
+      miner.setTip(chain.blockAt(chain.tip.height - depth) ?? assert.fail("too deep"));
+      for (const block of blocks) miner.mineOnly(block.map(read));
     },
   };
 }

@@ -14,6 +14,7 @@ import { paymentsStory } from "./payments/index.ts";
 import type { StoryDefinition } from "./play-story.ts";
 import { regtestStories } from "./regtest/index.ts";
 import { releaseChangesStory, walletErrorsStory } from "./release-changes/index.ts";
+import { reorgsStory } from "./reorgs/index.ts";
 import { sequenceStories } from "./sequences/index.ts";
 import { storeStories } from "./stores/index.ts";
 
@@ -32,6 +33,7 @@ export const stories: Readonly<Record<string, StoryDefinition>> = {
   "release-changes": releaseChangesStory,
   "wallet-errors": walletErrorsStory,
   offers: offersStory,
+  reorgs: reorgsStory,
   ...invoiceStories,
   ...storeStories,
   ...regtestStories,

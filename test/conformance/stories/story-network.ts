@@ -18,6 +18,15 @@ export interface StoryBitcoind {
   runCli(args: readonly string[]): Promise<CliResult>;
 }
 
+/** Decides what the mempool and the blocks contain. Transactions are in hex. */
+export interface StoryMiner {
+  readTransaction(txid: string): Promise<string>;
+  /** Adds a transaction to the mempool, in place of its conflicts. */
+  broadcast(transaction: string): Promise<void>;
+  /** Replaces the last `depth` blocks by more than `depth` others, which have exactly these transactions. */
+  mineBranch(depth: number, blocks: readonly (readonly string[])[]): Promise<void>;
+}
+
 /** Three new nodes on a chain that is no higher than the story's start, simulated or real. */
 export interface StoryNetwork extends AsyncDisposable {
   /** Opens a connection to a node's REST port. */
@@ -36,6 +45,8 @@ export interface StoryNetwork extends AsyncDisposable {
   readonly closedAddress: string;
   /** The chain backend, in the stories that call it. */
   readonly bitcoind?: StoryBitcoind;
+  /** Undefined on a real bitcoind. */
+  readonly miner?: StoryMiner;
   mine(blocks: number): Promise<void>;
   /** Pays an address, mines one block and resolves with the txid. */
   fund(address: string, satoshis: number): Promise<string>;

@@ -99,6 +99,12 @@ export class Story extends Recorder {
     await this.#untilSynced(blocks);
   }
 
+  /** Mines blocks with exactly these transactions, in place of the last `depth`. */
+  async mineBranch(depth: number, blocks: readonly (readonly string[])[]): Promise<void> {
+    await this.network.miner?.mineBranch(depth, blocks);
+    await this.#untilSynced(blocks.length - depth);
+  }
+
   /** Pays a node, mines a block and resolves with the txid. */
   async fund(node: NodeName, satoshis: number, type = "WITNESS_PUBKEY_HASH"): Promise<string> {
     const address = text(await this.ask(node, "GET", `/v1/newaddress?type=${type}`), "address");

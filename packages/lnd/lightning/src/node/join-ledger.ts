@@ -128,7 +128,7 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<void> {
     stored: await channelStore.read(),
     onReplaced: () => connections.onReplaced(),
     onEvent(event) {
-      if (event.kind === "block") onChainChange?.();
+      if (event.kind === "block" || event.kind === "blockDisconnected") onChainChange?.();
       inbox.run(() => applyEvent(event, persister, deps));
       publish(event, inbox, deps);
     },

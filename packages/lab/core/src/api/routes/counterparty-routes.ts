@@ -164,7 +164,7 @@ export const counterpartyRoutes = [
   }),
   route("GET /api/missed-events", {
     summary:
-      "The changes of your app's invoices and payments that were never sent to it. It waits for your app to catch up.",
+      "The changes of your app's invoices, payments and on-chain deposits that were never sent to it. It waits for your app to catch up.",
     reply: listOf(ref("MissedEvent")),
     errors: [409],
     handle: ({ counterparty }) => counterparty.missedEvents(),

@@ -251,7 +251,7 @@ export interface Counterparty {
   /** Returns the RPC calls that the lab's nodes received from your app, oldest first. */
   calls(filter?: CallFilter): Promise<readonly LabCall[]>;
   /**
-   * Returns the changes of your app's invoices and payments that no stream, lookup or list has sent
+   * Returns the changes of your app's invoices, payments and deposits that no stream, lookup or list has sent
    * to it, oldest first. It waits for a leader, and gives your app at least five seconds to catch up.
    * It checks your node (the first one of a network), and not its peers.
    * The list is also empty if no app ever connected, so end a test with `assertNoMissedEvents`.
