@@ -22,9 +22,9 @@ export const lndDifferences: Differences = {
   "Other faults at a point":
     "After a `disconnect`, the simulated node always notices that the caller has gone, and carries out the interrupted call before your app's retry. Real lnd guarantees neither, which can [cost a payment](guides/safe-payments.md#when-a-refund-is-safe). After an `abort`, your app gets an error in lnd's format, whereas a real proxy may send HTML.",
   "Chain notifier":
-    "RegisterConfirmationsNtfn and RegisterSpendNtfn stay open after their event. lnd ends them with status OK 144 blocks later.",
+    "It finds a past transaction by its txid whatever the height hint, as lnd does only if its backend has a transaction index. Before 0.22, it and the wallet's conflicts follow lnd's release notes and older code, not a recording.",
   SubscribeTransactions:
-    "A confirmation always has `num_confirmations` 1. Real lnd can report more, so test for at least 1.",
+    "A confirmation has `num_confirmations` 1, except after a reorg. Real lnd can report more at any time, so test for at least 1.",
   Databases:
     "bolt, etcd and Postgres work, but in our own format, which lnd cannot open. sqlite is refused.",
   "The migration to native SQL":

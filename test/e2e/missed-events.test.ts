@@ -69,7 +69,7 @@ test("status names the invoice that an app missed in a failover, and no other", 
   assert.deepEqual(await readMissed(), []);
   assert.match(
     await run("status", "--strict"),
-    /^✓ Judged 1 change .* missed none\.\n {2}Not judged: 2 invoices or payments .*\n.*own books/m,
+    /^✓ Judged 1 change .* missed none of those\.\n {2}Not judged: 2 invoices or payments .*\n.*own books/m,
   );
 
   await run("down");

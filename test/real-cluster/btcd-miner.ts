@@ -25,7 +25,10 @@ export function createBtcdMiner(chain: Chain): StoryMiner {
         const reward = { amount: ++blockCount, script: "51" };
         const coinbase = buildCoinbase(tip.height + 1, reward, included);
         tip = mineBlock(tip, tip.timestamp + 1, [coinbase, ...included]);
-        const refusal = await chain.call("submitblock", Buffer.from(encodeBlock(tip)).toString("hex"));
+        const refusal = await chain.call(
+          "submitblock",
+          Buffer.from(encodeBlock(tip)).toString("hex"),
+        );
         if (refusal) throw new Error(`btcd refused block ${tip.height}: ${refusal}`);
       }
     },

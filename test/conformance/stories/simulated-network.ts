@@ -101,7 +101,8 @@ function createMiner(ledger: Ledger): StoryMiner {
   const { chain, miner } = ledger;
   const read = (transaction: string) => ledger.read(Buffer.from(transaction, "hex"));
   return {
-    readTransaction: async (txid) => Buffer.from(chain.transaction(txid)?.raw ?? []).toString("hex"),
+    readTransaction: async (txid) =>
+      Buffer.from(chain.transaction(txid)?.raw ?? []).toString("hex"),
     broadcast: async (transaction) => void ledger.replacements.broadcast(read(transaction)),
     async mineBranch(depth, blocks) {
       miner.setTip(chain.blockAt(chain.tip.height - depth) ?? assert.fail("too deep"));

@@ -27,7 +27,9 @@ export async function feeBump(s: Story, { scene }: Shared): Promise<void> {
   await scene.begin();
   const { address, original, bumped } = await scene.prepareDeposit("slow", 41_000);
   const lookUp = (title: string) =>
-    s.get(title, alice, `/v2/wallet/tx?txid=${original.txid}`, { only: ["amount", "block_height"] });
+    s.get(title, alice, `/v2/wallet/tx?txid=${original.txid}`, {
+      only: ["amount", "block_height"],
+    });
   await scene.watchPayment("by address", address);
   await scene.watchPayment("by txid", address, { tx: original });
   await scene.broadcast(original, bumped);
@@ -51,7 +53,9 @@ export async function redirect(s: Story, { scene }: Shared): Promise<void> {
   await scene.watchPayment("by address", address);
   await scene.broadcast(original, redirected);
   await scene.look("redirected");
-  await s.get("the replacement", alice, `/v2/wallet/tx?txid=${redirected.txid}`, { only: ["amount"] });
+  await s.get("the replacement", alice, `/v2/wallet/tx?txid=${redirected.txid}`, {
+    only: ["amount"],
+  });
   await scene.mine();
   await scene.look("left out of a block");
   await scene.mine(redirected);
@@ -107,12 +111,16 @@ export async function reorgs(s: Story, { scene }: Shared): Promise<void> {
 
 export async function whileStopped(s: Story, { scene }: Shared): Promise<void> {
   await scene.begin();
-  const names = ["again", "later", "never", "bumped", "redirected", "gone", "waiting", "new"];
-  const deposits = [];
-  for (const [index, name] of names.entries())
-    deposits.push(await scene.prepareDeposit(`stopped/${name}`, 51_000 + 1000 * index));
-  const [again, later, never, bumped, redirected, gone, waiting, fresh] = deposits;
-  if (!(again && later && never && bumped && redirected && gone && waiting && fresh)) return;
+  const prepare = (name: string, satoshis: number) =>
+    scene.prepareDeposit(`stopped/${name}`, satoshis);
+  const again = await prepare("again", 51_000);
+  const later = await prepare("later", 52_000);
+  const never = await prepare("never", 53_000);
+  const bumped = await prepare("bumped", 54_000);
+  const redirected = await prepare("redirected", 55_000);
+  const gone = await prepare("gone", 56_000);
+  const waiting = await prepare("waiting", 57_000);
+  const fresh = await prepare("new", 58_000);
   await scene.mine(again.original, later.original, never.original);
   const stale = await s.ask(alice, "GET", "/v2/chainkit/bestblock");
   await scene.broadcast(bumped.original, redirected.original, gone.original);

@@ -43,7 +43,9 @@ export class Scene {
   async fundCustomer(): Promise<void> {
     const satoshis = (coinCount + 1) * coinSatoshis;
     const txid = await this.#story.payAddress(customer, satoshis);
-    const { outputs } = readTransaction(Buffer.from(await this.#miner.readTransaction(txid), "hex"));
+    const { outputs } = readTransaction(
+      Buffer.from(await this.#miner.readTransaction(txid), "hex"),
+    );
     const index = outputs.findIndex(({ amount }) => amount === BigInt(satoshis));
     const parts = Array.from({ length: coinCount }, () => [customer, coinSatoshis] as const);
     const split = this.spend("split", { txid, index, satoshis }, parts, 10_000);
@@ -60,7 +62,10 @@ export class Scene {
   async subscribe(): Promise<void> {
     for (const stream of this.#streams.values()) stream.close();
     this.#streams.clear();
-    this.#streams.set("transactions", await this.#story.subscribe(alice, "/v1/transactions/subscribe"));
+    this.#streams.set(
+      "transactions",
+      await this.#story.subscribe(alice, "/v1/transactions/subscribe"),
+    );
     await this.watch("blocks", "blocks", {});
   }
 
@@ -88,7 +93,12 @@ export class Scene {
   }
 
   /** Builds a replaceable payment of the customer. */
-  spend(name: string, coin: Coin, payments: readonly (readonly [string, number])[], fee = 1000): Tx {
+  spend(
+    name: string,
+    coin: Coin,
+    payments: readonly (readonly [string, number])[],
+    fee = 1000,
+  ): Tx {
     const change = payments.reduce((rest, [, satoshis]) => rest - satoshis, coin.satoshis - fee);
     const outputs = [...payments, [customer, change] as const].map(([address, satoshis]) => {
       const script = toScript(address);

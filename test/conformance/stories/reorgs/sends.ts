@@ -1,5 +1,5 @@
-import type { Story } from "../story.ts";
 import { toScript } from "../../../../packages/lnd/lightning/src/testing/memory-lab.ts";
+import type { Story } from "../story.ts";
 import { alice, at, b64, foreignAddress, list, reverseHex, text, unb64 } from "../values.ts";
 import type { Scene, Shared } from "./scene.ts";
 

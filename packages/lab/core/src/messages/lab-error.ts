@@ -32,7 +32,15 @@ export interface SweepFailure {
 
 /** The kind of a finding. `unresolved` and `stalled` make the verdict inconclusive. */
 export type FindingKind =
-  "check" | "invoice" | "payment" | "held" | "spent" | "unresolved" | "stalled" | "disconnected";
+  | "check"
+  | "invoice"
+  | "payment"
+  | "deposit"
+  | "held"
+  | "spent"
+  | "unresolved"
+  | "stalled"
+  | "disconnected";
 
 /**
  * Why `startLab` or a method of a lab has failed. Test its `code`, because messages may change.

@@ -142,7 +142,7 @@ export class HappyPath {
         if (unknowns !== undefined) throw inconclusive(unknowns);
         // An event may still be on its way, so it counts only if it was missing the last time too.
         const isLasting = ({ kind, text }: Finding) =>
-          (kind !== "invoice" && kind !== "payment") ||
+          (kind !== "invoice" && kind !== "payment" && kind !== "deposit") ||
           previous?.some((each) => each.text === text);
         return findings.filter(isLasting);
       }

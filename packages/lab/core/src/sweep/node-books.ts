@@ -42,9 +42,9 @@ export class NodeBooks {
 
   /** Leaves the items that are open now out of all later lists. */
   ignoreOpenItems(): void {
-    const { missed, held, inFlight } = this.listOpenItems();
-    for (const hash of [...missed.map(({ paymentHash }) => paymentHash), ...held, ...inFlight])
-      this.#ignored.add(hash);
+    const { held, inFlight } = this.listOpenItems();
+    const unsent = this.#deliveries?.listUnsentHashes() ?? [];
+    for (const hash of [...unsent, ...held, ...inFlight]) this.#ignored.add(hash);
   }
 
   /** The node's side of its channels, plus its coins. Others can take a deposit back until it confirms. */
@@ -80,7 +80,7 @@ export class NodeBooks {
 
   listOpenItems(): OpenItems {
     const isNew = (hash: string) => !this.#ignored.has(hash);
-    const unsent = this.#lightning.deliveries?.logs.get(this.#identity)?.listUnsent() ?? [];
+    const unsent = this.#deliveries?.listUnsent() ?? [];
     const invoices = this.#activity?.invoices.list() ?? [];
     const unresolved = invoices.filter(({ state }) => invoiceStates[state].isUnresolved);
     const held = unresolved.filter(({ isReleased }) => !isReleased);
@@ -100,6 +100,10 @@ export class NodeBooks {
     const copy = channel.snapshot();
     for (const htlc of channel.htlcs) copy.removeHtlc(htlc, false);
     return Number(copy.balanceOf(this.#identity));
+  }
+
+  get #deliveries() {
+    return this.#lightning.deliveries?.logs.get(this.#identity);
   }
 
   get #activity() {

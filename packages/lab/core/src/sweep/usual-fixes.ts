@@ -16,6 +16,8 @@ export const usualFixes = {
   resubscribe: "Subscribe again after any end of a stream. A graceful stop ends it with status OK.",
   catchUp:
     "After each reconnect, look up every invoice that you have not seen SETTLED or CANCELED. Don't rely on a replay from your last settle_index: native SQL replays in the wrong order, and index 0 replays nothing.",
+  listDeposits:
+    "SubscribeTransactions replays nothing. After each reconnect, call GetTransactions from a height below your last confirmed block, and book each output once.",
   trackPayment:
     "Call TrackPaymentV2 until the payment is final, and book its fee. If your payment call was interrupted, don't refund on NOT_FOUND. Retry with the same invoice instead, unless it is an AMP invoice, which lnd would pay again.",
   awaitChannels:
@@ -41,6 +43,7 @@ export function chooseFix(
   const { usualFix } = fault.kind;
   if (has("spent")) return usualFixes.spendOnce;
   if (has("disconnected")) return usualFixes.reconnect;
+  if (has("deposit")) return usualFixes.listDeposits;
   if (
     hasPaidTooEarly &&
     findings.every(({ kind, isInLaterRun }) => kind === "check" && !isInLaterRun)

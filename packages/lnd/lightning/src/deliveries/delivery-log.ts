@@ -85,6 +85,11 @@ export class DeliveryLog {
       .sort((a, b) => a.unixMs - b.unixMs);
   }
 
+  /** Lists the hashes of all unsent changes, including those that are not judged yet. */
+  listUnsentHashes(): string[] {
+    return [...this.#unsent.values().map(({ hash }) => hash), ...this.deposits.listUnsentTxids()];
+  }
+
   report(): DeliveryReport {
     const ignoredCount = this.#unsent.size - this.#listJudged().length;
     // The pending ones are counted first, so that one that expires meanwhile is not left out.

@@ -91,6 +91,10 @@ export class DepositLog {
       .map((deposit) => explainMissedDeposit(deposit, this.#latestStream, this.#clock));
   }
 
+  listUnsentTxids(): Iterable<string> {
+    return this.#unsent.keys();
+  }
+
   claim(address: string): void {
     this.#addresses.set(address, true);
   }

@@ -128,12 +128,17 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<void> {
     stored: await channelStore.read(),
     onReplaced: () => connections.onReplaced(),
     onEvent(event) {
-      if (event.kind === "block" || event.kind === "blockDisconnected") onChainChange?.();
+      if (event.kind === "block" || event.kind === "blockDisconnected") {
+        coins.unmined?.noteTip(event.kind === "blockDisconnected");
+        onChainChange?.();
+      } else if (event.kind === "transaction" && event.transaction.height === undefined)
+        coins.unmined?.noteBroadcast(event.transaction);
       inbox.run(() => applyEvent(event, persister, deps));
       publish(event, inbox, deps);
     },
   };
   if (deps.signal.aborted) return;
+  coins.unmined?.resume();
   const onChainChange = deps.deposits && trackDeposits(deps.deposits, coins, ledger);
   connections.join(node);
   resumeChannels(deps);
@@ -192,12 +197,21 @@ function publish(event: LedgerEvent, inbox: Inbox, deps: JoinLedgerDeps): void {
       publishLagging({ publish: (block) => connectBlock(block, deps) }, event.block);
       break;
     case "blockDisconnected":
-      publishLagging({ publish: (height) => deps.notifier?.rewind(height) }, event.block.height - 1);
+      publishLagging(
+        { publish: (height) => deps.notifier?.rewind(height) },
+        event.block.height - 1,
+      );
       break;
-    case "transaction":
-      for (const message of describeTransactionEvents(event.transaction, deps))
-        publishLagging(streams.transactions, message);
+    case "transaction": {
+      const announce = () => {
+        for (const message of describeTransactionEvents(event.transaction, deps))
+          publishLagging(streams.transactions, message);
+      };
+      // After a reorg, the wallet reports from the new tip, and so with more confirmations.
+      if (deps.coins.unmined?.isReorganizing) queueMicrotask(announce);
+      else announce();
       break;
+    }
     case "transactionRemoved":
       break;
     case "htlc":

@@ -128,8 +128,8 @@ test("a spend is reported once it is in a block, for an outpoint or a script", a
   const inputs = ledger.chain.transaction(txid)?.inputs ?? [];
   for (const { streams, point, requests, wrong, ...coin } of watched) {
     assert.deepEqual(await wrong.take(), []);
-    const scanned = watchSpend({ outpoint: point, script });
-    for (const stream of [...streams, ...requests.map(watchSpend), scanned]) {
+    assert.deepEqual(await watchSpend({ outpoint: point, script }).take(), []);
+    for (const stream of [...streams, ...requests.map(watchSpend)]) {
       assertHas((await stream.one()).spend, {
         spending_outpoint: point,
         spending_tx_hash: reversed(txid),

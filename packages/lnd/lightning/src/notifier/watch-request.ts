@@ -49,22 +49,18 @@ export function requestConfirmation(txid: string, script: string): WatchRequest 
   };
 }
 
-/**
- * Requests the spend of an outpoint, or else of any coin of `script`. A wrong script hides only a
- * future spend of an outpoint, because a scan of past blocks ignores it. Throws an `LndError`.
- */
+/** Requests the spend of a coin of `script`, which without an outpoint is any. Throws an `LndError`. */
 export function requestSpend(outpoint: Outpoint | undefined, script: string): WatchRequest {
   checkScript(script);
   const listSpenders = (chain: Chain) => {
     if (outpoint) return [chain.spenderOf(outpoint) ?? []].flat();
     return isTaproot(script) ? [] : chain.historyOf(script);
   };
+  const key = toSpendKey(outpoint, script);
   const isWatched = (input: Outpoint, chain: Chain) =>
-    outpoint
-      ? input.txid === outpoint.txid && input.index === outpoint.index
-      : chain.outputOf(input)?.script === script;
+    toSpendKey(outpoint && input, chain.outputOf(input)?.script ?? "") === key;
   return {
-    key: toSpendKey(outpoint, script),
+    key,
     usesIndex: false,
     listMatches: (chain) =>
       listSpenders(chain)

@@ -1,6 +1,5 @@
 import { type Random, workInTurns } from "@leaderlab/clock";
 import type {
-  ChainTransaction,
   Coin,
   Ledger,
   Outpoint,
@@ -15,12 +14,7 @@ import { hasChange, LndError, type LndRelease, type NodeKeys } from "@leaderlab/
 import pLimit from "p-limit";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { addressToScript } from "../chain/script.ts";
-import {
-  defaultAccountName,
-  defaultAccounts,
-  importedAccountName,
-  toAccountPath,
-} from "./accounts.ts";
+import { defaultAccountName, defaultAccounts, toAccountPath } from "./accounts.ts";
 import type { AddressBook, IssuedAddress } from "./addresses.ts";
 import { checkOutput } from "./check-output.ts";
 import { checkSpendable, isLedgerError } from "./check-spendable.ts";
@@ -34,7 +28,7 @@ import {
   placeholderScripts,
   type SpendParams,
 } from "./spend-params.ts";
-import { inWalletOrder } from "./transaction-order.ts";
+import { type CoinCorrections, UnminedTransactions } from "./unmined-transactions.ts";
 import { WalletScripts } from "./wallet-scripts.ts";
 
 /** The dependencies of the on-chain wallet. */
@@ -71,6 +65,8 @@ export class Coins {
   readonly #deps: CoinsDeps;
   readonly scripts: WalletScripts;
   readonly published: PublishedTransactions;
+  /** Undefined if the node has no ledger. */
+  readonly unmined: UnminedTransactions | undefined;
   readonly #queue = pLimit(1);
   /** The watch-only scripts of a node that has no ledger. */
   readonly #imported = new Set<string>();
@@ -79,6 +75,8 @@ export class Coins {
     this.#deps = deps;
     this.scripts = new WalletScripts(deps.addresses, deps.ledger);
     this.published = new PublishedTransactions(deps.ledger, deps.identity, deps.release);
+    const [{ ledger }, watches] = [deps, (script: string) => this.watches(script)];
+    this.unmined = ledger && new UnminedTransactions({ ...deps, ledger, watches });
   }
 
   /** Watch-only scripts. */
@@ -116,13 +114,15 @@ export class Coins {
   /** Like `list`, but as of the last `refresh`, so that it does not read the database. */
   listKnown(): readonly WalletCoin[] {
     const coins: WalletCoin[] = [];
-    for (const [script, issued] of this.scripts.all) this.#collect(script, issued, coins);
+    const corrections = this.unmined?.correctCoins();
+    for (const [script, issued] of this.scripts.all)
+      this.#collect(script, issued, coins, corrections);
     return coins;
   }
 
   /** Returns the coins that pay to a script, oldest first, except immature block rewards. */
   listByScript(script: string): readonly Omit<WalletCoin, "issued">[] {
-    return this.#collect(script, undefined, []);
+    return this.#collect(script, undefined, [], this.unmined?.correctCoins());
   }
 
   /** Appends a script's mature coins to a list. Most calls of a wallet do this for every address. */
@@ -130,16 +130,19 @@ export class Coins {
     script: string,
     issued: Issued,
     coins: (Omit<WalletCoin, "issued"> & { readonly issued: Issued })[],
+    corrections: CoinCorrections | undefined,
   ) {
     const chain = this.#deps.ledger?.chain;
     if (chain === undefined) return coins;
     const tipHeight = this.#deps.lag?.syncedHeight ?? chain.tip.height;
     for (const coin of chain.eachCoinOf(script)) {
-      if (!chain.isMature(coin)) continue;
+      if (!chain.isMature(coin) || corrections?.isHidden(coin)) continue;
       const { txid, index, amount, height } = coin;
       const confirmations = height === undefined ? 0 : Math.max(0, tipHeight - height + 1);
       coins.push({ txid, index, amount, script, height, confirmations, issued });
     }
+    for (const coin of corrections?.stale ?? [])
+      if (coin.script === script) coins.push({ ...coin, confirmations: 0, issued });
     return coins;
   }
 
@@ -187,25 +190,6 @@ export class Coins {
       return issued && this.#withKeys({ ...output, issued, height: undefined, confirmations: 0 });
     },
   };
-
-  /** Returns the transactions of one account, or of all without a name, oldest first. */
-  async history(account = ""): Promise<readonly ChainTransaction[]> {
-    const { ledger } = this.#deps;
-    if (ledger === undefined) return [];
-    await this.refresh();
-    const found = new Map<string, ChainTransaction>();
-    const includes = (name: string) => account === "" || account === name;
-    const own = [...this.scripts.all.values()].filter((issued) => includes(issued.account.name));
-    const imported = includes(importedAccountName) ? this.imported : [];
-    for (const script of [...own.map(({ script }) => script), ...imported]) {
-      for (const tx of ledger.chain.historyOf(script)) found.set(tx.txid, tx);
-    }
-    for (const tx of includes(defaultAccountName) ? this.published.list() : []) {
-      // The wallet does not watch these transactions, so it never sees them confirm.
-      if (!found.has(tx.txid)) found.set(tx.txid, { ...tx, height: undefined });
-    }
-    return inWalletOrder([...found.values()], ledger.chain);
-  }
 
   /** The amount that the wallet must reserve for its public anchor channels. */
   get reserve(): bigint {

@@ -20,11 +20,12 @@ export function describeTransactionEvents(
   transaction: ChainTransaction,
   context: TransactionViewContext,
 ): readonly lnd.TransactionInput[] {
-  const { ledger, coins } = context;
+  const { coins } = context;
   const { txid, inputs, outputs, height } = transaction;
   const isRelevant =
     outputs.some(({ script }) => coins.watches(script)) ||
-    inputs.some((input) => isOwnOutput(input, ledger, coins)) ||
+    inputs.some((input) => isOwnOutput(input, coins)) ||
+    coins.unmined?.isForeign(txid) ||
     (height === undefined && coins.published.has(txid));
   if (!isRelevant) return [];
   // bitcoind announces a block's transactions before the block, so a reward is first unconfirmed.
@@ -42,9 +43,9 @@ export function describeTransaction(
 ): lnd.TransactionInput {
   const { ledger, coins, network } = context;
   const { txid, inputs, outputs, height, timestamp, raw } = transaction;
-  const spent = inputs.filter((input) => isOwnOutput(input, ledger, coins));
+  const spent = inputs.filter((input) => isOwnOutput(input, coins));
   const sum = (amounts: readonly bigint[]) => amounts.reduce((total, amount) => total + amount, 0n);
-  const spentSat = sum(spent.map((input) => ledger.chain.outputOf(input)?.amount ?? 0n));
+  const spentSat = sum(spent.map((input) => coins.unmined?.findOutput(input)?.amount ?? 0n));
   const received = outputs.filter(({ script }) => coins.watches(script));
   const sentSat = sum(outputs.map(({ amount }) => amount));
   const ownsAllInputs = inputs.length > 0 && spent.length === inputs.length;
@@ -70,17 +71,16 @@ export function describeTransaction(
     label: getLabel(transaction, context),
     previous_outpoints: (inputs.length > 0 ? inputs : [coinbaseInput]).map((input) => ({
       outpoint: `${input.txid}:${input.index}`,
-      is_our_output: isOwnOutput(input, ledger, coins),
+      is_our_output: isOwnOutput(input, coins),
     })),
   };
 }
 
 function isOwnOutput(
   outpoint: { readonly txid: string; readonly index: number },
-  ledger: Ledger,
   coins: Coins,
 ): boolean {
-  const output = ledger.chain.outputOf(outpoint);
+  const output = coins.unmined?.findOutput(outpoint);
   return output !== undefined && coins.watches(output.script);
 }
 

@@ -3,6 +3,7 @@ import type { ChainBlock, Ledger, Outpoint } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
 import { type Implementation, implement } from "@leaderlab/rpc";
+import { listStaleBranch } from "../chain/stale-branch.ts";
 import { type MinedMatch, reorgSafetyLimit, toIndex } from "../notifier/tx-notifier.ts";
 import { requestConfirmation, requestSpend } from "../notifier/watch-request.ts";
 import { emptyStreamUntil } from "../streams/empty-stream.ts";
@@ -26,7 +27,8 @@ export function createChainKit({ getNodeInfo, getServices }: HandlerDeps): Imple
     return bytes;
   };
   const requireBlock = (ledger: Ledger, hash: Uint8Array): ChainBlock => {
-    const block = ledger.chain.blockOf(formatHash(hash));
+    const block =
+      ledger.chain.blockOf(formatHash(hash)) ?? ledger.chain.staleBlocks.get(formatHash(hash));
     if (block === undefined) throw new LndError("blockNotFound");
     return block;
   };
@@ -115,11 +117,13 @@ function readHash(bytes: Uint8Array): string {
 }
 
 /**
- * Returns the blocks that follow a client's best one. For a block that the backend does not have at
- * that height, lnd sends neither a backlog nor an error. Mirrors: lnd chainntnfs GetClientMissedBlocks.
+ * Returns the blocks that follow a client's best one, or its fork. For an unknown block, lnd sends
+ * neither a backlog nor an error. Mirrors: lnd chainntnfs GetClientMissedBlocks.
  */
 function listMissedBlocks({ chain }: Ledger, hash: string, height: number): readonly ChainBlock[] {
-  return chain.blockAt(height)?.hash === hash ? chain.blocksAfter(height) : [];
+  const branch = listStaleBranch(chain, hash);
+  const isKnown = (branch[0] ?? chain.blockOf(hash))?.height === height;
+  return isKnown && height <= chain.tip.height ? chain.blocksAfter(height - branch.length) : [];
 }
 
 /** With a ledger, the details include the whole block. */

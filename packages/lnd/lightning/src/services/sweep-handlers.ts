@@ -8,6 +8,7 @@ import type { NodeServices } from "../node/node-services.ts";
 import { describeTransaction, sweepLabel } from "../onchain/describe-transaction.ts";
 import { oneSatPerVbyte, readOutpoint, rejectSatPerByte } from "../onchain/read-spending.ts";
 import { newestFirst } from "../onchain/transaction-order.ts";
+import { listHistory } from "../onchain/wallet-history.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 
 const witnessTypes = {
@@ -37,7 +38,7 @@ export function sweepHandlers({
       if (ledger === undefined)
         return verbose ? { transaction_details: {} } : { transaction_ids: {} };
       // A start height of -1 selects only unconfirmed sweeps.
-      const history = (await coins.history()).filter(
+      const history = (await listHistory({ coins, ledger })).filter(
         ({ height }) => height === undefined || (start_height >= 0 && height >= start_height),
       );
       const sweeps = history.filter(({ txid }) => ledger.labelOf(identity, txid) === sweepLabel);

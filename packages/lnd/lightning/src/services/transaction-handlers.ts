@@ -12,6 +12,7 @@ import {
   readLabel,
   readTransaction,
 } from "../onchain/read-spending.ts";
+import { listHistory } from "../onchain/wallet-history.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 
 /** Returns WalletKit's handlers that read, publish and label transactions. */
@@ -23,7 +24,7 @@ export function transactionHandlers({
       if (request.txid === "") throw new LndError("noTxid");
       const txid = parseTxid(request.txid);
       const { ledger, coins } = getServices();
-      const found = (await coins.history()).find((tx) => tx.txid === txid);
+      const found = (await listHistory({ coins, ledger })).find((tx) => tx.txid === txid);
       if (ledger === undefined || found === undefined)
         throw new LndError("transactionNotFound", txid);
       return describeTransaction(found, { ...getServices(), ledger });
@@ -65,7 +66,9 @@ export function transactionHandlers({
       readLabel(label);
       const { ledger, identity, coins } = getServices();
       const id = formatTxid(txid);
-      const isWalletTransaction = (await coins.history()).some((tx) => tx.txid === id);
+      const isWalletTransaction = (await listHistory({ coins, ledger })).some(
+        (tx) => tx.txid === id,
+      );
       if (ledger === undefined || !isWalletTransaction)
         throw new LndError("labelUnknownTransaction");
       if (ledger.labelOf(identity, id) !== "" && !overwrite) {

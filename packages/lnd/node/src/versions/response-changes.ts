@@ -280,6 +280,16 @@ export const responseChanges = {
     "A later registration with a lower height hint scans the blocks that were skipped. Of several past matches for a script, it reports the oldest, not the newest.",
     { methods: chainNotifier("RegisterConfirmationsNtfn", "RegisterSpendNtfn") },
   ),
+  walletConflicts: simulated(
+    "0.22",
+    "Of two conflicting unconfirmed transactions, the wallet counts neither instead of both. It also lists a replacement that pays it nothing, and drops the original when that confirms.",
+    {
+      methods: [
+        ...lightning("GetTransactions", "SubscribeTransactions", "WalletBalance", "ListUnspent"),
+        ...walletKit("ListUnspent"),
+      ],
+    },
+  ),
   spentLeases: simulated(
     "0.22",
     "A coin no longer counts as leased once an unconfirmed transaction spends it.",

@@ -16,6 +16,7 @@ import { filterByAccount } from "../../onchain/addresses.ts";
 import { sumAmounts } from "../../onchain/coins.ts";
 import { describeTransaction } from "../../onchain/describe-transaction.ts";
 import { newestFirst, oldestFirst } from "../../onchain/transaction-order.ts";
+import { listHistory } from "../../onchain/wallet-history.ts";
 import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 
 /** Maps each requested address type to its kind, and whether to reuse an unused address. */
@@ -54,7 +55,7 @@ export function chainHandlers({ getServices }: HandlerDeps): LightningHandlers {
       const [from, to] = [start_height, end_height || -1].map((height) =>
         height < 0 ? Number.POSITIVE_INFINITY : height,
       ) as [number, number];
-      const inRange = (await coins.history(filter)).filter(
+      const inRange = (await listHistory({ coins, ledger }, filter)).filter(
         ({ height = Number.POSITIVE_INFINITY }) =>
           height >= Math.min(from, to) && height <= Math.max(from, to),
       );
@@ -87,7 +88,9 @@ async function findUnused({ addresses, ledger, release }: NodeServices, owner: A
     ({ branch }) => branch === 0,
   );
   const candidates = hasChange(release, "oldestUnusedAddress") ? issued : issued.slice(-1);
-  return candidates.find(({ script }) => !ledger?.chain.historyOf(script).length)?.address;
+  const isUsed = (script: string) =>
+    ledger?.chain.historyOf(script).length || ledger?.chain.removed.historyOf(script).length;
+  return candidates.find(({ script }) => !isUsed(script))?.address;
 }
 
 /** Returns the unleased coins of one account, or of all accounts. */
