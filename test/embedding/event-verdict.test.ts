@@ -1,11 +1,14 @@
 // What `assertNoMissedEvents` judges, and how it quotes an app's text.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
 import { type TestContext, test } from "node:test";
 import { createRealClock, poll } from "@leaderlab/clock";
 import { startLab } from "@leaderlab/lab-core";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
+import { addInvoice, callRest } from "../harness/lab-app.ts";
+import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 type Lab = Awaited<ReturnType<typeof startLab>>;
 
@@ -96,4 +99,32 @@ test("a verdict counts the payments that it did not judge", async (t) => {
 test("an error escapes the control characters of a name that it quotes", async (t) => {
   const { lab } = await start(t);
   await assert.rejects(lab.counterparty.fund("no\u001b[2Jbody", 1000), /no\\x1b\[2Jbody/);
+});
+
+test("an invoice and an address from before the lab's restart are judged", async () => {
+  using folder = temporaryFolder();
+  const first = await startLab({ dir: folder.path });
+  const [told, missed, unpaid] = await Promise.all([1, 2, 3].map((sat) => addInvoice(first, sat)));
+  const { address } = await callRest(first, "/v1/newaddress");
+  await first.counterparty.pay(told ?? "");
+  await callRest(first, "/v1/invoices");
+  await first.counterparty.pay(missed ?? "");
+  await first.stop();
+  await using lab = await startLab({ dir: folder.path });
+  await callRest(lab, "/v1/transactions");
+  await lab.counterparty.pay(unpaid ?? "");
+  await lab.counterparty.fund(address, 5000);
+  const countUnsent = () => lab.status().eventCounts.pending + lab.status().missedEvents.length;
+  assert.equal(countUnsent(), 3);
+  await callRest(lab, "/v1/invoices");
+  assert.equal(countUnsent(), 1);
+
+  const { BITCOIND_RPC_URL: url = "", BITCOIND_COOKIE_PATH: cookie = "" } = lab.env;
+  const headers = { authorization: `Basic ${readFileSync(cookie, "base64")}` };
+  const body = JSON.stringify({ id: 1, method: "getblock", params: ["00".repeat(32)] });
+  await (await fetch(url, { method: "POST", headers, body })).text();
+  assert.match(
+    await lab.counterparty.assertNoMissedEvents(),
+    /Judged 2 changes .*Not judged: 1 on-chain deposit/s,
+  );
 });
