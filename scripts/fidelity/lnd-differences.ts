@@ -22,7 +22,7 @@ export const lndDifferences: Differences = {
   "Other faults at a point":
     "After a `disconnect`, the simulated node always notices that the caller has gone, and carries out the interrupted call before your app's retry. Real lnd guarantees neither, which can [cost a payment](guides/safe-payments.md#when-a-refund-is-safe). After an `abort`, your app gets an error in lnd's format, whereas a real proxy may send HTML.",
   "Chain notifier":
-    "It finds a past transaction by its txid whatever the height hint, as lnd does only if its backend has a transaction index. Before 0.22, it and the wallet's conflicts follow lnd's release notes and older code, not a recording.",
+    "It finds a past transaction by its txid whatever the height hint, as lnd does only if its backend has a transaction index. Before 0.22, its height hints follow lnd's release notes, not a recording.",
   SubscribeTransactions:
     "A confirmation has `num_confirmations` 1, except after a reorg. Real lnd can report more at any time, so test for at least 1.",
   Databases:

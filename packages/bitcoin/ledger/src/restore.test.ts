@@ -92,6 +92,7 @@ const story: readonly ((network: TestNetwork) => unknown)[] = [
   ({ ledger }) => ledger.released.kept.set("dave 6", { to: "dave", hash: "6", outcome: "part" }),
   ({ ledger }) => ledger.mine(3, namedScript("miner")),
   ({ ledger }) => ledger.watchScript("alice", namedScript("cold")),
+  ({ ledger }) => ledger.walletRecords.set("alice unmined", new Set(["ab"])),
   ({ ledger }) => ledger.accounts.add("alice", "shop", "taproot"),
   ({ ledger }) => ledger.disconnect("dave", "alice"),
   (network) => network.open("alice", "carol"),

@@ -21,8 +21,8 @@ import {
   toChannelPointMessage,
 } from "../channels/describe-channel.ts";
 import { describeGraphChange } from "../channels/describe-graph.ts";
-import type { InvoiceCollector } from "../invoices/invoice-collector.ts";
 import type { DepositLog } from "../deliveries/deposit-log.ts";
+import type { InvoiceCollector } from "../invoices/invoice-collector.ts";
 import { describeTransactionEvents } from "../onchain/describe-transaction.ts";
 import { acceptChannel } from "../opening/accept-channel.ts";
 import { rebroadcastFundings } from "../opening/agreement.ts";

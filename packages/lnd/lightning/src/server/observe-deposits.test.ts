@@ -141,3 +141,17 @@ test("a payment to an address that the app did not ask for is ignored", async ()
   await deposit(ledger.nodeOf(node.key)?.payoutScript);
   assert.deepEqual(await count(), none);
 });
+
+test("a deposit is missed only while it is confirmed, and a fee bump counts once", async () => {
+  const { ledger, log, deposit, loseStream, mine, count } = await startLab();
+  await loseStream();
+  const txid = await deposit();
+  ledger.miner.reorg(1, "unconfirm");
+  assert.deepEqual(await count(), none);
+  const bumped = ledger.replacements.replace(txid, "bump");
+  await mine();
+  assert.deepEqual(await count(), missed);
+  assert.equal(log.report().missed[0]?.paymentHash, bumped.txid);
+  ledger.miner.reorg(1, "drop");
+  assert.deepEqual(await count(), none);
+});
