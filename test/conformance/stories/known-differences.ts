@@ -66,6 +66,11 @@ const knownDifferences: Readonly<Record<string, readonly KnownDifference[]>> = {
     },
     {
       reason:
+        "Any unconfirmed transaction can be replaced, as in bitcoind, so a conflict fails for its fee. The recording's btcd calls it a double spend.",
+      steps: ["publishing/double spend"],
+    },
+    {
+      reason:
         "The unconfirmed balance has only a sweep's latest version. Until that confirms, lnd 0.21 counts every version, and 0.22 none.",
       steps: ["bumping/again: balance", "bumping/too little: balance"],
     },
@@ -149,13 +154,6 @@ const knownDifferences: Readonly<Record<string, readonly KnownDifference[]>> = {
         "command_line/nosuch",
         "command_line/-rpccookiefile=missing getblockcount",
       ],
-    },
-  ],
-  "regtest-wallet": [
-    {
-      reason:
-        "The sender of a deposit cannot replace it. Until one version confirms, lnd 0.21 counts both in its unconfirmed balance, and 0.22 neither.",
-      steps: ["replaced_deposit/replaced: balance"],
     },
   ],
 };

@@ -52,7 +52,7 @@ export {
 } from "./chain/transaction.ts";
 export type { ChainTransaction, Coin } from "./chain/transaction-index.ts";
 export { findInputFailure } from "./chain/verify.ts";
-export { Channel } from "./channels/channel.ts";
+export { Channel, type Htlc } from "./channels/channel.ts";
 export type {
   ChannelAcceptance,
   ChannelLimits,

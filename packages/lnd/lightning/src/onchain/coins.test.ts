@@ -78,7 +78,7 @@ test("with coin_select a second wallet adds a coin for a higher fee, and both si
   const late = await bob.call(kit.FinalizePsbt, { funded_psbt: conflicting.signed_psbt });
   await assert.rejects(
     bob.call(kit.PublishTransaction, { tx_hex: late.raw_final_tx }),
-    /output already spent/,
+    /insufficient fee/,
   );
 });
 

@@ -292,7 +292,7 @@ test("a PSBT is funded with the requested change and lock, and published only wh
     [{}, "must provide a transaction"],
     [{ tx_hex: bytes(1) }, "unexpected EOF"],
     [{ tx_hex: second.unsigned }, "failed to validate input"],
-    [{ tx_hex: second.raw_final_tx }, "output already spent"],
+    [{ tx_hex: second.raw_final_tx }, "insufficient fee"],
   ]);
   // The coin is no longer the wallet's, but the PSBT has the path of its key.
   assertHas(await node.call(kit.SignPsbt, second), { signed_inputs: [0] });
