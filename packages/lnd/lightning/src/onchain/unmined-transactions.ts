@@ -3,6 +3,7 @@ import type {
   Coin,
   Ledger,
   Outpoint,
+  RemovedTransaction,
   Transaction,
   TxOutput,
 } from "@leaderlab/ledger";
@@ -100,7 +101,7 @@ export class UnminedTransactions {
   }
 
   /** Lists the transactions that have left the mempool, but not the wallet. */
-  listReplaced(): ChainTransaction[] {
+  listReplaced(): RemovedTransaction[] {
     return [...this.#txids].flatMap((txid) => this.#chain.removed.get(txid) ?? []);
   }
 
