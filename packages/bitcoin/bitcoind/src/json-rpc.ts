@@ -1,5 +1,5 @@
 import { partsInTurns } from "@leaderlab/clock";
-import type { Ledger } from "@leaderlab/ledger";
+import { type Ledger, LedgerError } from "@leaderlab/ledger";
 import { addressMethods } from "./methods/address-methods.ts";
 import { chainMethods } from "./methods/chain-methods.ts";
 import type { CallContext, Handlers } from "./methods/handlers.ts";
@@ -98,13 +98,20 @@ async function answer(request: unknown, context: CallContext): Promise<HttpReply
     const result = (await call(method as string, (params ?? []) as Params, context)) ?? null;
     reply = { status: 200, body: formatReply({ result }, envelope) };
   } catch (error) {
-    const known =
-      error instanceof RpcError ? error : new RpcError("misc", (error as Error).message);
+    const known = toRpcError(error as Error);
     // Version 2 reports a method's error in the body only, not in the HTTP status.
     reply = { ...reject(known, envelope), ...(envelope.isVersion2 && { status: 200 }) };
   }
   const isNotification = envelope.isVersion2 && id === undefined;
   return isNotification ? noContent : reply;
+}
+
+/** The ledger's refusals of what it does not simulate get the code of `notSimulated`. */
+function toRpcError(error: Error): RpcError {
+  if (error instanceof RpcError) return error;
+  const reasons = ["channelReorg", "channelReplaced", "sweepLeftOut", "linkedDeposit"];
+  const isUnsimulated = error instanceof LedgerError && reasons.includes(error.reason);
+  return new RpcError(isUnsimulated ? "invalidParameter" : "misc", error.message);
 }
 
 /** Mirrors: Bitcoin Core JSONRPCRequest::parse. */

@@ -100,3 +100,20 @@ test("a transaction whose fee prioritisetransaction takes away is not mined unti
   await call("generatetoaddress", [1, foreign]);
   assert.deepEqual(await call("getrawmempool"), []);
 });
+
+test("a block with a channel's funding cannot be invalidated, and stays valid", async () => {
+  const { call, fail, ledger } = start();
+  const terms = { capacity: 1_000_000n, pushed: 0n, isPrivate: false, memo: "", confirmations: 1 };
+  const sides = { funder: "alice", fundee: "bob", pendingId: "01" };
+  ledger.openChannel({
+    ...terms,
+    ...sides,
+    fund: ({ script, amount }) => ledger.deposit(script, amount),
+  });
+  const [hash] = await call("generatetoaddress", [2, foreign]);
+  assert.match(
+    await fail("invalidateblock", [hash]),
+    /^-8 .* reaches a channel's funding transaction/,
+  );
+  assert.equal((await call("getchaintips")).length, 1);
+});
