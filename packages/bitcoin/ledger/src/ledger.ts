@@ -130,22 +130,7 @@ export class Ledger extends LedgerFunctions {
     this.replacements = new Replacements(mining);
     const { sweeper, replacements } = this;
     this.miner = new Miner({ ...mining, sweeper, replacements, onBlock: this.#confirm });
-    this.#records = new StateRecords({
-      ...this.chain.stateTables(),
-      ...this.leases.stateTables(),
-      ...this.peers.stateTables(),
-      ...this.gossip.stateTables(),
-      ...this.#channels.stateTables(),
-      ...this.payments.stateTables(),
-      keptPayments: this.released.kept,
-      ...this.fees.stateTables(),
-      nodes: nodeTable(this.#nodes),
-      ...this.sweeper.stateTables(),
-      ...this.accounts.stateTables(),
-      watchedScripts: this.#watched,
-      labels: this.#labels,
-      wallets: this.walletRecords,
-    });
+    this.#records = new StateRecords(this.#listTables());
     if (saved.length > 0) this.#records.restore(saved);
     else if (initialBlocks !== 0) this.chain.mine(initialBlocks, this.#faucet.script, blockSeconds);
   }
@@ -361,6 +346,25 @@ export class Ledger extends LedgerFunctions {
 
   buildRoute(order: BuildRouteRequest): ReturnType<typeof buildRoute> {
     return buildRoute(this.gossip.viewOf(order.viewer ?? order.from), order);
+  }
+
+  #listTables(): StateTables {
+    return {
+      ...this.chain.stateTables(),
+      ...this.leases.stateTables(),
+      ...this.peers.stateTables(),
+      ...this.gossip.stateTables(),
+      ...this.#channels.stateTables(),
+      ...this.payments.stateTables(),
+      keptPayments: this.released.kept,
+      ...this.fees.stateTables(),
+      nodes: nodeTable(this.#nodes),
+      ...this.sweeper.stateTables(),
+      ...this.accounts.stateTables(),
+      watchedScripts: this.#watched,
+      labels: this.#labels,
+      wallets: this.walletRecords,
+    };
   }
 
   /** Applies a new block to the channels. */

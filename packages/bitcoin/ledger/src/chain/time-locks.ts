@@ -1,7 +1,13 @@
-import { getMedianTime } from "./block.ts";
-import type { Chain } from "./chain.ts";
+import { type ChainBlock, getMedianTime } from "./block.ts";
 import { decodeDetails } from "./decode.ts";
 import type { Transaction } from "./transaction.ts";
+
+/** What time locks depend on. */
+interface ChainView {
+  readonly tip: ChainBlock;
+  blockAt(height: number): ChainBlock | undefined;
+  transaction(txid: string): { readonly height: number | undefined } | undefined;
+}
 
 /** A locktime below this value is a block height. Any other is a Unix time. */
 export const lockTimeThreshold = 500_000_000;
@@ -22,7 +28,7 @@ export const sequenceBits = {
  * (`absolute`) or the sequence number of an input (`relative`).
  */
 export function findTimeLock(
-  chain: Chain,
+  chain: ChainView,
   transaction: Transaction,
 ): "absolute" | "relative" | undefined {
   const { version, lockTime, inputs } = decodeDetails(transaction);

@@ -45,7 +45,11 @@ export class Miner {
    * Mines blocks, and yields after each. The rewards go to `script`, or by default to the faucet.
    * The transactions in `exclude` stay in the mempool, with their descendants.
    */
-  *mineInSteps(count: number, script?: string, exclude: readonly string[] = []) {
+  *mineInSteps(
+    count: number,
+    script?: string,
+    exclude: readonly string[] = [],
+  ): Generator<ChainBlock, void> {
     const { chain } = this.#deps;
     chain.check(count);
     const excluded = exclude.map((txid) => requireUnconfirmed(chain, txid));
