@@ -147,3 +147,34 @@ test("a send that is repeated overspends, unless it is the same transaction", op
     overspent,
   );
 });
+
+test("the gain follows a deposit that is replaced or reorganized", options, async () => {
+  await using lab = await startLab({ web: false });
+  const { fund, mine, reorg, replaceTransaction } = lab.counterparty;
+  const address = await newAddress(lab);
+  const send = async (satoshis: number) =>
+    (await fund(address, satoshis, { confirmed: false })).txid;
+  const steps: readonly [string, () => Promise<unknown>, number][] = [
+    ["redirected", async () => replaceTransaction(await send(1000), "redirect"), 0],
+    ["redirected and mined", mine, 0],
+    ["bumped", async () => replaceTransaction(await send(2000), "bump"), 0],
+    ["bumped and mined", mine, 2000],
+    ["unconfirmed again", () => reorg(1, "unconfirm"), 0],
+    ["confirmed again", mine, 2000],
+    ["moved to another block", () => reorg(1, "reconfirm"), 2000],
+    ["dropped", () => fund(address, 4000).then(() => reorg(1, "drop")), 2000],
+    ["dropped and mined", mine, 2000],
+  ];
+  for (const [name, step, satoshis] of steps) {
+    await step();
+    assert.equal(lab.status().gainedMsat, 1000 * satoshis, name);
+  }
+});
+
+test("the gain leaves out any number of unconfirmed deposits", options, async () => {
+  await using lab = await startLab({ web: false, real: false });
+  const address = await newAddress(lab);
+  for (let count = 0; count < 101; count++)
+    await lab.counterparty.fund(address, 1000, { confirmed: false });
+  assert.equal(lab.status().gainedMsat, 0);
+});

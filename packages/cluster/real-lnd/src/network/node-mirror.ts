@@ -56,8 +56,10 @@ export class NodeMirror {
   #baseMsat = 0;
   #channelPoints = "";
   #isRefreshDue = false;
-  /** The height at which the deposits were listed. Undefined if a transaction has arrived since. */
-  #depositsHeight: number | undefined;
+  /** The height and balances at which the deposits were listed. Undefined if a transaction has arrived since. */
+  #depositsKey: string | undefined;
+  /** What unconfirmed deposits have added to the wallet's balance. */
+  #pendingSatoshis = 0;
 
   constructor(options: NodeMirrorOptions) {
     this.name = options.name;
@@ -99,7 +101,7 @@ export class NodeMirror {
     void client.follow(router.methods.TrackPayments, {}, (each) => records.notePayment(each));
     void client.follow(rpc.methods.SubscribeChannelEvents, {}, () => this.#scheduleRefresh());
     void client.follow(rpc.methods.SubscribeTransactions, {}, () => {
-      this.#depositsHeight = undefined;
+      this.#depositsKey = undefined;
       this.#scheduleRefresh();
     });
     const followed = [...this.#followed.keys()];
@@ -205,16 +207,17 @@ export class NodeMirror {
     await Promise.all([
       this.#readInvoices(),
       this.#readPayments(),
-      this.#readDeposits(),
+      this.#readDeposits(wallet),
       ...records.paymentsInFlight.map(({ reportedIndex }) =>
         this.#listPayments(String(reportedIndex - 1), 1),
       ),
       ...[...hashes].map((hash) => this.lookUp(hash)),
     ]);
-    records.activity.getBalance = () => ({
-      confirmed: Number(wallet.confirmed_balance),
-      unconfirmed: Number(wallet.unconfirmed_balance),
-    });
+    const confirmed = Number(wallet.confirmed_balance);
+    const unconfirmed = Number(wallet.unconfirmed_balance);
+    const coinSatoshis = confirmed + unconfirmed - this.#pendingSatoshis;
+    records.activity.getBalance = () => ({ confirmed, unconfirmed });
+    records.activity.getCoinSatoshis = () => coinSatoshis;
     this.#measureChannels(
       balance,
       [...channels, ...pending.pending_open_channels.flatMap(({ channel }) => channel ?? [])],
@@ -273,11 +276,12 @@ export class NodeMirror {
     return page;
   }
 
-  async #readDeposits(): Promise<void> {
+  async #readDeposits(wallet: lnd.WalletBalanceResponse): Promise<void> {
     const { height } = this.#options.graph.chain.tip;
     const log = this.records.deliveries?.deposits;
+    const key = `${height} ${wallet.confirmed_balance} ${wallet.unconfirmed_balance}`;
     // The app may have seen a block before the lab has.
-    if (this.#depositsHeight === height && !log?.addresses.size) return;
+    if (this.#depositsKey === key && !log?.addresses.size) return;
     const { transactions } = await this.client.call(rpc.methods.GetTransactions, {
       end_height: -1,
     });
@@ -291,8 +295,29 @@ export class NodeMirror {
       .map(toDeposit)
       .sort((a, b) => a.confirmations - b.confirmations || b.unixMs - a.unixMs)
       .slice(0, maxDeposits);
-    this.#depositsHeight = height;
+    this.#pendingSatoshis = await this.#sumPending(received, transactions);
+    this.#depositsKey = key;
     this.records.activity.listDeposits = () => deposits;
+  }
+
+  /** Since 0.22, the wallet lists a deposit that has a rival, but leaves its outputs out of the balance. */
+  async #sumPending(deposits: readonly lnd.Transaction[], all: readonly lnd.Transaction[]) {
+    const pending = deposits.filter(({ num_confirmations }) => num_confirmations === 0);
+    if (pending.length === 0) return 0;
+    const { utxos } = await this.client.call(rpc.methods.ListUnspent, { max_confs: 2 ** 31 - 1 });
+    const counted = new Set([
+      ...utxos.map(({ outpoint }) => `${outpoint?.txid_str}:${outpoint?.output_index}`),
+      ...all.flatMap(({ previous_outpoints }) =>
+        previous_outpoints.flatMap(({ outpoint, is_our_output }) =>
+          is_our_output ? outpoint : [],
+        ),
+      ),
+    ]);
+    return pending
+      .flatMap(({ tx_hash, output_details }) =>
+        output_details.filter(({ output_index }) => counted.has(`${tx_hash}:${output_index}`)),
+      )
+      .reduce((total, { amount }) => total + Number(amount), 0);
   }
 }
 

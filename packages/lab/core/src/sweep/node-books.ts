@@ -49,14 +49,10 @@ export class NodeBooks {
 
   /** The node's side of its channels, plus its coins. Others can take a deposit back until it confirms. */
   get worthMsat(): number {
-    const { confirmed = 0, unconfirmed = 0 } = this.#activity?.getBalance?.() ?? {};
     const channelMsat =
       this.#activity?.getChannelMsat?.() ??
       this.#channels.reduce((msat, channel) => msat + this.#readBalanceMsat(channel), 0);
-    const pending = (this.#activity?.listDeposits?.() ?? [])
-      .filter(({ confirmations }) => confirmations === 0)
-      .reduce((total, { satoshis }) => total + satoshis, 0);
-    return 1000 * (confirmed + unconfirmed - pending) + channelMsat;
+    return 1000 * (this.#activity?.getCoinSatoshis?.() ?? 0) + channelMsat;
   }
 
   get activeChannelCount(): number {

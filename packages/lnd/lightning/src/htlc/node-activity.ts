@@ -65,6 +65,8 @@ export class NodeActivity {
   readonly succeededPayments: number[] = [];
   /** Reads the balance from the node's latest process. */
   getBalance: (() => WalletBalance) | undefined;
+  /** Reads the value of the coins that are not leased, less the unconfirmed deposits, which their senders can take back. */
+  getCoinSatoshis: (() => number) | undefined;
   /** Reads a real node's side of its channels, with the HTLCs that it has offered. */
   getChannelMsat: (() => number) | undefined;
   /** Lists the latest deposits to the addresses that this process knows, newest first. */

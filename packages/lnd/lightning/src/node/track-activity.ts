@@ -15,7 +15,7 @@ import {
   type InvoiceRecord,
 } from "../invoices/invoice-record.ts";
 import type { InvoiceStore } from "../invoices/invoice-store.ts";
-import type { Coins } from "../onchain/coins.ts";
+import { type Coins, sumAmounts } from "../onchain/coins.ts";
 import type { PaymentRegistry } from "../payments/payment-registry.ts";
 import type { PaymentStore } from "../payments/payment-store.ts";
 import { invoiceStates, isReleased, paidMsat } from "../states/invoice-states.ts";
@@ -114,11 +114,17 @@ export function trackWallet(
   activity: NodeActivity,
 ): void {
   activity.getBalance = () => sumBalance(coins, ledger);
-  activity.listDeposits = () => (ledger ? listDeposits(coins, ledger) : []);
+  activity.getCoinSatoshis = () => (ledger ? sumOwnedCoins(coins, ledger) : 0);
+  activity.listDeposits = () => {
+    const deposits = ledger ? listDeposits(coins, ledger) : [];
+    return deposits
+      .sort((a, b) => a.confirmations - b.confirmations || b.unixMs - a.unixMs)
+      .slice(0, maxDeposits);
+  };
 }
 
 /** Leaves out change, and block rewards, which have no inputs. */
-function listDeposits({ scripts }: Coins, { chain }: Ledger): readonly Deposit[] {
+function listDeposits({ scripts }: Coins, { chain }: Ledger): Deposit[] {
   const isOwn = (output: TxOutput | undefined) => output && scripts.all.has(output.script);
   const history = new Set([...scripts.all.keys()].flatMap((script) => chain.historyOf(script)));
   return [...history]
@@ -130,9 +136,17 @@ function listDeposits({ scripts }: Coins, { chain }: Ledger): readonly Deposit[]
       satoshis: outputs.filter(isOwn).reduce((total, { amount }) => total + Number(amount), 0),
       confirmations: height === undefined ? 0 : chain.tip.height - height + 1,
       unixMs: timestamp * 1000,
-    }))
-    .sort((a, b) => a.confirmations - b.confirmations || b.unixMs - a.unixMs)
-    .slice(0, maxDeposits);
+    }));
+}
+
+/** Asks the chain, because the wallet goes on counting a transaction that has been replaced. */
+function sumOwnedCoins(coins: Coins, ledger: Ledger): number {
+  const { chain, leases } = ledger;
+  const owned = [...coins.scripts.all.keys()]
+    .flatMap((script) => [...chain.eachCoinOf(script)])
+    .filter((coin) => chain.isMature(coin) && !leases.of(coin));
+  const pending = listDeposits(coins, ledger).filter(({ confirmations }) => confirmations === 0);
+  return pending.reduce((rest, { satoshis }) => rest - satoshis, Number(sumAmounts(owned)));
 }
 
 /** Adds up the wallet's coins that are not leased, without reading the database. */
