@@ -29,7 +29,7 @@ import { Replacements } from "./network/replacements.ts";
 import { type BuildRouteRequest, buildRoute } from "./routes/build-route.ts";
 import { type FoundRoute, findRoute, type RouteOrder } from "./routes/find-route.ts";
 import { type RecordChange, type SavedRecord, StateRecords } from "./state/state-records.ts";
-import { type StateTable, TrackedMap } from "./state/state-table.ts";
+import { type StateTable, type StateTables, TrackedMap } from "./state/state-table.ts";
 
 const blockSeconds = 600;
 const noScripts: ReadonlySet<string> = new Set();

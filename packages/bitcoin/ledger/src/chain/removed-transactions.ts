@@ -1,7 +1,7 @@
 import { convertedTable, type StateTable, TrackedMap } from "../state/state-table.ts";
 import { LedgerError } from "./ledger-error.ts";
 import { type Outpoint, pointText, type TxOutput } from "./transaction.ts";
-import type { ChainTransaction } from "./transaction-index.ts";
+import { addToIndex, type ChainTransaction } from "./transaction-index.ts";
 
 /** A transaction that is no longer on the chain or in the mempool. It has no height. */
 export interface RemovedTransaction extends ChainTransaction {
@@ -46,8 +46,7 @@ export class RemovedTransactions {
 
   add(transaction: RemovedTransaction): void {
     this.#byId.set(transaction.txid, transaction);
-    for (const key of listKeys(transaction))
-      this.#byKey.getOrInsertComputed(key, () => new Set()).add(transaction);
+    for (const key of listKeys(transaction)) addToIndex(this.#byKey, key, transaction);
   }
 
   /** Forgets a transaction that has come back. */

@@ -89,7 +89,7 @@ export class TransactionIndex {
       // Skip zero-value outputs, such as witness commitments and rewards that have halved to nothing.
       if (output.amount === 0n || this.#spentBy.has(pointText({ txid, index }))) continue;
       this.#addCoin({ ...output, txid, index, height });
-      this.#historyByScript.getOrInsertComputed(output.script, () => new Set()).add(txid);
+      addToIndex(this.#historyByScript, output.script, txid);
     }
   }
 
@@ -122,7 +122,7 @@ export class TransactionIndex {
   #addCoin(coin: Coin): void {
     const point = pointText(coin);
     this.#coins.set(point, coin);
-    this.#coinsByScript.getOrInsertComputed(coin.script, () => new Set()).add(point);
+    addToIndex(this.#coinsByScript, coin.script, point);
   }
 
   #deleteCoin(coin: Outpoint & TxOutput): void {
@@ -130,6 +130,11 @@ export class TransactionIndex {
     this.#coins.delete(point);
     this.#coinsByScript.get(coin.script)?.delete(point);
   }
+}
+
+/** Adds a value to the set that an index has for a key. */
+export function addToIndex<T>(index: Map<string, Set<T>>, key: string, value: T): void {
+  index.set(key, (index.get(key) ?? new Set<T>()).add(value));
 }
 
 function sum(outputs: readonly TxOutput[]): bigint {
