@@ -62,9 +62,22 @@ async function* runDocumentedTests(backend: Backend, filter: RegExp): AsyncItera
   }
 }
 
-/** The default flows on the sample wallet. */
+/** The default flows on the sample wallet, the on-chain sample and the escrow. */
 async function* runStandardFlows(backend: Backend, filter: RegExp): AsyncIterable<Outcome> {
-  const args = [`--test-name-pattern=${filter.source}`, "flows.test.mjs"];
+  for (const file of ["flows", "apps/on-chain", "apps/escrow"]) {
+    for await (const outcome of runFlowFile(`${file}.test.mjs`, backend, filter)) {
+      if (!outcome.details.startsWith("the adapter has no"))
+        yield { ...outcome, name: `${file}: ${outcome.name}` };
+    }
+  }
+}
+
+async function* runFlowFile(
+  file: string,
+  backend: Backend,
+  filter: RegExp,
+): AsyncIterable<Outcome> {
+  const args = [`--test-name-pattern=${filter.source}`, file];
   const { code, output } = await runExample(args, { env: toEnvironment(backend) });
   const [results = ""] = output.split("failing tests:");
   const lines = [...results.matchAll(/^([✔✖﹣]) (.+?) \([\d.]+ms\)(?: # (.*))?$/gm)];

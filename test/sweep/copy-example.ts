@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { TestProcess } from "../harness/child-process.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
@@ -12,6 +12,8 @@ export interface ExampleOptions {
   readonly flows?: readonly Edit[];
   readonly wallet?: readonly Edit[];
   readonly adapter?: readonly Edit[];
+  /** The changes to each file of examples/apps, by name. */
+  readonly apps?: Readonly<Record<string, readonly Edit[]>>;
   readonly env?: Readonly<Record<string, string>>;
 }
 
@@ -32,6 +34,11 @@ export function startExample(args: readonly string[], options: ExampleOptions = 
     "wallet.mjs": applyEdits(readExample("wallet.mjs"), options.wallet),
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder.path, name), text);
+  cpSync(join(root, "examples/apps"), join(folder.path, "apps"), { recursive: true });
+  for (const [name, edits] of Object.entries(options.apps ?? {})) {
+    const path = join(folder.path, "apps", name);
+    writeFileSync(path, applyEdits(readFileSync(path, "utf8"), edits));
+  }
   const example = new TestProcess([process.execPath, "--test-reporter=spec", ...args], {
     cwd: folder.path,
     env: { SWEEP: "", TMPDIR: temporary, ...options.env },
@@ -56,6 +63,15 @@ export async function runExample(args: readonly string[], options?: ExampleOptio
 /** Runs the standard flows whose names match a pattern. */
 export const runFlows = (pattern: string, options?: ExampleOptions) =>
   runExample([`--test-name-pattern=^(${pattern})$`, "flows.test.mjs"], options);
+
+/** Runs one flow on a changed copy of a sample in examples/apps. It is swept only with the fault `only`. */
+export function runSampleFlow(sample: string, flow: string, edits: readonly Edit[], only?: string) {
+  const sweep = `patience: "4s"${only ? `, only: "${only}"` : ""}`;
+  return runExample([`--test-name-pattern=^(${flow})$`, `apps/${sample}.test.mjs`], {
+    apps: { [`${sample}.mjs`]: edits, [`${sample}.test.mjs`]: [sweepWith(sweep)] },
+    env: { SWEEP: only ? "" : "none" },
+  });
+}
 
 /** Returns the wallet's expression for a pause of `ms`, which ends with `result`. */
 export const pause = (ms: number, result = "0") =>

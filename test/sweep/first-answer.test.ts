@@ -10,7 +10,7 @@ describe("the standard flows", { concurrency: true }, () => {
       env: { SWEEP: "none" },
     });
     assert.equal(code, 0, output);
-    assert.match(output, /Flows: 51 passed, 0 failed, 10 skipped because/);
+    assert.match(output, /Flows: 62 passed, 0 failed, 12 skipped because/);
   });
 
   test("catch a wallet that forgets its withdrawals in a crash", async () => {

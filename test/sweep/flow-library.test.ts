@@ -143,7 +143,7 @@ describe("the standard flows", { concurrency: 2 }, () => {
     });
     assert.match(output, /withdrawal: Your app survived 13 failovers and 13 other faults/);
     assert.deepEqual(
-      [code, /ℹ fail 0\nℹ cancelled 0\nℹ skipped 14\n/.test(output)],
+      [code, /^Flows: \d+ passed, 0 failed, 15 skipped because/m.test(output)],
       [0, true],
       output,
     );

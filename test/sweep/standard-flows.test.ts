@@ -23,7 +23,7 @@ const documented = listNames(flowTable);
 const flows = flowContract().cases.map(({ name }) => name);
 /** The README gives these names as a pattern, and not one by one. */
 const basicName =
-  /^(deposit|withdrawal|transfer)( of the whole balance| of a tiny amount| without an amount| of a negative amount)?( to a funded account| from an empty account)?$/;
+  /^(deposit|withdrawal|transfer|transfer by name)( of the whole balance| of a tiny amount| without an amount| of a negative amount)?( to a funded account| from an empty account)?$/;
 const outcomeLine = /const \{ status, fee_msat \} = .*/;
 const trustsItsCall: Edit = [outcomeLine, outcomeLine.exec(guide)?.[0] ?? ""];
 const forgetsWithdrawals: Edit = ["void finishWithdrawal(hash, true)", ""];
@@ -54,7 +54,7 @@ describe("the standard flows", { concurrency: 3 }, () => {
   ];
   const neverSwept = listNames(flowTable.match(/.*never swept/g)?.join("") ?? "");
   const swept = ["withdrawal", "deposit", "deposit without an amount", ...documented].filter(
-    (name) => ![...unswept, ...neverSwept].includes(name),
+    (name) => ![...unswept, ...neverSwept].includes(name) && !/on-chain|trade|payout/.test(name),
   );
   for (const flow of swept) {
     test(`pass on the sample wallet: ${flow}`, async () => {

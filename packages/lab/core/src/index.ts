@@ -28,12 +28,19 @@ export type { OpenChannelOptions } from "./nodes/open-channel.ts";
 export type { LabOptions } from "./options/lab-options.ts";
 export { isSetByLab } from "./options/lnd-flags.ts";
 export { findRealFolder } from "./options/real-options.ts";
+export type { InterceptedCall } from "./points/call-interceptors.ts";
 export type { LabFaultName } from "./points/faults/fault-table.ts";
 export type { PointsStatus } from "./points/points-status.ts";
+export {
+  describeUnknowns,
+  interceptCalls,
+  lapsePayment,
+  readGainedMsat,
+  watchInvoice,
+} from "./running/flow-support.ts";
 export type { Connection, Lab, LabNode, LabProcess, NodeOptions } from "./running/lab.ts";
 export type { LabFault } from "./running/lab-faults.ts";
 export type { LaunchedLab } from "./running/launched-lab.ts";
-export { describeUnknowns, watchInvoice } from "./running/watch-invoice.ts";
 export { electionPrefix } from "./start/start-nodes.ts";
 export { startLab } from "./start-lab.ts";
 export type {

@@ -4,12 +4,13 @@ import pLimit from "p-limit";
 import { SetupFailure } from "./clean-run.ts";
 import { describeRemovedCalls } from "./harness/flow-lab.ts";
 import { Session } from "./harness/session.ts";
+import { describeUntestedLists } from "./harness/watch-pages.ts";
 import type { PlannedFlow } from "./list-flows.ts";
 import { AdapterError, checkAdapter, type FlowAdapter } from "./model/adapter.ts";
 import { Failure, readFirstLine } from "./model/failure.ts";
 import { readSettings } from "./model/settings.ts";
 import type { TestContext } from "./model/test-context.ts";
-import { type FlowResult, runFlow } from "./run-flow.ts";
+import { type FlowResult, findMissing, runFlow } from "./run-flow.ts";
 
 /** Runs the cases of one contract, one at a time, and reports their results to the test runner. */
 export class CaseRunner {
@@ -56,12 +57,15 @@ export class CaseRunner {
   async stop(): Promise<void> {
     this.#stopCount += 1;
     await this.#session?.close();
-    const { passed, failed, untested, partlyTested, leftOut } = this.#tally;
+    const { passed, failed, untested, partlyTested, notOffered, leftOut } = this.#tally;
     this.#tally = createTally();
-    if (untested + leftOut === 0) return;
+    const lists = this.#session && describeUntestedLists(this.#session.seen);
+    if (lists) this.#session?.settings.log(lists);
+    if (untested + notOffered + leftOut === 0) return;
     const skipped = [
       untested > 0 &&
         `${untested} skipped because the app or its lnd refused or avoided what they test`,
+      notOffered > 0 && `${notOffered} for requests that the adapter does not have`,
       leftOut > 0 && `${leftOut} in settings.skip`,
     ].filter(Boolean);
     const summary = `Flows: ${passed} passed, ${failed} failed, ${skipped.join(", ")}.`;
@@ -86,7 +90,8 @@ export class CaseRunner {
       const result = await runFlow(session, flow, log).finally(() => requireCurrentCalls(session));
       context?.signal?.throwIfAborted();
       this.#report(flow, result, session, context);
-      this.#tally[result.skipReason ? "untested" : "passed"] += 1;
+      this.#tally[result.isNotOffered ? "notOffered" : result.skipReason ? "untested" : "passed"] +=
+        1;
       if (result.isPartlyTested) this.#tally.partlyTested += 1;
       return result.skipReason;
     } catch (error) {
@@ -127,7 +132,9 @@ export class CaseRunner {
     if (result.summary && !session.hasUncaughtError) log(result.summary);
     if (result.reasonNotToSweep)
       note(`${result.reasonNotToSweep}${flow.isSwept ? ", so it was not swept" : ""}`);
-    const unswept = this.#flows.filter(({ isSwept, sweep }) => !isSwept && sweep !== false);
+    const unswept = this.#flows.filter(
+      (each) => !each.isSwept && each.sweep !== false && !findMissing(session, each),
+    );
     if (flow === this.#flows.at(-1) && unswept.length > 0) {
       const count = pluralize(unswept.length, "more flow");
       settings.log(`Set SWEEP=all to sweep ${count}, as in a nightly job.`);
@@ -135,7 +142,14 @@ export class CaseRunner {
   }
 }
 
-const createTally = () => ({ passed: 0, failed: 0, untested: 0, partlyTested: 0, leftOut: 0 });
+const createTally = () => ({
+  passed: 0,
+  failed: 0,
+  untested: 0,
+  partlyTested: 0,
+  notOffered: 0,
+  leftOut: 0,
+});
 
 /** Throws if the app cannot pay on this version of lnd. Many flows would pass it, as one that refuses. */
 async function requireCurrentCalls({ lab }: Session): Promise<void> {

@@ -1,11 +1,17 @@
 import { describeUnknowns, isUnsupported, LabError } from "@leaderlab/lab-core";
 import { slowLookups } from "./harness/flow-lab.ts";
-import type { Harness, NamedFlow, SetUpOptions } from "./harness/harness.ts";
+import {
+  getEntry,
+  getWithdrawal,
+  type Harness,
+  type NamedFlow,
+  type SetUpOptions,
+} from "./harness/harness.ts";
 import { clock } from "./harness/real-time.ts";
 import type { RunNotes } from "./harness/steps.ts";
 import { AdapterError } from "./model/adapter.ts";
 import { Failure, readMessage } from "./model/failure.ts";
-import { ProblemError } from "./model/problem.ts";
+import { describeProblem, ProblemError } from "./model/problem.ts";
 import { explainFailure, findLastCallId } from "./report/explain-failure.ts";
 
 /** The books can be right for a moment, just before a wrong entry. */
@@ -20,6 +26,8 @@ export interface CleanRun extends RunNotes {
   readonly isCutShort: boolean;
   /** Set if the steps have succeeded, but the books are wrong. */
   readonly wrongBooks?: Failure | undefined;
+  /** Set if a user could not withdraw afterwards. It counts only if a new user can. */
+  readonly lock?: Failure | undefined;
 }
 
 /** Runs a flow once without faults, and checks the books. */
@@ -36,19 +44,19 @@ export async function runWithoutFaults(
     return explainFailure(error, harness, flow, lastCallId);
   };
   // A delay on a virtual clock would last until something moves that clock.
-  const endDelay =
-    settings.lab.clock === "virtual" ? undefined : await slowLookups(lab, flow.isRace);
+  const endDelay = settings.lab.clock === "virtual" ? undefined : await slowLookups(lab);
   try {
     const isCutShort = await takeSteps(harness, flow, options).catch(async (error) => {
       throw await explain(error);
     });
     const { notes } = harness;
     seen.accepted.set(flow.name, !notes.refusal && !notes.skipReason && !isCutShort);
-    return {
-      ...notes,
-      isCutShort,
-      wrongBooks: await check(harness).then(() => undefined, explain),
-    };
+    const wrongBooks = await check(harness).then(() => undefined, explain);
+    const lock =
+      wrongBooks || isCutShort
+        ? undefined
+        : await requireSpendable(harness, flow).then(() => undefined, explain);
+    return { ...notes, isCutShort, wrongBooks, lock };
   } finally {
     if (!app.signal.aborted) {
       endDelay?.();
@@ -73,16 +81,21 @@ async function takeSteps(
 ): Promise<boolean> {
   const { known, seen } = harness.context;
   const toProblem = (error: unknown) => {
-    const log = harness.accounts?.log;
+    const log = harness.accounts?.users.log;
     if (error instanceof Failure || error instanceof AdapterError || isUnsupported(error) || !log)
       throw error;
     return log.toProblem(error);
   };
   await harness.setUp(flow, options).catch((error) => {
-    if (!seen.hasFunded) failSetup(error);
+    const log = harness.accounts?.users.log;
+    const cause =
+      log?.has(error) && !(error instanceof TypeError)
+        ? new ProblemError(log.toProblem(error))
+        : error;
+    if (!seen.hasFunded) failSetup(cause, getEntry(flow) === "depositAddress");
     // Without its funds, a flow tests nothing, so no entry of `knownFailures` accepts this.
     const problem = toProblem(error);
-    throw new Failure(new ProblemError(problem).message, [], problem);
+    throw new Failure(describeProblem(problem), [], problem);
   });
   harness.startTraffic();
   try {
@@ -96,19 +109,45 @@ async function takeSteps(
 
 async function check(harness: Harness): Promise<void> {
   await Promise.all([harness.others.end(), clock.sleep(settleMs, harness.context.app.signal)]);
-  await harness.eventually(() => harness.check());
+  await requireRightBooks(harness);
   // A new process may have booked any earlier run a second time.
   if (harness.notes.hasRestarted) await harness.eventually(() => harness.audit());
   await harness.accounts?.cancelInvoices();
 }
 
-export function failSetup(error: unknown): never {
+async function requireRightBooks(harness: Harness): Promise<void> {
+  await harness
+    .eventually(() => harness.check())
+    .catch((error) => {
+      const log = harness.accounts?.users.log;
+      if (error instanceof AdapterError || !log?.has(error)) throw error;
+      // The books are unchecked, so no entry of `knownFailures` accepts this.
+      const problem = log.toProblem(error);
+      throw new Failure(describeProblem(problem), [], problem);
+    });
+}
+
+/** Throws if a failed request has locked an account. */
+async function requireSpendable(harness: Harness, flow: NamedFlow): Promise<void> {
+  const { seen, known } = harness.context;
+  if (seen.accepted.get(getWithdrawal(flow).control) === false) return;
+  for await (const { problem } of harness.findLocks("current run"))
+    known.report(flow.name, problem);
+  if (!harness.hasWithdrawnAgain) return;
+  await requireRightBooks(harness);
+  await harness.accounts?.cancelInvoices();
+}
+
+export function failSetup(error: unknown, isOnChain = false): never {
   if (isUnsupported(error)) throw error;
   // A TypeError already names the option or the function that is wrong.
   const prefix = error instanceof TypeError && !error.cause ? "" : "The app could not be set up: ";
   const isLate = error instanceof ProblemError && error.problem.code === "NOT_CREDITED";
+  const cause = isOnChain
+    ? "settings.confirmations is what it waits for"
+    : "it follows an invoice until it is SETTLED or CANCELED: since lnd 0.22, every paid invoice is ACCEPTED first";
   const advice = isLate
-    ? ". If your app is just slow, raise settings.sweep.patience. Otherwise, check that it follows an invoice until it is SETTLED or CANCELED: since lnd 0.22, every paid invoice is ACCEPTED first."
+    ? `. If your app is just slow, raise settings.sweep.patience. Otherwise, check that ${cause}.`
     : "";
   throw new SetupFailure(`${prefix}${readMessage(error)}${advice}`);
 }

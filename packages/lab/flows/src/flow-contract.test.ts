@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { flowContract } from "./flow-contract.ts";
 import { listFlows } from "./list-flows.ts";
-import { createCheckedUser, type FlowAdapter } from "./model/adapter.ts";
+import type { FlowAdapter } from "./model/adapter.ts";
+import { createCheckedUser } from "./model/operations.ts";
 
 const user = { deposit: () => "lnbcrt1", withdraw() {}, balance: () => 0 };
 const adapter: FlowAdapter = { start() {}, kill() {}, createUser: () => user };
@@ -37,7 +38,15 @@ test("there is a flow for each account and amount, with a foreign invoice and wi
 test("the flows that are swept come last, and SWEEP chooses them", () => {
   const run = () => {};
   const own = { always: { run, sweep: true }, nightly: { run }, never: { run, sweep: false } };
-  assert.deepEqual(listSwept("", own), ["withdrawal", "deposit", "always"]);
+  assert.deepEqual(listSwept("", own), [
+    "withdrawal",
+    "deposit",
+    "on-chain deposit",
+    "on-chain withdrawal",
+    "trade",
+    "canceled trade",
+    "always",
+  ]);
   assert.equal(listFlows(own, "").at(-1)?.name, "always");
   assert.deepEqual(listSwept("all", own).slice(-2), ["always", "nightly"]);
   assert.deepEqual(listSwept("none", own), []);
@@ -74,6 +83,8 @@ const badSettings: readonly [object, RegExp][] = [
   [{ knownFailures: "crash" }, /settings.knownFailures must be an array/],
   [{ knownFailures: ["deposit"] }, /"deposit" is a whole flow/],
   [{ sweep: { patience: "soon" } }, /settings.sweep.patience/],
+  [{ confirmations: 0 }, /from 1 to 100. Its sender can take an unconfirmed deposit back/],
+  [{ confirmations: "3" }, /settings.confirmations must be a whole number/],
   [{ sweep: { stall: -1 } }, /settings.sweep.stall/],
 ];
 for (const [settings, message] of badSettings) {

@@ -32,9 +32,9 @@ export interface FlowContract {
 }
 
 /**
- * Returns the standard flows as test cases for an app that keeps balances. Each case runs its flow
- * without faults, and `withdrawal` and `deposit` are then swept. Set the environment variable `SWEEP`
- * to `all` or `none` to change that.
+ * Returns the standard flows as test cases for an app that keeps balances or an escrow. Each case runs
+ * its flow without faults, and the plain deposits, withdrawals and trades are then swept. Set the
+ * environment variable `SWEEP` to `all` or `none` to change that.
  *
  * @example
  * const { cases, stop } = flowContract();

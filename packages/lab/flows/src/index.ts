@@ -1,5 +1,5 @@
 /**
- * The standard flows: ready-made tests of an app that keeps balances for its users.
+ * The standard flows: ready-made tests of an app that keeps balances for its users, or is an escrow.
  *
  * @module
  */

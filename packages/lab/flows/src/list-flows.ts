@@ -6,10 +6,16 @@ import type { Flow } from "./model/flow.ts";
 import { basicFlows } from "./standard/basic-flows.ts";
 import { boundaryFlows } from "./standard/boundary-flows.ts";
 import { depositFlows } from "./standard/deposit-flows.ts";
+import { linkFlows } from "./standard/link-flows.ts";
+import { onChainDepositFlows } from "./standard/on-chain-deposit-flows.ts";
+import { onChainWithdrawalFlows } from "./standard/on-chain-withdrawal-flows.ts";
 import { ownInvoiceFlows } from "./standard/own-invoice-flows.ts";
+import { pageFlow } from "./standard/page-flow.ts";
+import { payoutFlows } from "./standard/payout-flows.ts";
 import { raceFlows } from "./standard/race-flows.ts";
 import { releasedFlows } from "./standard/released-flows.ts";
 import { restartFlow } from "./standard/restart-flow.ts";
+import { tradeFlows } from "./standard/trade-flows.ts";
 import { withdrawalFlows } from "./standard/withdrawal-flows.ts";
 
 const standardFlows: Readonly<Record<string, StandardFlow>> = {
@@ -20,7 +26,13 @@ const standardFlows: Readonly<Record<string, StandardFlow>> = {
   ...ownInvoiceFlows,
   ...raceFlows,
   ...boundaryFlows,
+  ...linkFlows,
+  ...onChainDepositFlows,
+  ...onChainWithdrawalFlows,
+  ...tradeFlows,
+  ...payoutFlows,
   restart: restartFlow,
+  "deposit beyond the first page of a list": pageFlow,
 };
 
 /** Returns a standard flow, even if the user has replaced it. */

@@ -1,6 +1,6 @@
 import { findRealFolder, LabError } from "@leaderlab/lab-core";
 import { type CleanRun, failSetup, runWithoutFaults } from "./clean-run.ts";
-import type { Harness, NamedFlow } from "./harness/harness.ts";
+import { getWithdrawal, type Harness, type NamedFlow } from "./harness/harness.ts";
 import type { Session } from "./harness/session.ts";
 import { getStandardFlow, type PlannedFlow } from "./list-flows.ts";
 import { Failure, readFirstLine, readMessage } from "./model/failure.ts";
@@ -10,6 +10,8 @@ import { sweepFlow } from "./sweep-flow.ts";
 export interface FlowResult {
   /** Why the flow has not tested what it is about. */
   readonly skipReason?: string | undefined;
+  /** Whether it was skipped because the adapter lacks one of its requests. */
+  readonly isNotOffered?: boolean;
   /** Whether its first steps have tested something all the same. */
   readonly isPartlyTested?: boolean | undefined;
   readonly reasonNotToSweep?: string | undefined;
@@ -23,17 +25,25 @@ export async function runFlow(
   flow: PlannedFlow,
   log: (line: string) => void,
 ): Promise<FlowResult> {
+  if (session.seen.offers === undefined)
+    await session
+      .open()
+      .then((harness) => harness.listOffers())
+      .catch(failSetup);
+  const missing = findMissing(session, flow);
+  if (missing) return { skipReason: missing, isNotOffered: true };
   if (flow.needsSimulation && findRealFolder(session.settings.lab) !== undefined)
     return { skipReason: `a lab on real lnd cannot ${flow.needsSimulation}` };
   // A sweep gets a new app, so that it behaves the same when it is replayed alone.
-  if (flow.isSwept) await session.removeApp();
+  if (flow.isSwept && session.hasUsedApp) await session.removeApp();
   const harness = await session.open().catch(failSetup);
   if (flow.isSwept && !harness.context.seen.hasKilled) {
     const { wrongBooks } = await runWithoutFaults(harness, getStandardFlow("restart"));
     if (wrongBooks) throw wrongBooks;
   }
   const run = await runWithoutFaults(harness, flow);
-  if (!flow.isSwept || run.refusal || run.skipReason) {
+  if (run.lock && (await isAccepted(session, getWithdrawal(flow).control))) throw run.lock;
+  if (!flow.isSwept || run.refusal || run.skipReason || run.lock) {
     if (run.wrongBooks) throw run.wrongBooks;
     // The error that has ended the steps may have left the app in any state.
     if (run.isCutShort) await session.removeApp();
@@ -48,6 +58,15 @@ export async function runFlow(
   }
   const evidence = await judgeEvidence(session, flow, run);
   return evidence.skipReason ? evidence : result;
+}
+
+/** Says what the adapter lacks for a flow, if anything. */
+export function findMissing({ seen, settings }: Session, { needs = ["deposit"] }: NamedFlow) {
+  const missing = needs.find((name) => !seen.offers?.has(name));
+  if (missing) return `the adapter has no ${missing}`;
+  if (needs.includes("depositAddress") && settings.confirmations === undefined)
+    return "the adapter has no settings.confirmations, which says when your app credits a deposit";
+  return undefined;
 }
 
 /** Decides whether a run with right books has tested anything. */

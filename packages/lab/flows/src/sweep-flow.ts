@@ -1,9 +1,10 @@
 import { nextTurn } from "@leaderlab/clock";
 import { LabError } from "@leaderlab/lab-core";
-import type { Harness, NamedFlow } from "./harness/harness.ts";
+import { getEntry, getWithdrawal, type Harness, type NamedFlow } from "./harness/harness.ts";
 import { awaitEnd, clock, mayFail } from "./harness/real-time.ts";
 import { Failure } from "./model/failure.ts";
-import { nameProblem } from "./model/problem.ts";
+import { describeProblem, nameProblem } from "./model/problem.ts";
+import { unlock } from "./report/choose-fix.ts";
 
 /** How much longer than a stall any fault may last, with the recovery from it. */
 const faultMarginMs = 7000;
@@ -34,7 +35,19 @@ export async function sweepFlow(
   await harness.stopTraffic();
   if (error) reportFailures(harness, flow, error);
   await harness.eventually(() => harness.audit());
+  await requireSpendable(harness, flow);
   return summary;
+}
+
+/** Throws if a fault has locked an account. During the sweep, a withdrawal would count as overspending. */
+async function requireSpendable(harness: Harness, flow: NamedFlow): Promise<void> {
+  const { known, seen } = harness.context;
+  if (seen.accepted.get(getWithdrawal(flow).control) !== true) return;
+  for await (const { problem, fault = "" } of harness.findLocks("faults")) {
+    if (known.accepts(flow.name, [fault, ...nameProblem(problem)])) continue;
+    const reason = `After "${fault}", ${describeProblem(problem)}\n  Usual fix: ${unlock}`;
+    throw new Failure(reason, [`${flow.name}: ${fault}`]);
+  }
 }
 
 async function runSweep(
@@ -45,26 +58,29 @@ async function runSweep(
 ) {
   const { lab, app, settings, known } = harness.context;
   const { outageMs } = flow;
-  // This user has nothing pending, so asking for the balance cannot repair anything.
-  const idleUser = (await app.createUser()).requests;
+  // This request cannot repair anything.
+  const ping = await app.createPing();
+  const hasOtherPayments = getEntry(flow) === "deposit";
   const longestFaultMs = Math.max(settings.stallMs, outageMs ?? 0) + faultMarginMs;
   let hasCrashed = false;
   return lab.sweep({
     keepGoing: true,
     stall: settings.stallMs,
-    setup: () => harness.setUp(flow, { hasOtherPayments: false }),
+    setup: () => harness.setUp(flow, { hasOtherPayments: false, faultMs: longestFaultMs }),
     async run() {
       try {
         await harness.run();
       } catch (error) {
-        const problem = harness.accounts?.log.toProblem(error);
+        const problem = harness.accounts?.users.log.toProblem(error);
         if (!problem || !known.accepts(flow.name, nameProblem(problem))) throw error;
       }
       // The app has accepted this request before, so it has not recovered until it does so again.
       if (harness.notes.refusal) throw harness.notes.refusal.error;
     },
     // If the app cannot even start these payments, the run that follows says so.
-    beforeFault: (kind) => mayFail(harness.others.begin(kind)),
+    beforeFault: async (kind) => {
+      if (hasOtherPayments) await mayFail(harness.others.begin(kind));
+    },
     duringFault(over) {
       harness.startTraffic();
       // An app may wait for its pending payments before it serves, and a crash ends only then.
@@ -84,7 +100,7 @@ async function runSweep(
       hasCrashed = false;
       await app.start();
     },
-    hasExited: (mayAsk) => app.hasExited(idleUser, mayAsk),
+    hasExited: (mayAsk) => app.hasExited(ping, mayAsk),
     ...settings.sweep,
     ...(outageMs && { outage: outageMs, stall: Math.max(outageMs, settings.stallMs) }),
     log,

@@ -1,6 +1,7 @@
 import { isShutdownStatus, readStateUpdates, type StateUpdate } from "@leaderlab/lnd-lightning";
 import type { CallHook } from "@leaderlab/lnd-node";
 import type { Call, MessageOutcome, RpcError } from "@leaderlab/rpc";
+import type { InterceptedCall } from "./call-interceptors.ts";
 import { isWrite, sendsPayment } from "./point-names.ts";
 import type { TracedCall } from "./traced-call.ts";
 
@@ -11,7 +12,7 @@ export interface AppCallDeps {
   isArmed(name: string): boolean;
   isStale(update: StateUpdate): boolean;
   /** Gates a request: returns a promise to delay it, or throws to reject it. */
-  admit(): Promise<unknown> | undefined;
+  admit(call: InterceptedCall): Promise<unknown> | undefined;
   /** Called for each response, even a lost one, with the latest request. */
   onResponse(request: unknown, response: unknown): void;
   /** Called for each response that is not lost. */
@@ -70,7 +71,10 @@ export class AppCall implements CallHook {
     }
     if (this.#writes) this.#deps.pass(`before:${trace.method}`);
     if (this.cut) return this.lateRequest ?? "lose";
-    return this.#deps.admit()?.then(() => (this.isAborted || this.cut ? "lose" : "pass")) ?? "pass";
+    const call = { method: trace.method, request: message, isWrite: this.#writes };
+    return (
+      this.#deps.admit(call)?.then(() => (this.isAborted || this.cut ? "lose" : "pass")) ?? "pass"
+    );
   }
 
   response(message: unknown): MessageOutcome {

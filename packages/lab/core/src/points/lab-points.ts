@@ -7,6 +7,7 @@ import type { Call } from "@leaderlab/rpc";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 import { takesCalls } from "../nodes/takes-calls.ts";
 import { AppCall } from "./app-call.ts";
+import { CallInterceptors } from "./call-interceptors.ts";
 import { DepositPoints } from "./deposit-points.ts";
 import { waitForPayments } from "./faults/fault-context.ts";
 import type { ArmedFault } from "./faults/fault-kind.ts";
@@ -30,6 +31,7 @@ export class LabPoints {
   recovery: Promise<void> = Promise.resolve();
   /** While it is set, `pay` waits for a leader by default. */
   isSweeping = false;
+  readonly interceptors = new CallInterceptors();
   readonly #nodes: LabNodes;
   readonly #realClock: Clock;
   readonly #openCalls = new Map<AppCall, ClusterNode>();
@@ -277,7 +279,7 @@ export class LabPoints {
       },
       isArmed: (name) => name === this.#armed?.point,
       isStale: (update) => this.#recording.isFull || this.#recording.isStale(update),
-      admit: () => this.injection?.admit(appCall),
+      admit: (request) => this.interceptors.run(request, this.injection?.admit(appCall)),
       onResponse: (request, response) =>
         this.#onChainSends.note(call.method.name, request, response),
       onSent: (updates) => {

@@ -142,6 +142,10 @@ export class RunningLab implements LaunchedLab {
     return listFaults(this.cluster, { points: this.#points, failures });
   }
 
+  get interceptors(): LabPoints["interceptors"] {
+    return this.#points.interceptors;
+  }
+
   get timeline(): Lab["timeline"] {
     return this.cluster.timeline;
   }

@@ -17,7 +17,7 @@ export const usualFixes = {
   catchUp:
     "After each reconnect, look up every invoice that you have not seen SETTLED or CANCELED. Don't rely on a replay from your last settle_index: native SQL replays in the wrong order, and index 0 replays nothing.",
   listDeposits:
-    "SubscribeTransactions replays nothing. After each reconnect, call GetTransactions from a height below your last confirmed block, and book each output once.",
+    "SubscribeTransactions replays nothing. Poll GetTransactions from a stored height, and move that only past blocks that have enough confirmations.",
   trackPayment:
     "Call TrackPaymentV2 until the payment is final, and book its fee. If your payment call was interrupted, don't refund on NOT_FOUND. Retry with the same invoice instead, unless it is an AMP invoice, which lnd would pay again.",
   awaitChannels:

@@ -4,30 +4,33 @@ import type { FlowSettings } from "../model/adapter.ts";
 import { describeProblem } from "../model/problem.ts";
 import { readSettings } from "../model/settings.ts";
 import { checkBooks, resolveReviews } from "./check-books.ts";
-import type { InvoiceEntry } from "./outcomes.ts";
+import type { Movement } from "./movement.ts";
 
-const deposit = (owner: 0 | 1, sats: number): InvoiceEntry => ({
+const deposit = (payee: 0 | 1, sats: number): Movement => ({
+  kind: "deposit",
+  state: "done",
   sats,
-  owner,
   payers: [],
-  receivedSats: sats,
+  payee,
 });
-const withdrawal = (sats: number, fields?: Partial<InvoiceEntry>): InvoiceEntry => ({
+const withdrawal = (sats: number, fields?: Partial<Movement>): Movement => ({
+  kind: "withdrawal",
+  state: "done",
   sats,
   payers: [0],
-  receivedSats: 0,
   isReportedPaid: true,
-  isSettled: true,
   ...fields,
 });
+const failedTransfer = (sats: number) =>
+  withdrawal(sats, { kind: "transfer", state: "undecided", payee: 1, isReportedPaid: false });
 const toBooks = (
-  invoices: InvoiceEntry[],
+  movements: Movement[],
   nodeGainSats: number,
   balances: number[],
   feeSats: FlowSettings["feeSats"] = 0,
 ) => {
   const { fees } = readSettings({ feeSats }, []);
-  return { names: ["the first user", "the second user"], invoices, balances, nodeGainSats, fees };
+  return { names: ["the first user", "the second user"], movements, balances, nodeGainSats, fees };
 };
 const judge = (...args: Parameters<typeof toBooks>) =>
   checkBooks(toBooks(...args)).map((problem) => describeProblem(problem).split(":")[0]);
@@ -49,7 +52,7 @@ test("an exact fee must be charged, no more and no less, on each side of a trans
   assert.deepEqual(paid(6962.5), []);
   assert.deepEqual(paid(6992.5), ["the app loses 30 sat"]);
   assert.deepEqual(paid(6961.5), ["the users lose 1 sat"]);
-  const transfer = withdrawal(3000, { owner: 1, isReportedPaid: false, isSettled: false });
+  const transfer = failedTransfer(3000);
   const moved = (...balances: number[]) =>
     judge([deposit(0, 10_000), transfer], 10_000, balances, fee);
   assert.deepEqual([moved(6968, 2999), moved(9998, 0)], [[], []]);
@@ -59,9 +62,9 @@ test("an exact fee must be charged, no more and no less, on each side of a trans
 test("an app may charge a flat fee in place of the routing fee", () => {
   const fee: FlowSettings["feeSats"] = ({ kind, routingFeeSats }) =>
     kind === "deposit" ? 0 : 2 - routingFeeSats;
-  const invoices = [deposit(0, 10_000), withdrawal(3000, { routingFeeSats: 5.5 })];
-  assert.deepEqual(judge(invoices, 6994.5, [6998, 0], fee), []);
-  assert.deepEqual(judge(invoices, 6994.5, [7000, 0], fee), ["the app loses 2 sat"]);
+  const movements = [deposit(0, 10_000), withdrawal(3000, { routingFeeSats: 5.5 })];
+  assert.deepEqual(judge(movements, 6994.5, [6998, 0], fee), []);
+  assert.deepEqual(judge(movements, 6994.5, [7000, 0], fee), ["the app loses 2 sat"]);
 });
 
 test("a limit on fees grows with the amounts, so that a percentage stays within it", () => {
@@ -72,15 +75,18 @@ test("a limit on fees grows with the amounts, so that a percentage stays within 
 });
 
 test("each payment's fee may be rounded up", () => {
-  const invoices = [deposit(0, 10_000), withdrawal(1000), withdrawal(2000)];
-  assert.deepEqual(judge(invoices, 6989, [6988, 0]), []);
-  assert.deepEqual(judge(invoices, 6989, [6987, 0]), ["the users lose 2 sat"]);
+  const movements = [deposit(0, 10_000), withdrawal(1000), withdrawal(2000)];
+  assert.deepEqual(judge(movements, 6989, [6988, 0]), []);
+  assert.deepEqual(judge(movements, 6989, [6987, 0]), ["the users lose 2 sat"]);
 });
 
 test("funds under review pay for a withdrawal that was made, and otherwise go back to their user", () => {
   const resolve = (isSettled: boolean, nodeGainSats: number, sats: number) => {
-    const invoices = [deposit(0, 10_000), withdrawal(3000, { isSettled })];
-    return resolveReviews(toBooks(invoices, nodeGainSats, [sats, 0]), [3050, 0]);
+    const movements = [
+      deposit(0, 10_000),
+      withdrawal(3000, { state: isSettled ? "done" : "void" }),
+    ];
+    return resolveReviews(toBooks(movements, nodeGainSats, [sats, 0]), [3050, 0]);
   };
   assert.deepEqual(resolve(true, 6994.5, 6950), [6994.5, 0]);
   assert.deepEqual(resolve(false, 10_000, 6950), [10_000, 0]);
@@ -99,21 +105,29 @@ test("a second deposit adds to the first", () => {
 });
 
 test("a transfer whose request has failed may have been booked or not, but only as a whole", () => {
-  const transfer = withdrawal(3000, { owner: 1, isReportedPaid: false });
+  const transfer = failedTransfer(3000);
   const check = (...balances: number[]) => judge([deposit(0, 10_000), transfer], 10_000, balances);
   assert.deepEqual([check(10_000, 0), check(7000, 3000)], [[], []]);
   assert.deepEqual(check(4000, 6000), ["the wrong user has the money"]);
 });
 
 test("an unpaid invoice must not be reported as paid, and no balance may be negative", () => {
-  const unpaid = withdrawal(3000, { isSettled: false });
+  const unpaid = withdrawal(3000, { state: "void" });
   assert.deepEqual(judge([unpaid], 0, [0, 0]), ["an unpaid invoice was reported as paid"]);
   assert.deepEqual(judge([withdrawal(3000)], -3000, [-3000, 0]), ["a user is overdrawn"]);
 });
 
 test("a flow may have many transfers with an unknown outcome", () => {
-  const transfers = Array.from({ length: 100 }, () =>
-    withdrawal(1, { owner: 1, isReportedPaid: false }),
-  );
+  const transfers = Array.from({ length: 100 }, () => failedTransfer(1));
   assert.deepEqual(judge([deposit(0, 100), ...transfers], 100, [60, 40]), []);
+});
+
+test("an app may charge a flat fee on chain, and bear the miners' fee", () => {
+  const fee: FlowSettings["feeSats"] = ({ kind, isOnChain, routingFeeSats }) =>
+    kind === "withdrawal" && isOnChain ? 500 - routingFeeSats : 0;
+  const send = withdrawal(3000, { isOnChain: true, routingFeeSats: 141 });
+  assert.deepEqual(judge([deposit(0, 10_000), send], 6859, [6500, 0], fee), []);
+  assert.deepEqual(judge([deposit(0, 10_000), send], 6859, [6859, 0], fee), [
+    "the app loses 359 sat",
+  ]);
 });

@@ -1,13 +1,14 @@
-/** Compares users' balances with the invoices that they have issued and paid. */
+/** Compares users' balances with the money that they have received and paid. */
 import type { Problem } from "../model/problem.ts";
 import type { Fees } from "../model/settings.ts";
-import { type InvoiceEntry, listOutcomes, type Outcome, round, sum } from "./outcomes.ts";
+import { listDone, type Movement } from "./movement.ts";
+import { listOutcomes, type Outcome, round, sum } from "./outcomes.ts";
 
 /** What the balances are compared with. */
 export interface Books {
   /** What the report calls each user, such as "the first user". */
   readonly names: readonly string[];
-  readonly invoices: readonly InvoiceEntry[];
+  readonly movements: readonly Movement[];
   readonly balances: readonly number[];
   /** What the node has gained for these users, after routing fees. */
   readonly nodeGainSats: number;
@@ -23,15 +24,15 @@ const isTooHigh = (sats: number, expected: number) => round(sats - expected) > 0
 
 /** It may keep its fees, and round against a user by less than a satoshi for each payment. */
 function isTooLow(sats: number, expected: number, books: Books): boolean {
-  const paymentCount = books.invoices.filter(({ isSettled }) => isSettled).length;
+  const paymentCount = listDone(books.movements, "withdrawal").length;
   return round(expected - sats) >= getFeeLimitSats(books) + Math.max(1, paymentCount);
 }
 
 /** The declared limit is for two deposits of 18,000 sat in all and a withdrawal of 3,000, so more raises it. */
-function getFeeLimitSats({ invoices, fees }: Books): number {
-  const withdrawals = invoices.filter(({ payers }) => payers.length > 0);
-  const paid = withdrawals.filter(({ isSettled, owner }) => isSettled || owner !== undefined);
-  const deposits = invoices.flatMap(({ receivedSats }) => receivedSats || []);
+function getFeeLimitSats({ movements, fees }: Books): number {
+  const withdrawals = movements.filter(({ kind }) => kind !== "deposit");
+  const paid = withdrawals.filter(({ state }) => state !== "void");
+  const deposits = listDone(movements, "deposit").map(({ sats }) => sats);
   const scale = Math.max(
     1,
     sum(deposits) / 18_000,
@@ -42,14 +43,8 @@ function getFeeLimitSats({ invoices, fees }: Books): number {
   return fees.limitSats * Math.ceil(scale);
 }
 
-/** Returns what the node has gained for this app. */
-function getGainSats({ invoices, nodeGainSats }: Books): number {
-  const otherApps = invoices.filter(({ isSettled, isOtherApp }) => isSettled && isOtherApp);
-  return nodeGainSats - sum(otherApps.map(({ sats }) => sats));
-}
-
-const listRightOutcomes = ({ invoices, balances, fees }: Books) =>
-  listOutcomes(invoices, balances.length, fees.charge);
+const listRightOutcomes = ({ movements, balances, fees }: Books) =>
+  listOutcomes(movements, balances.length, fees);
 
 /**
  * Returns the balances once a person has checked the withdrawals that are under review. Their reserve
@@ -57,12 +52,12 @@ const listRightOutcomes = ({ invoices, balances, fees }: Books) =>
  */
 export function resolveReviews(books: Books, reviewSats: readonly number[]): number[] {
   const owedSats =
-    getGainSats(books) - Math.min(...listRightOutcomes(books).map(({ feeSats }) => feeSats));
+    books.nodeGainSats - Math.min(...listRightOutcomes(books).map(({ feeSats }) => feeSats));
   let spentSats = Math.max(0, sum(books.balances) + sum(reviewSats) - owedSats);
   return books.balances.map((sats, user) => {
     const reserveSats = reviewSats[user] ?? 0;
-    const hasPaid = books.invoices.some(
-      ({ isSettled, payers }) => isSettled && payers.includes(user),
+    const hasPaid = listDone(books.movements, "withdrawal").some(({ payers }) =>
+      payers.includes(user),
     );
     const coveredSats = hasPaid ? Math.min(reserveSats, spentSats) : 0;
     spentSats -= coveredSats;
@@ -72,13 +67,14 @@ export function resolveReviews(books: Books, reviewSats: readonly number[]): num
 
 /** Lists what is wrong with the balances, the most serious first. */
 export function checkBooks(books: Books): Problem[] {
-  const { names, invoices, balances } = books;
+  const { names, movements, balances } = books;
   const [closest] = listRightOutcomes(books)
     .map((outcome) => compare(books, outcome))
     .sort((a, b) => a.problems.length - b.problems.length || a.distanceSats - b.distanceSats);
   const { facts = "", problems = [] } = closest ?? {};
   const found: Problem[] = [];
-  if (invoices.some((each) => each.isReportedPaid && !each.isSettled && each.owner === undefined))
+  const unpaid = movements.filter(({ kind, state }) => kind === "withdrawal" && state === "void");
+  if (unpaid.some(({ isReportedPaid }) => isReportedPaid))
     found.push({ code: "UNPAID_REPORTED_PAID", facts });
   for (const [user, sats] of balances.entries()) {
     if (sats < 0)
@@ -89,8 +85,7 @@ export function checkBooks(books: Books): Problem[] {
 
 /** Compares the balances with one of the outcomes that would be right. */
 function compare(books: Books, outcome: Outcome) {
-  const { names, balances } = books;
-  const gainSats = getGainSats(books);
+  const { names, balances, nodeGainSats: gainSats } = books;
   const [total, owedSats] = [sum(balances), gainSats - outcome.feeSats];
   const excessSats = isTooHigh(total, owedSats) ? round(total - owedSats) : 0;
   const missingSats = isTooLow(total, owedSats, books) ? round(owedSats - total) : 0;

@@ -3,14 +3,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { formatSeconds, ignoreTimeout, withTimeout } from "@leaderlab/clock";
 import pLimit from "p-limit";
-import {
-  AdapterError,
-  type AppUser,
-  type CheckedUser,
-  createCheckedUser,
-  type FlowAdapter,
-} from "../model/adapter.ts";
-import type { FlowLab } from "./flow-lab.ts";
+import { AdapterError, type FlowAdapter } from "../model/adapter.ts";
+import { type AppUser, type CheckedUser, createCheckedUser } from "../model/operations.ts";
+import { type FlowLab, tradeSats } from "./flow-lab.ts";
 import { clock } from "./real-time.ts";
 
 /** How long a request may take that only asks whether the app runs. An adapter may wait for its return. */
@@ -89,22 +84,30 @@ export class App {
 
   async #createUser(): Promise<AppUser> {
     const user = await this.#call("createUser", () => createCheckedUser(this.#adapter));
-    const requests = Object.entries(user.requests).map(([name, call]) => [
-      name,
-      (...args: unknown[]) => this.#call(name, () => call(...args)),
-    ]);
+    const requests = Object.entries<CheckedUser[string]>(user.requests as CheckedUser).map(
+      ([name, call]) => [name, (...args: unknown[]) => this.#call(name, () => call(...args))],
+    );
     return { ...user, requests: Object.fromEntries(requests) };
   }
 
+  /** Returns a request that changes nothing, of a user who has nothing pending. */
+  async createPing(): Promise<() => Promise<unknown>> {
+    const { requests, offers } = await this.createUser();
+    if (offers.has("balance")) return requests.balance;
+    const trade = await requests.openTrade((await this.createUser()).original, tradeSats);
+    await requests.cancelTrade(trade);
+    return () => requests.tradeStatus(trade);
+  }
+
   /**
-   * Whether the app has exited by itself, so that its port refuses a request of this user. That request
+   * Whether the app has exited by itself, so that its port refuses this request. The request
    * may reach lnd, so without `mayAsk` it is made only if another one has lost its connection.
    */
-  async hasExited(user: CheckedUser, mayAsk: boolean): Promise<boolean> {
+  async hasExited(ping: () => Promise<unknown>, mayAsk: boolean): Promise<boolean> {
     const asked = this.#process;
     if (asked === undefined || !(mayAsk || asked.hasLostConnection)) return false;
     asked.hasLostConnection = false;
-    const isRefused = await this.#probe(user.balance()).then(
+    const isRefused = await this.#probe(ping()).then(
       () => false,
       (error) => listCodes(error).includes("ECONNREFUSED"),
     );
@@ -113,8 +116,13 @@ export class App {
 
   /** Whether the app still serves a new user. */
   async answers(): Promise<boolean> {
-    const request = this.#createUser().then(({ requests }) => requests.deposit(1000));
-    const [{ status }] = await Promise.allSettled([this.#probe(request)]);
+    const ask = async () => {
+      const { requests, offers } = await this.#createUser();
+      if (offers.has("deposit")) return requests.deposit(1000);
+      if (offers.has("depositAddress")) return requests.depositAddress();
+      return requests.openTrade((await this.#createUser()).original, tradeSats);
+    };
+    const [{ status }] = await Promise.allSettled([this.#probe(ask())]);
     return status === "fulfilled";
   }
 

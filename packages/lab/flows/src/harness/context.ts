@@ -1,5 +1,6 @@
 import type { Lab } from "@leaderlab/lab-core";
 import type { KnownFailures } from "../model/known-failures.ts";
+import type { OperationName } from "../model/operations.ts";
 import type { Settings } from "../model/settings.ts";
 import type { App } from "./app.ts";
 
@@ -18,6 +19,12 @@ export interface Observations {
   hasKilled: boolean;
   /** Whether the app has ever credited a deposit. Until then, a failure to set up would hit every flow. */
   hasFunded: boolean;
+  /** The known requests that the adapter's users have. Undefined until one has been created. */
+  offers?: ReadonlySet<OperationName>;
+  /** The largest page of each list that the app has asked for, by method. */
+  readonly pageSizes: Map<string, number>;
+  /** The lists of which the app has read more than one page. */
+  readonly testedLists: Set<string>;
   /** The lines that `logOnce` has printed. */
   readonly logged: Set<string>;
   /** Whether the app has accepted a flow's request, by the name of the flow. */
@@ -37,6 +44,8 @@ export function logOnce({ seen, settings }: Context, line: string): void {
 export const createObservations = (): Observations => ({
   hasKilled: false,
   hasFunded: false,
+  pageSizes: new Map(),
+  testedLists: new Set(),
   logged: new Set(),
   accepted: new Map(),
   otherPaymentsFailedAt: new Set(),

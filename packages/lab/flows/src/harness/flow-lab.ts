@@ -2,12 +2,15 @@ import { once } from "node:events";
 import { request } from "node:https";
 import { text } from "node:stream/consumers";
 import { findRealFolder, type Lab, type LabOptions, startLab } from "@leaderlab/lab-core";
+import { setupCallKey } from "@leaderlab/lnd-node";
 import { Watchdog } from "./watchdog.ts";
 
 /** How many invoices or payments lnd lists by default. */
-const pageSize = 100;
+export const pageSize = 100;
 /** What alice charges. It has a fraction of a satoshi, to expose rounding. */
 export const defaultRoutingFeeSats = 5.5;
+/** What the buyer gets in a trade. */
+export const tradeSats = 10_000;
 const peers = ["alice", "bob"];
 const lookups = [
   "DecodePayReq",
@@ -19,8 +22,6 @@ const lookups = [
   "CancelInvoice",
 ];
 const lookupMs = 10;
-/** On a busy machine, requests that were sent together can reach lnd more than `lookupMs` apart. */
-const raceLookupMs = 60;
 
 /** The lab of the flows, and the watchdog that cleans up after it if this process dies. */
 export interface FlowLab {
@@ -66,25 +67,29 @@ async function addHistory({ counterparty }: Lab): Promise<void> {
   }
 }
 
-/** Calls bob's REST API, for what the counterparty cannot do. */
-export async function callBob<Reply>(lab: Lab, path: string, body?: object): Promise<Reply> {
-  const { restUrl, cert, macaroon } = lab.node("bob");
-  const headers = { "Grpc-Metadata-macaroon": macaroon };
+/** Calls a node's REST API, for what the counterparty cannot do. It does not count as a call of the app. */
+export async function callNode<Reply>(
+  lab: Lab,
+  name: "lnd" | "alice" | "bob",
+  path: string,
+  body?: object,
+): Promise<Reply> {
+  const { restUrl, cert, macaroon } = lab.node(name);
+  const headers = { "Grpc-Metadata-macaroon": macaroon, [`Grpc-Metadata-${setupCallKey}`]: "true" };
   const call = request(restUrl + path, { ca: cert, headers, method: body ? "POST" : "GET" });
+  // `once` and `text` report the errors that matter.
+  call.on("error", () => {});
   const [response] = await once(call.end(JSON.stringify(body)), "response");
   const reply = JSON.parse(await text(response));
   if (response.statusCode === 200) return reply;
-  throw new Error(`bob refused a step of the flow: ${reply.message}`);
+  const error = new Error(`${name} refused a step of the flow: ${reply.message}`);
+  throw Object.assign(error, { grpcCode: reply.code });
 }
 
-/**
- * Lets the leader's lookups take a moment, as they do on a real node, so that requests which the app
- * gets together also overlap. Returns a function that ends this.
- */
-export async function slowLookups(lab: Lab, isRace = false): Promise<() => void> {
-  const delayMs = isRace ? raceLookupMs : lookupMs;
+/** Lets the leader's lookups take a moment, as they do on a real node. Returns a function that ends this. */
+export async function slowLookups(lab: Lab): Promise<() => void> {
   const leader = await lab.waitForLeader();
-  leader.override({ callDelayMs: Object.fromEntries(lookups.map((name) => [name, delayMs])) });
+  leader.override({ callDelayMs: Object.fromEntries(lookups.map((name) => [name, lookupMs])) });
   return () => leader.override({ callDelayMs: {} });
 }
 

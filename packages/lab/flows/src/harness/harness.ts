@@ -1,15 +1,19 @@
-import { checkBooks, describeBalance } from "../books/check-books.ts";
-import { nameProblem } from "../model/problem.ts";
+import { readGainedMsat } from "@leaderlab/lab-core";
+import { describeBalance } from "../books/check-books.ts";
+import { nameProblem, type Problem, ProblemError } from "../model/problem.ts";
 import { defaultPatienceMs } from "../model/settings.ts";
 import { Accounts } from "./accounts.ts";
 import { type Context, logOnce } from "./context.ts";
 import { OtherPayments } from "./other-payments.ts";
 import { awaitAll, eventually } from "./real-time.ts";
+import { findLock, listSuspects, onChain, overLightning } from "./spendable.ts";
 import { createSteps, type RunNotes, type StandardFlow, type Steps } from "./steps.ts";
 import { Traffic } from "./traffic.ts";
 
 /** What each of the two users starts with, if the flow funds that user. */
 const initialSats = [10_000, 8000] as const;
+/** On chain, the amounts are larger, because the fees are. */
+export const onChainSats = 100_000;
 
 /** A flow, with the name under which its failures are reported. */
 export interface NamedFlow extends StandardFlow {
@@ -20,7 +24,16 @@ export interface NamedFlow extends StandardFlow {
 export interface SetUpOptions {
   /** Whether to start the other payments too. A sweep does so by itself, before each fault. */
   readonly hasOtherPayments: boolean;
+  /** How long a fault may keep the app from answering. Default: 0. */
+  readonly faultMs?: number;
 }
+
+/** Returns the request through which a flow's money enters the app. */
+export const getEntry = ({ needs }: StandardFlow) => needs?.[0] ?? "deposit";
+
+/** Returns the withdrawal that shows whether the money of a flow's users can still be spent. */
+export const getWithdrawal = (flow: StandardFlow) =>
+  getEntry(flow) === "depositAddress" ? onChain : overLightning;
 
 /** One run of a flow, with two users of its own. */
 interface Run {
@@ -31,6 +44,8 @@ interface Run {
   readonly startSats: number;
   /** Set while the run's books are right. */
   verified?: Verified | undefined;
+  /** Whether its users have withdrawn once more, to show that they still can. */
+  hasWithdrawnAgain?: boolean;
 }
 
 interface Verified {
@@ -67,7 +82,7 @@ export class Harness {
   }
 
   /** Begins a run: creates its users, and funds them. */
-  async setUp(flow: NamedFlow, { hasOtherPayments }: SetUpOptions): Promise<void> {
+  async setUp(flow: NamedFlow, { hasOtherPayments, faultMs = 0 }: SetUpOptions): Promise<void> {
     const { context, others } = this;
     await this.stopTraffic();
     await others.dropUnchecked();
@@ -75,28 +90,35 @@ export class Harness {
     this.#earlier = this.#run?.verified ? [...this.#earlier, this.#run] : [];
     this.#run = undefined;
     const startSats = this.#gainSats;
-    const accounts = await Accounts.open(context, ["the first user", "the second user"]);
-    const steps = createSteps({ context, accounts, traffic: this.#traffic, others });
+    const entry = getEntry(flow);
+    const offers = await this.listOffers();
+    const isEscrow = entry === "openTrade" || !offers.has("balance");
+    const names = isEscrow ? ["the seller", "the buyer"] : ["the first user", "the second user"];
+    const accounts = await Accounts.open(context, names, isEscrow);
+    const requireRightBooks = () => this.eventually(() => this.#requireRightBooks());
+    const deps = { context, accounts, traffic: this.#traffic, others, faultMs, requireRightBooks };
+    const steps = createSteps(deps);
     this.#run = { flow, accounts, steps, startSats };
-    const funded = [steps.user, steps.other].slice(0, flow.funded ?? 1);
-    const fund = async () => {
-      const deposits: string[] = [];
-      for (const [index, user] of funded.entries())
-        deposits.push(await user.deposit(initialSats[index] ?? 0));
-      for (const invoice of deposits) await steps.pay(invoice);
-    };
-    const funding = fund();
-    // The first other payments probe the app's limits, which may block it for a while.
-    if (context.seen.otherPayments === undefined) await funding;
-    await awaitAll([funding, hasOtherPayments ? others.begin("none") : Promise.resolve()]);
+    if (isEscrow) return;
+    const funded = [0, 1].slice(0, flow.funded ?? 1);
+    if (entry === "depositAddress")
+      for (const user of funded) await accounts.coins.deposit(user, onChainSats);
+    else if (offers.has("deposit")) await this.#fund(funded, hasOtherPayments);
     context.seen.hasFunded ||= funded.length > 0;
     // The other user comes last, which exposes an app that books to the latest user it has seen.
     await steps.other.balance();
   }
 
+  /** Returns the known requests that the adapter's users have. */
+  async listOffers() {
+    const { seen, app } = this.context;
+    seen.offers ??= (await app.createUser()).offers;
+    return seen.offers;
+  }
+
   /** Lets every user keep asking, until the next run. */
   startTraffic(): void {
-    const users = [...(this.accounts?.users ?? []), ...this.others.users];
+    const users = [...(this.accounts?.users.list ?? []), ...this.others.users];
     const reads = users[0]?.reads ?? [];
     if (reads.length > 1)
       logOnce(this.context, `In every flow, the users keep calling: ${reads.join(", ")}.`);
@@ -118,20 +140,44 @@ export class Harness {
     const run = this.#current;
     run.verified = undefined;
     await this.others.end();
-    await run.accounts.lookUpInvoices();
-    const allowsReview = fault !== undefined || run.accounts.hasPartialDeposit;
-    const books = await run.accounts.readBooks(this.#gainSats - run.startSats, allowsReview);
+    const { statement, nodeGainSats } = await this.#readStatement(fault !== undefined);
     // Checking all earlier users after each fault would be slow, so most wait for `audit`.
     await this.audit([...this.#earlier.slice(0, 1), ...this.#earlier.slice(-1)]);
-    for (const problem of checkBooks(books)) this.context.known.report(run.flow.name, problem);
+    for (const problem of statement.problems)
+      if (!this.#isKnown(run, problem)) this.context.known.report(run.flow.name, problem);
     await this.others.check(run.flow.name);
-    run.verified = { ...books, fault };
-    return books;
+    run.verified = { ...statement, nodeGainSats, fault };
+    return statement;
   }
 
   /** Throws unless the books of the runs that have passed their check are still right. */
   async audit(runs = [...this.#earlier, this.#current]): Promise<void> {
     for (const run of runs) if (run.verified) await this.#checkAgain(run, run.verified);
+  }
+
+  /**
+   * Lets each user withdraw who has had a request fail, in the current run or in all runs with a fault.
+   * Yields those who cannot, with their fault.
+   */
+  async *findLocks(scope: "current run" | "faults") {
+    const all = [...this.#earlier, this.#current];
+    const runs = scope === "faults" ? all.filter((run) => run.verified?.fault) : all.slice(-1);
+    for (const run of runs) {
+      const { accounts, verified, flow } = run;
+      const withdrawal = getWithdrawal(flow);
+      // An app may freeze an account that a person must check.
+      if (!verified || verified.needsReview) continue;
+      for (const user of listSuspects(accounts, verified.balances, withdrawal)) {
+        run.hasWithdrawnAgain = true;
+        const problem = await findLock(accounts, user, withdrawal);
+        if (problem) yield { problem, fault: verified.fault };
+      }
+    }
+  }
+
+  /** Whether the users of the current run have withdrawn since its check. */
+  get hasWithdrawnAgain(): boolean {
+    return this.#current.hasWithdrawnAgain === true;
   }
 
   /** Repeats a check for as long as the patience allows. */
@@ -146,21 +192,60 @@ export class Harness {
   }
 
   get #gainSats(): number {
-    return this.context.lab.status().gainedMsat / 1000 - this.others.gainSats;
+    return readGainedMsat(this.context.lab) / 1000 - this.others.gainSats;
+  }
+
+  /** Funds users over Lightning. */
+  async #fund(users: readonly number[], hasOtherPayments: boolean): Promise<void> {
+    const { accounts, steps } = this.#current;
+    const fund = async () => {
+      const deposits: string[] = [];
+      for (const user of users)
+        deposits.push(await accounts.getUser(user).deposit(initialSats[user] ?? 0));
+      for (const invoice of deposits) await steps.pay(invoice);
+    };
+    const funding = fund();
+    // The first other payments probe the app's limits, which may block it for a while.
+    if (this.context.seen.otherPayments === undefined) await funding;
+    await awaitAll([funding, hasOtherPayments ? this.others.begin("none") : Promise.resolve()]);
+  }
+
+  async #readStatement(isAfterFault: boolean) {
+    const { accounts, startSats } = this.#current;
+    await accounts.refresh();
+    const nodeGainSats = this.#gainSats - startSats;
+    const allowsReview = isAfterFault || accounts.invoices.hasPartialDeposit;
+    return { statement: await accounts.readStatement(nodeGainSats, allowsReview), nodeGainSats };
+  }
+
+  async #requireRightBooks(): Promise<void> {
+    const { statement } = await this.#readStatement(false);
+    const problem = statement.problems.find((each) => !this.#isKnown(this.#current, each));
+    if (problem) throw new ProblemError(problem);
+  }
+
+  /** One more withdrawal changes the amount of a known failure, so its code is then enough. */
+  #isKnown({ flow, hasWithdrawnAgain }: Run, problem: Problem): boolean {
+    const { known } = this.context;
+    if (known.accepts(flow.name, nameProblem(problem))) return true;
+    return (
+      !!hasWithdrawnAgain && known.hasCodeOf([flow.name, getWithdrawal(flow).control], problem)
+    );
   }
 
   /** The app may still return a part of its fee, so a balance may change if it stays right. */
-  async #checkAgain({ flow: { name }, accounts }: Run, verified: Verified): Promise<void> {
-    const { known } = this.context;
-    const books = await accounts.readBooks(verified.nodeGainSats, verified.needsReview);
-    const changes = books.balances.flatMap((sats, user) => {
+  async #checkAgain(run: Run, verified: Verified): Promise<void> {
+    const { flow, accounts } = run;
+    if (verified.balances.length === 0) return;
+    const statement = await accounts.readStatement(verified.nodeGainSats, verified.needsReview);
+    const changes = statement.balances.flatMap((sats, user) => {
       const before = verified.balances[user];
-      return sats === before ? [] : describeBalance(accounts.names[user], sats, before);
+      return sats === before ? [] : describeBalance(accounts.users.names[user], sats, before);
     });
-    if (changes.length === 0) return;
-    if (checkBooks(books).every((problem) => known.accepts(name, nameProblem(problem)))) return;
-    const moment = verified.fault ? `"${name}" after ${verified.fault}` : `"${name}"`;
+    if (changes.length === 0 || statement.problems.every((each) => this.#isKnown(run, each)))
+      return;
+    const moment = verified.fault ? `"${flow.name}" after ${verified.fault}` : `"${flow.name}"`;
     const facts = `${changes.join("; ")}, as at the end of ${moment}`;
-    known.report(name, { code: "CHANGED_LATER", facts });
+    this.context.known.report(flow.name, { code: "CHANGED_LATER", facts });
   }
 }

@@ -1,5 +1,5 @@
 import { poll } from "@leaderlab/clock";
-import type { CheckedUser } from "../model/adapter.ts";
+import type { CheckedUser } from "../model/operations.ts";
 import { defaultPatienceMs } from "../model/settings.ts";
 import type { Context } from "./context.ts";
 import { clock, mayFail } from "./real-time.ts";

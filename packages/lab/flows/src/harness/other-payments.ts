@@ -1,7 +1,8 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { checkBooks } from "../books/check-books.ts";
+import { listDone } from "../books/movement.ts";
 import { round, sum } from "../books/outcomes.ts";
-import { AdapterError, type AppUser } from "../model/adapter.ts";
+import { AdapterError } from "../model/adapter.ts";
+import type { AppUser } from "../model/operations.ts";
 import { nameProblem, type Problem, ProblemError } from "../model/problem.ts";
 import { otherPayments } from "../model/settings.ts";
 import { Accounts } from "./accounts.ts";
@@ -69,7 +70,7 @@ export class OtherPayments {
 
   /** The users, while they have withdrawals under way. */
   get users(): readonly AppUser[] {
-    return this.#balances ? [] : this.#accounts.flatMap(({ users }) => users);
+    return this.#balances ? [] : this.#accounts.flatMap(({ users }) => users.list);
   }
 
   /** The user whose books were wrong at the last check. */
@@ -117,7 +118,7 @@ export class OtherPayments {
     await this.#release(pending);
     const requests = Promise.all(pending.map(({ payment }) => payment.request));
     await awaitEnd(requestTimeoutMs, requests, this.#context.app.signal);
-    for (const accounts of this.#accounts) await accounts.lookUpInvoices();
+    for (const accounts of this.#accounts) await accounts.refresh();
   }
 
   /** Throws unless the users' books are right. The app may have given up waiting, so it may leave a review. */
@@ -131,8 +132,8 @@ export class OtherPayments {
     const balances: number[] = [];
     this.#balances = undefined;
     for (const accounts of this.#accounts) {
-      const books = await accounts.readBooks(getGainSats(accounts), true);
-      const problems = [...checkBooks(books), this.#overdrafts.get(accounts) ?? []].flat();
+      const books = await accounts.readStatement(getGainSats(accounts), true);
+      const problems = [...books.problems, this.#overdrafts.get(accounts) ?? []].flat();
       this.#failed = accounts;
       for (const problem of problems) if (!isKnown(problem)) known.report(otherPayments, problem);
       this.#failed = undefined;
@@ -180,9 +181,11 @@ export class OtherPayments {
     const accounts = await Accounts.open(this.#context, [name]);
     this.#accounts.push(accounts);
     try {
-      await accounts.pay(await accounts.getUser(0).deposit(initialSats));
+      await accounts.invoices.pay(await accounts.getUser(0).deposit(initialSats));
     } catch (error) {
-      throw error instanceof AdapterError ? error : new ProblemError(accounts.log.toProblem(error));
+      throw error instanceof AdapterError
+        ? error
+        : new ProblemError(accounts.users.log.toProblem(error));
     }
   }
 
@@ -190,7 +193,7 @@ export class OtherPayments {
     await this.end();
     for (const accounts of this.#accounts) {
       await accounts.cancelInvoices();
-      await accounts.lookUpInvoices();
+      await accounts.refresh();
     }
     this.#retiredSats = this.gainSats;
     this.#accounts = [];
@@ -207,7 +210,7 @@ export class OtherPayments {
   }
 
   async #withdraw(accounts: Accounts, sats: number): Promise<HeldPayment> {
-    const invoice = await accounts.createInvoice(sats, { outcome: "hold", routingFeeSats: 0 });
+    const invoice = await accounts.invoices.create(sats, { outcome: "hold", routingFeeSats: 0 });
     const arrival = { timeoutMs: requestTimeoutMs };
     return startHeldPayment(this.#context, accounts.getUser(0), invoice, arrival);
   }
@@ -252,15 +255,14 @@ export class OtherPayments {
     const payment = await this.#withdraw(accounts, sats);
     await payment.release("cancelInvoice");
     if (!payment.hasArrived) return;
-    const facts = `your app sent ${sats} sat for ${accounts.names[0]}, who had at most ${sats - 1} besides a pending withdrawal`;
+    const facts = `your app sent ${sats} sat for ${accounts.users.names[0]}, who had at most ${sats - 1} besides a pending withdrawal`;
     this.#overdrafts.set(accounts, { code: "OVERDRAWN", facts });
   }
 }
 
 /** These payments cost no routing fee, so the node's gain follows from the invoices. */
-function getGainSats({ invoices }: Accounts): number {
-  const gains = [...invoices.values()].map(({ receivedSats, isSettled, sats }) =>
-    isSettled ? -sats : receivedSats,
-  );
-  return round(sum(gains));
+function getGainSats({ movements }: Accounts): number {
+  const total = (kind: "deposit" | "withdrawal") =>
+    sum(listDone(movements, kind).map(({ sats }) => sats));
+  return round(total("deposit") - total("withdrawal"));
 }

@@ -10,6 +10,7 @@ import { type FlowLab, startFlowLab } from "./flow-lab.ts";
 import { Harness } from "./harness.ts";
 import { awaitEnd } from "./real-time.ts";
 import { onStopSignal } from "./stop-signals.ts";
+import { watchPages } from "./watch-pages.ts";
 
 /** How long Ctrl-C waits for the adapter, whose `start` or `kill` may hang. */
 const stopTimeoutMs = 20_000;
@@ -28,7 +29,7 @@ export class Session {
   readonly settings: Settings;
   readonly known: KnownFailures;
   /** It outlasts each lab and each installation of the app. */
-  readonly #seen = createObservations();
+  readonly seen = createObservations();
   /** Phases change one at a time, so that Ctrl-C can wait for a lab that is starting. */
   readonly #queue = pLimit(1);
   #phase: Phase = { name: "idle" };
@@ -45,6 +46,11 @@ export class Session {
   /** The running lab, if there is one. */
   get lab(): Lab | undefined {
     return this.#phase.name === "idle" ? undefined : this.#phase.flowLab.lab;
+  }
+
+  /** Whether the app runs, and has taken part in a flow. */
+  get hasUsedApp(): boolean {
+    return this.#phase.name === "app" && this.#phase.harness.accounts !== undefined;
   }
 
   /** Set once a signal has ended the session for good. It resolves if the process outlives that signal. */
@@ -66,9 +72,10 @@ export class Session {
       this.#stopListening ??= this.#listen();
       const flowLab =
         this.#phase.name === "idle" ? await startFlowLab(settings.lab) : this.#phase.flowLab;
+      if (this.#phase.name === "idle") watchPages(flowLab.lab, this.seen);
       this.#phase = { name: "lab", flowLab };
       const app = new App(this.adapter, flowLab, Math.max(callTimeoutMs, settings.patienceMs ?? 0));
-      const harness = new Harness({ lab: flowLab.lab, app, settings, known, seen: this.#seen });
+      const harness = new Harness({ lab: flowLab.lab, app, settings, known, seen: this.seen });
       this.#phase = { name: "app", flowLab, harness };
       return harness;
     });

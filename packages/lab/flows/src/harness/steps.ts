@@ -1,32 +1,42 @@
 import type { Lab } from "@leaderlab/lab-core";
 import { Failure, readFirstLine } from "../model/failure.ts";
 import type { Flow, FlowSteps } from "../model/flow.ts";
+import type { OperationName } from "../model/operations.ts";
 import { ProblemError } from "../model/problem.ts";
 import { defaultPatienceMs } from "../model/settings.ts";
-import type { Accounts, ForeignTerms } from "./accounts.ts";
+import type { Accounts } from "./accounts.ts";
 import type { Context } from "./context.ts";
 import { type Arrival, type Release, startHeldPayment } from "./held-payment.ts";
 import type { OtherPayments } from "./other-payments.ts";
+import { type MeetingPoint, type Racer, runRace } from "./race.ts";
 import { awaitEnd } from "./real-time.ts";
+import type { ForeignTerms, Invoices } from "./records/invoices.ts";
 import type { Traffic } from "./traffic.ts";
 
 /** The longest that a payment is held for `whileHeld`. */
 const maxHoldMs = 1000;
+const noOverlap =
+  "the books are right, but lnd did not see the requests overlap. Your app may queue them, or finish them without lnd";
 
 /** The steps of the standard flows, which have more than those of a user. */
-export interface Steps extends FlowSteps, Pick<Accounts, "record" | "send" | "sendReleased"> {
+export interface Steps extends FlowSteps, Pick<Invoices, "record" | "send" | "sendReleased"> {
+  readonly context: Context;
+  /** The steps of transfers, links, coins and trades. */
+  readonly accounts: Accounts;
+  /** Waits until the books are right, and throws if they stay wrong. */
+  requireRightBooks(): Promise<void>;
   createInvoice(sats: number, terms?: ForeignTerms): Promise<string>;
   /** Lets the first user withdraw to a hold invoice, and releases the payment. Returns whether it arrived. */
   withdrawHeld(invoice: string, release: Release, timing?: HoldTiming): Promise<boolean>;
   /** Awaits a request that the app may refuse, and returns undefined if it does. */
   mayRefuse<T>(request: Promise<T>): Promise<T | undefined>;
-  /** Awaits requests that are made at once. The flow is skipped if none of its requests ever succeeds. */
-  race(requests: readonly Promise<unknown>[]): Promise<void>;
+  /** Makes requests at once. The flow is skipped if they don't overlap, or if none of its requests ever succeeds. */
+  race(racers: readonly Racer[], point?: MeetingPoint): Promise<void>;
   /** Throws if the app has canceled the invoice of a deposit that it has not credited. */
   requireOpen(invoice: string): Promise<void>;
   /** What the run has found out about itself. */
   readonly notes: RunNotes;
-  /** How long the app may take to catch up. */
+  /** How long the app may take to catch up, in a sweep together with the longest fault. */
   readonly patienceMs: number;
   /** Aborts when the app is removed. */
   readonly signal: AbortSignal;
@@ -60,8 +70,8 @@ export interface StandardFlow extends Flow<Steps> {
   readonly control?: string;
   /** What the flow needs, if real nodes cannot do it. It completes "a lab on real lnd cannot …". */
   readonly needsSimulation?: string;
-  /** Whether the flow finds its bug only if two requests overlap, so that lnd has to answer more slowly. */
-  readonly isRace?: boolean;
+  /** The adapter's requests that the flow makes. The first is the one that funds it. Default: `deposit`. */
+  readonly needs?: readonly OperationName[];
   /** Returns the mistake that a failure of the flow's run without faults points to, if it can tell. */
   explain?(lab: Lab): Promise<{ readonly facts?: string; readonly fix?: string }>;
 }
@@ -72,36 +82,46 @@ export interface StepsDeps {
   readonly accounts: Accounts;
   readonly traffic: Traffic;
   readonly others: OtherPayments;
+  /** How long a fault may keep the app from answering. */
+  readonly faultMs: number;
+  requireRightBooks(): Promise<void>;
 }
 
 /** Creates the steps of one run. */
 export function createSteps(deps: StepsDeps): Steps {
-  const { context, accounts, traffic } = deps;
+  const { context, accounts, traffic, requireRightBooks } = deps;
+  const { invoices } = accounts;
   const { lab, app } = context;
   const notes: RunNotes = {};
   const user = accounts.getUser(0);
-  let hasWonRace = false;
+  const races = { hasWinner: false, hasOverlapped: true };
   return {
+    context,
+    accounts,
+    requireRightBooks,
     lab,
     notes,
-    patienceMs: context.settings.patienceMs ?? defaultPatienceMs,
+    patienceMs: (context.settings.patienceMs ?? defaultPatienceMs) + deps.faultMs,
     signal: app.signal,
     user,
     other: accounts.getUser(1),
-    record: (invoice, entry) => accounts.record(invoice, entry),
-    createInvoice: (sats, terms) => accounts.createInvoice(sats, terms),
-    send: (invoice, sats) => accounts.send(invoice, sats),
-    sendReleased: (invoice) => accounts.sendReleased(invoice),
-    pay: (invoice, sats) => accounts.pay(invoice, sats),
+    record: (invoice, entry) => invoices.record(invoice, entry),
+    createInvoice: (sats, terms) => invoices.create(sats, terms),
+    send: (invoice, sats) => invoices.send(invoice, sats),
+    sendReleased: (invoice) => invoices.sendReleased(invoice),
+    pay: (invoice, sats) => invoices.pay(invoice, sats),
     mayRefuse: (request) =>
       request.catch((error) => {
         notes.refusal ??= { error };
         return undefined;
       }),
-    async race(requests) {
-      const results = await Promise.allSettled(requests);
-      hasWonRace ||= results.some(({ status }) => status === "fulfilled");
-      notes.skipReason = hasWonRace ? undefined : "each of the simultaneous requests has failed";
+    async race(racers, point = "first call") {
+      const { results, hasOverlapped } = await runRace(context, racers, point);
+      races.hasWinner ||= results.some(({ status }) => status === "fulfilled");
+      races.hasOverlapped &&= hasOverlapped;
+      notes.isPartlyTested = races.hasWinner;
+      if (!races.hasWinner) notes.skipReason = "each of the simultaneous requests has failed";
+      else notes.skipReason = races.hasOverlapped ? undefined : noOverlap;
     },
     restartApp(whileDown) {
       notes.hasRestarted = true;
@@ -114,7 +134,7 @@ export function createSteps(deps: StepsDeps): Steps {
         invoice,
         arrival,
       );
-      const ask = () => hasArrived && !isProbe && traffic.ask(accounts.users.slice(0, 1));
+      const ask = () => hasArrived && !isProbe && traffic.ask(accounts.users.list.slice(0, 1));
       if (hasArrived) await awaitEnd(maxHoldMs, whileHeld?.(), app.signal);
       await ask();
       await release(how);
@@ -127,7 +147,7 @@ export function createSteps(deps: StepsDeps): Steps {
       // lnd may be set to delete an invoice as it is canceled.
       if (state !== "canceled" && state !== "unknown") return;
       // A customer's error says what that means to the user.
-      const error = await accounts.send(invoice).then(() => undefined, readFirstLine);
+      const error = await invoices.send(invoice).then(() => undefined, readFirstLine);
       const facts = "nobody has paid it, and no customer can pay it any more";
       if (error) throw new ProblemError({ code: "DEPOSIT_CANCELED", error, facts });
     },
@@ -136,9 +156,10 @@ export function createSteps(deps: StepsDeps): Steps {
 
 async function restartApp({ context, accounts, others }: StepsDeps, whileDown?: () => unknown) {
   const { app, seen } = context;
+  const { log } = accounts.users;
   // Only a sweep lets a crash meet pending payments, because `knownFailures` names those by their fault.
   await others.end();
-  await accounts.log.take("restartApp", "your app is killed", () => app.kill());
+  await log.take("restartApp", "your app is killed", () => app.kill());
   const [whileDownResult] = await Promise.allSettled([(async () => whileDown?.())()]);
   // A crash that kills nothing would pass any app. A second start would also lose track of the first.
   if (!seen.hasKilled && (await app.answers()))
@@ -146,6 +167,6 @@ async function restartApp({ context, accounts, others }: StepsDeps, whileDown?: 
       "The app still answers after the adapter's kill. Kill its whole process group.",
     );
   seen.hasKilled = true;
-  await accounts.log.take("restartApp", "your app is started again", () => app.start());
+  await log.take("restartApp", "your app is started again", () => app.start());
   if (whileDownResult.status === "rejected") throw whileDownResult.reason;
 }

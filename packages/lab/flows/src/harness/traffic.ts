@@ -1,4 +1,4 @@
-import type { AppUser } from "../model/adapter.ts";
+import type { AppUser } from "../model/operations.ts";
 import type { App } from "./app.ts";
 import { awaitEnd, clock, mayFail } from "./real-time.ts";
 

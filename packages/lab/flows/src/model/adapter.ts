@@ -1,5 +1,4 @@
 import type { Lab, LabOptions, SweepOptions } from "@leaderlab/lab-core";
-import { quoteValue } from "@leaderlab/text";
 
 /** Connects the flows to your app. A module that exports these functions is an adapter. */
 export interface FlowAdapter {
@@ -16,19 +15,53 @@ export interface FlowAdapter {
 }
 
 /**
- * The requests that one of your app's users can make. All amounts are in satoshis. Any further function
- * is a request too. The flows keep calling each one that has no parameters, such as a list of payments.
+ * The requests that one of your app's users can make. All amounts are in satoshis. Offer those that your
+ * app has, and the flows that need another are skipped. Any further function is a request too. The flows
+ * keep calling each one that has no parameters, such as a list of payments.
  */
 export interface FlowUser {
   /** Returns an invoice whose payment is credited to the user. With 0 sat, it has no amount. */
-  deposit(sats: number, terms?: { readonly expirySeconds?: number }): string | Promise<string>;
+  deposit?(sats: number, terms?: { readonly expirySeconds?: number }): string | Promise<string>;
   /** Pays an invoice, and throws unless it was paid. `sats` is for an invoice without an amount. */
-  withdraw(invoice: string, terms?: { readonly sats?: number }): unknown;
+  withdraw?(invoice: string, terms?: { readonly sats?: number }): unknown;
   /** Returns what the user can spend. It must fail with ECONNREFUSED once your app has exited. */
-  balance(): number | Promise<number>;
-  /** Returns the satoshis of withdrawals and partly collected deposits that a person must check. */
+  balance?(): number | Promise<number>;
+  /** Returns the satoshis of withdrawals, trades and partly collected deposits that a person must check. */
   underReview?(): number | undefined | Promise<number | undefined>;
+  /** Pays another user, who is an object that `createUser` has returned. Throws unless that was done. */
+  transfer?(payee: this, sats: number): unknown;
+  /** Returns an LNURL with which anyone can withdraw up to `sats` of the user's funds, once. */
+  withdrawalLink?(sats: number): string | Promise<string>;
+  /** Returns an address whose coins are credited to the user. It needs `settings.confirmations`. */
+  depositAddress?(): string | Promise<string>;
+  /** Sends coins, and throws if your app refuses. It must not wait for a confirmation. */
+  withdrawOnChain?(address: string, sats: number): unknown;
+  /** As the seller, opens a trade that pays `sats` to `buyer`, who is an object that `createUser` has returned. */
+  openTrade?(buyer: this, sats: number): FlowTrade | Promise<FlowTrade>;
+  /** As the seller, lets the buyer have the money. Throws if your app refuses. */
+  releaseTrade?(trade: FlowTrade): unknown;
+  /** As the seller, calls the trade off. Throws if your app refuses. */
+  cancelTrade?(trade: FlowTrade): unknown;
+  /** As the buyer, gives the invoice for the payout, before or after the release. Throws if your app refuses it. */
+  claimTrade?(trade: FlowTrade, invoice: string): unknown;
+  /**
+   * Returns what your app tells the seller. A trade is `funded` while its payment is held, and `released`
+   * once your node has collected that. It is `canceled` if it has ended in any other way.
+   * It must fail with ECONNREFUSED once your app has exited.
+   */
+  tradeStatus?(trade: FlowTrade): TradeStatus | Promise<TradeStatus>;
 }
+
+/** A trade of an escrow. The other requests get the same object, so add your own ID to it. */
+export interface FlowTrade {
+  /** The hold invoice that the seller pays. It may include your fee. */
+  readonly invoice: string;
+  /** What the buyer's invoice must ask for, if you deduct your fee. Default: the amount of the trade. */
+  readonly payoutSats?: number | undefined;
+}
+
+export const tradeStatuses = ["unfunded", "funded", "released", "canceled"] as const;
+export type TradeStatus = (typeof tradeStatuses)[number];
 
 /** What the flows need to know about your app. */
 export interface FlowSettings {
@@ -41,6 +74,10 @@ export interface FlowSettings {
    * - `UNPAID_REPORTED_PAID`: `withdraw` returned, although the payee was not paid.
    * - `NOT_CREDITED`: a paid deposit did not change the balance.
    * - `DEPOSIT_CANCELED`: your app canceled a deposit's invoice that nobody had paid.
+   * - `FUNDS_LOCKED`: after a failed request, a user can no longer withdraw.
+   * - `PAID_TOO_MUCH`: a link, a trade or an on-chain withdrawal has paid more than its amount.
+   * - `WRONG_STATUS`, `STILL_HELD`: a trade's status differs from its payment, or it has ended and holds one.
+   * - `UNAUTHORIZED`: a trade was released, canceled or paid out for a user who may not ask for that.
    * - `CHANGED_LATER`: a balance was right after its flow, and has changed since.
    * - `STEP_FAILED`: the step that follows the code, such as `withdraw`, threw an error.
    *
@@ -55,6 +92,8 @@ export interface FlowSettings {
    * deposits and a withdrawal of 21,000 sat in all. Default: 0.
    */
   readonly feeSats?: number | ((operation: FeeOperation) => number);
+  /** How many confirmations an on-chain deposit needs before your app credits it, from 1 to 100. */
+  readonly confirmations?: number;
   /** Options of `startLab`, such as `lndVersion` and `lndFlags`. */
   readonly lab?: LabOptions;
   /** Options of `lab.sweep`, such as `patience` and `only`. `stall` defaults to 11 s. */
@@ -65,8 +104,9 @@ export interface FlowSettings {
 export interface FeeOperation {
   readonly kind: "deposit" | "withdrawal";
   readonly sats: number;
-  /** What your node has paid for the route. The user bears it on top of your fee. */
+  /** What your node has paid for the route, or to the miners. The user bears it on top of your fee. */
   readonly routingFeeSats: number;
+  readonly isOnChain: boolean;
   /** Whether one of your users has paid another. That is both a withdrawal and a deposit. */
   readonly isTransfer: boolean;
 }
@@ -76,78 +116,11 @@ export class AdapterError extends TypeError {}
 
 /** Throws unless `adapter` has the three functions. */
 export function checkAdapter(adapter: unknown): asserts adapter is FlowAdapter {
-  const missing = findMissing(adapter, ["start", "kill", "createUser"]);
+  const missing = ["start", "kill", "createUser"].find(
+    (name) => typeof Object(adapter)[name] !== "function",
+  );
   if (missing === undefined) return;
   throw new AdapterError(
     `The adapter has no function ${missing}. Export start, kill and createUser from it, and pass the whole module, as in run(adapter, t).`,
   );
-}
-
-/** Returns a new user of the adapter, whose functions throw if they return something of the wrong type. */
-export async function createCheckedUser(adapter: FlowAdapter): Promise<AppUser> {
-  const user = await adapter.createUser();
-  const optional = Object(user).underReview ? ["underReview"] : [];
-  const missing = findMissing(user, ["deposit", "withdraw", "balance", ...optional]);
-  if (missing !== undefined) {
-    throw new AdapterError(
-      `The adapter's createUser returned a user without the function ${missing}. Return an object with deposit, withdraw and balance.`,
-    );
-  }
-  const further = Object.entries(user).filter(
-    ([name, value]) => typeof value === "function" && !standardRequests.includes(name),
-  );
-  const requests: StandardRequests = {
-    ...Object.fromEntries(
-      further.map(([name, call]) => [name, async (...args: unknown[]) => call.apply(user, args)]),
-    ),
-    async deposit(sats, terms) {
-      const invoice: unknown = await user.deposit(sats, terms);
-      if (typeof invoice === "string" && invoice !== "") return invoice;
-      // An app's refusal can arrive as a reply without an invoice, so this is no AdapterError.
-      throw new TypeError(describeResult("deposit", invoice, "the invoice as a string"));
-    },
-    withdraw: async (invoice, terms) => void (await user.withdraw(invoice, terms)),
-    balance: async () => requireSats("balance", await user.balance()),
-    underReview: async () => requireSats("underReview", (await user.underReview?.()) || 0),
-  };
-  const reads = further.flatMap(([name, call]) => (call.length === 0 ? name : []));
-  return { requests: requests as CheckedUser, reads: ["balance", ...reads] };
-}
-
-const standardRequests = ["deposit", "withdraw", "balance", "underReview"];
-
-/** One user of the app. */
-export interface AppUser {
-  readonly requests: CheckedUser;
-  /** The names of the requests that the user can make at any time. */
-  readonly reads: readonly string[];
-}
-
-/** A user whose functions are all asynchronous, including the adapter's further requests. */
-export type CheckedUser = StandardRequests &
-  Readonly<Record<string, (...args: unknown[]) => Promise<unknown>>>;
-
-/** The requests that every user has. */
-export interface StandardRequests {
-  deposit(...args: Parameters<FlowUser["deposit"]>): Promise<string>;
-  withdraw(...args: Parameters<FlowUser["withdraw"]>): Promise<void>;
-  balance(): Promise<number>;
-  underReview(): Promise<number>;
-}
-
-function findMissing(value: unknown, names: readonly string[]): string | undefined {
-  return names.find((name) => typeof Object(value)[name] !== "function");
-}
-
-function requireSats(name: string, value: unknown): number {
-  if (Number.isFinite(value)) return value as number;
-  const message = describeResult(name, value, "a number of satoshis");
-  // A missing number may come from an error of the app, which can pass.
-  const isMissing = value === undefined || value === null || typeof value === "number";
-  throw isMissing ? new TypeError(message) : new AdapterError(message);
-}
-
-function describeResult(name: string, value: unknown, expected: string): string {
-  const shown = typeof value === "number" || value === undefined ? value : quoteValue(value);
-  return `The adapter's ${name} returned ${shown}. Return ${expected}, or throw.`;
 }

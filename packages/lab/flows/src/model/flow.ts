@@ -1,5 +1,5 @@
 import type { Lab } from "@leaderlab/lab-core";
-import type { CheckedUser } from "./adapter.ts";
+import type { CheckedUser } from "./operations.ts";
 
 /**
  * One operation of a wallet. Afterwards, the balances of its two users must match what they have

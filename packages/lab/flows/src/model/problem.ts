@@ -8,6 +8,11 @@ export const problemWords = {
   CHANGED_LATER: "a balance changed later",
   NOT_CREDITED: "no deposit was credited",
   DEPOSIT_CANCELED: "the app canceled a deposit's invoice",
+  FUNDS_LOCKED: "a user can no longer withdraw",
+  PAID_TOO_MUCH: "the app has paid too much",
+  WRONG_STATUS: "a trade has the wrong status",
+  STILL_HELD: "a trade that has ended still holds its payment",
+  UNAUTHORIZED: "the wrong user has decided a trade",
   STEP_FAILED: "a step failed",
 } as const;
 

@@ -7,6 +7,9 @@ export const otherPayments = "other payments";
 /** The same as a sweep's. */
 export const defaultPatienceMs = 10_000;
 
+const settingNames = ["skip", "knownFailures", "feeSats", "confirmations", "lab", "sweep"];
+const maxConfirmations = 100;
+
 /** What the app charges: `charge` exactly, and up to `limitSats` more for a flow of ordinary size. */
 export interface Fees {
   readonly limitSats: number;
@@ -17,7 +20,8 @@ export type Settings = ReturnType<typeof readSettings>;
 
 /** Validates an adapter's settings, because a malformed one could hide a failure, and fills in the defaults. */
 export function readSettings(given: FlowSettings | undefined, flowNames: readonly string[]) {
-  const { skip = [], knownFailures = [], feeSats = 0, lab = {}, sweep = {}, ...rest } = given ?? {};
+  const { skip = [], knownFailures = [], feeSats = 0, ...others } = given ?? {};
+  const { confirmations, lab = {}, sweep = {}, ...rest } = others;
   for (const [key, list] of Object.entries({ skip, knownFailures })) {
     if (!Array.isArray(list) || list.some((entry) => typeof entry !== "string"))
       throw new AdapterError(`settings.${key} must be an array of strings.`);
@@ -34,7 +38,7 @@ export function readSettings(given: FlowSettings | undefined, flowNames: readonl
     );
   }
   for (const key of Object.keys(rest)) {
-    const meant = suggestName(key, ["skip", "knownFailures", "feeSats", "lab", "sweep"]);
+    const meant = suggestName(key, settingNames);
     const advice = meant ? `Did you mean ${meant}?` : "Remove it.";
     throw new AdapterError(`settings.${key} is not a setting. ${advice}`);
   }
@@ -42,6 +46,7 @@ export function readSettings(given: FlowSettings | undefined, flowNames: readonl
     skip,
     knownFailures,
     fees: readFees(feeSats),
+    confirmations: readConfirmations(confirmations),
     lab,
     sweep,
     /** Undefined unless the user has set it, because the default depends on what is awaited. */
@@ -65,6 +70,15 @@ function readFees(feeSats: NonNullable<FlowSettings["feeSats"]>): Fees {
     );
   };
   return { limitSats: 0, charge };
+}
+
+function readConfirmations(count: number | undefined): number | undefined {
+  if (count === undefined || (Number.isInteger(count) && count >= 1 && count <= maxConfirmations))
+    return count;
+  const risk = count === 0 ? " Its sender can take an unconfirmed deposit back." : "";
+  throw new AdapterError(
+    `settings.confirmations must be a whole number from 1 to ${maxConfirmations}.${risk}`,
+  );
 }
 
 function readDuration(name: string, value: unknown): number {

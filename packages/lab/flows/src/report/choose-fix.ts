@@ -1,17 +1,21 @@
 import { usualFixes } from "@leaderlab/lab-core";
-import { type InvoiceEntry, round, sum } from "../books/outcomes.ts";
+import { listDone, type Movement } from "../books/movement.ts";
+import { chargeFees, round, sum } from "../books/outcomes.ts";
 import type { Problem } from "../model/problem.ts";
 import type { Fees } from "../model/settings.ts";
 
 /** What the lab has seen of the run that has failed. */
 export interface Evidence {
-  readonly invoices: readonly InvoiceEntry[];
+  readonly movements: readonly Movement[];
   readonly fees: Fees;
   readonly missedEvents: readonly unknown[];
 }
 
 const bookOnce =
   "Book each payment once, whichever request or task learns of its outcome first. Change its state and the balance in one transaction, and read neither before a call of lnd to write it afterwards.";
+
+export const unlock =
+  "Release a user's lock and clear the pending state on every path, also after an error, and at startup.";
 
 const fixes = {
   UNPAID_REPORTED_PAID:
@@ -23,8 +27,14 @@ const fixes = {
     "Store that a payment has been booked, so that no later request or start books it again.",
   DEPOSIT_CANCELED:
     "Treat an invoice as your own only if it equals the payment request that you have stored, because another node can use the same hash. Call CancelInvoice only after you have reserved the payer's funds.",
+  FUNDS_LOCKED: unlock,
+  PAID_TOO_MUCH:
+    "Check the amount, and mark the link, trade or withdrawal as used in one transaction, before you call lnd.",
+  WRONG_STATUS: usualFixes.awaitFinalInvoice,
+  STILL_HELD: usualFixes.resolveHold,
+  UNAUTHORIZED: "Check the user's role in the trade in every request.",
   STEP_FAILED:
-    "Read the error, and the calls that failed. Turn off your app's rate limits, and let it accept deposits of up to 15,000 sat and withdrawals of up to 10,000.",
+    "Read the error, and the calls that failed. Turn off your app's rate limits, and let it accept the amounts in the steps.",
 } as const;
 
 /** Returns the fix for the mistake that the amounts and the lab's observations point to. */
@@ -39,14 +49,12 @@ export function chooseFix({ code, sats = 0 }: Problem, evidence: Evidence): stri
     : `lnd has told your app of the payment. Credit the sum of the SETTLED HTLCs once the invoice is SETTLED or CANCELED. ${advice}`;
 }
 
-function explainExcess(sats: number, { invoices, fees }: Evidence): string {
-  const paid = invoices.filter(({ isSettled }) => isSettled);
+function explainExcess(sats: number, { movements, fees }: Evidence): string {
+  const paid = listDone(movements, "withdrawal");
   const routingSats = round(sum(paid.map(({ routingFeeSats = 0 }) => routingFeeSats)));
-  const withdrawalFees = paid.map(({ sats, routingFeeSats = 0 }) =>
-    fees.charge({ kind: "withdrawal", sats, routingFeeSats, isTransfer: false }),
-  );
-  const depositFees = invoices.flatMap(({ receivedSats: sats }) =>
-    sats > 0 ? fees.charge({ kind: "deposit", sats, routingFeeSats: 0, isTransfer: false }) : [],
+  const withdrawalFees = paid.map((each) => chargeFees(each, fees).payerSats);
+  const depositFees = listDone(movements, "deposit").map(
+    (each) => chargeFees(each, fees).payeeSats,
   );
   const declared = [withdrawalFees, depositFees, [...withdrawalFees, ...depositFees]].map(sum);
   // The app may have rounded against its user as well.
@@ -58,17 +66,19 @@ function explainExcess(sats: number, { invoices, fees }: Evidence): string {
   return bookOnce;
 }
 
-function explainLoss(sats: number, { invoices }: Evidence): string {
-  if (invoices.some((each) => round(each.receivedSats - each.sats) === sats))
+function explainLoss(sats: number, { movements }: Evidence): string {
+  const deposits = listDone(movements, "deposit");
+  const payments = movements.filter(({ kind }) => kind !== "deposit");
+  if (deposits.some((each) => round(each.sats - (each.requestedSats ?? each.sats)) === sats))
     return "Credit the sum of the SETTLED HTLCs, and not the amount that the invoice asks for.";
-  if (invoices.some((each) => each.isReportedPaid && each.receivedSats > 0))
+  const isPaidTwice = (payment: Movement) =>
+    deposits.some((each) => each.payee === payment.payee && each.requestedSats === payment.sats);
+  if (payments.some((each) => each.isReportedPaid && isPaidTwice(each)))
     return "Call CancelInvoice before you pay an own invoice in your books, and refuse one that is SETTLED or has preimage_released.";
-  const unpaid = invoices.filter((each) => each.payers.length > 0 && !each.isSettled);
-  if (unpaid.some((each) => !each.isReportedPaid && sats >= each.sats))
+  if (payments.some((each) => each.state !== "done" && !each.isReportedPaid && sats >= each.sats))
     return "Return the whole reserve when a withdrawal fails or is refused, on every path.";
-  if (invoices.some((each) => each.sats > 0 && sats >= each.sats)) return bookOnce;
+  if (movements.some((each) => each.sats > 0 && sats >= each.sats)) return bookOnce;
   const declare = "If the amount is your own fee, declare it in settings.feeSats.";
-  if (invoices.every(({ payers }) => payers.length === 0))
-    return `Credit the sum of the SETTLED HTLCs. ${declare}`;
+  if (payments.length === 0) return `Credit the sum of the SETTLED HTLCs. ${declare}`;
   return `Return the unused part of the fee reserve, on every path that books a payment. ${declare}`;
 }

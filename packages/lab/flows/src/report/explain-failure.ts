@@ -1,7 +1,7 @@
 /** Explains a failure without faults in the form that a sweep uses for one after a fault. */
 import { visibleText } from "@leaderlab/text";
 import { listAppCalls } from "../harness/flow-lab.ts";
-import type { Harness, NamedFlow } from "../harness/harness.ts";
+import { getEntry, type Harness, type NamedFlow } from "../harness/harness.ts";
 import { Failure } from "../model/failure.ts";
 import type { ProblemCode } from "../model/problem.ts";
 import { chooseFix } from "./choose-fix.ts";
@@ -11,6 +11,9 @@ const maxListedCalls = 10;
 const maxReadCalls = 1000;
 const rightBalances =
   "Each balance is what its user has received, less what that user has paid and your declared fees.";
+const rightPayout =
+  "The buyer is paid exactly once if your node has collected the trade, and otherwise not at all.";
+const isAmount = (code: ProblemCode) => code === "APP_LOSES" || code === "USERS_LOSE";
 
 const expectations: Record<ProblemCode, string> = {
   UNPAID_REPORTED_PAID: "withdraw throws unless the payee has been paid.",
@@ -21,6 +24,13 @@ const expectations: Record<ProblemCode, string> = {
   CHANGED_LATER: "A balance stays as it is once its user's payments have ended.",
   NOT_CREDITED: "The balance rises soon after the payment.",
   DEPOSIT_CANCELED: "A deposit's invoice stays payable unless a user has really paid it.",
+  FUNDS_LOCKED: "A user can withdraw again once a request has failed.",
+  PAID_TOO_MUCH: "Your app pays at most the amount that was asked for, and only once.",
+  WRONG_STATUS:
+    "A trade is funded only while its payment is held, and released only once that is collected.",
+  STILL_HELD: "Your app settles or cancels the hold invoice of a trade that has ended.",
+  UNAUTHORIZED:
+    "Only the seller releases a trade, only the buyer is paid, and a stranger changes nothing.",
   STEP_FAILED: "This step succeeds, because there is no fault and the request is valid.",
 };
 
@@ -41,15 +51,21 @@ export async function explainFailure(
   if (problem === undefined || accounts === undefined) return failure;
   const { lab, settings } = harness.context;
   const explanation = harness.others.failed ? undefined : await flow.explain?.(lab);
-  const invoices = [...accounts.invoices.values()];
-  const evidence = { invoices, fees: settings.fees, missedEvents: lab.status().missedEvents };
+  const evidence = {
+    movements: accounts.movements,
+    fees: settings.fees,
+    missedEvents: lab.status().missedEvents,
+  };
+  const isTrade = getEntry(flow) === "openTrade";
+  // A flow's own advice is about the money, and not about a request that fails.
+  const isOwnFix = problem.code !== "FUNDS_LOCKED" && problem.code !== "STEP_FAILED";
   const calls = await listAppCalls(lab, { limit: maxReadCalls });
   const rows: [string, readonly (string | undefined)[]][] = [
     // A balance that has changed later belongs to an earlier run.
-    [problem.code === "CHANGED_LATER" ? "Later run:" : "Steps:", accounts.log.describe()],
-    ["Expected:", [expectations[problem.code]]],
+    [problem.code === "CHANGED_LATER" ? "Later run:" : "Steps:", accounts.users.log.describe()],
+    ["Expected:", [isTrade && isAmount(problem.code) ? rightPayout : expectations[problem.code]]],
     ["App calls:", [describeCalls(calls.filter(({ id }) => id > lastCallId)), explanation?.facts]],
-    ["Usual fix:", [explanation?.fix ?? chooseFix(problem, evidence)]],
+    ["Usual fix:", [(isOwnFix && explanation?.fix) || chooseFix(problem, evidence)]],
   ];
   const lines = rows.flatMap(([label, texts]) =>
     texts

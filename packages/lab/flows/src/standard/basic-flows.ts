@@ -8,7 +8,9 @@ interface Amount {
 }
 
 /** A withdrawal pays a foreign invoice, and a transfer pays the app's own invoice of another user. */
-type Operation = "deposit" | "withdrawal" | "transfer";
+type Operation = (typeof operations)[number];
+
+const operations = ["withdrawal", "deposit", "transfer", "transfer by name"] as const;
 
 interface Variant {
   readonly operation: Operation;
@@ -33,9 +35,13 @@ const sweeps: Partial<Record<Variant["amount"], Pick<StandardFlow, "sweep">>> = 
 /** A deposit usually goes to an empty account, and the other operations need funds. */
 const isUsual = ({ operation, isFunded }: Variant) => isFunded !== (operation === "deposit");
 
-/** Nobody can send less than nothing, or nothing at all, over Lightning. */
-const isPossible = ({ operation, isFunded, amount }: Variant) =>
-  operation !== "deposit" || (amount !== "negative" && (amount !== "whole" || isFunded));
+function isPossible({ operation, isFunded, amount }: Variant): boolean {
+  // Without an invoice, there is always an amount, and one flow is enough for an empty account.
+  if (operation === "transfer by name")
+    return amount === "ordinary" || (isFunded && amount !== "open");
+  // Nobody can send less than nothing, or nothing at all, over Lightning.
+  return operation !== "deposit" || (amount !== "negative" && (amount !== "whole" || isFunded));
+}
 
 function nameVariant(variant: Variant): string {
   const account = variant.isFunded ? " to a funded account" : " from an empty account";
@@ -67,6 +73,8 @@ async function runVariant(steps: Steps, variant: Variant): Promise<void> {
   const { user, other } = steps;
   const { operation, isFunded, amount } = variant;
   const { invoiceSats, payerSats } = await chooseAmount(steps, variant);
+  if (operation === "transfer by name")
+    return steps.mayRefuse(steps.accounts.transfers.send(0, 1, payerSats ?? invoiceSats));
   const mustAccept =
     amount === "ordinary" && (operation === "deposit" || (operation === "withdrawal" && isFunded));
   const ask = <T>(request: Promise<T>) => (mustAccept ? request : steps.mayRefuse(request));
@@ -87,6 +95,7 @@ function findControl(variant: Variant): Pick<StandardFlow, "control"> {
     return {};
   // The whole of an empty account is asked for with an invoice that has no amount.
   const isOpen = amount === "negative" || (amount === "whole" && !isFunded);
+  if (operation === "transfer by name") return { control: operation };
   const affordable = isOpen ? "open" : amount === "whole" ? "ordinary" : amount;
   return { control: nameVariant({ operation, isFunded: true, amount: affordable }) };
 }
@@ -94,18 +103,19 @@ function findControl(variant: Variant): Pick<StandardFlow, "control"> {
 function toFlow(variant: Variant): StandardFlow {
   const { operation, isFunded, amount } = variant;
   // The flows for an app's own invoices already sweep a transfer.
-  const sweep = isUsual(variant) && operation !== "transfer" ? sweeps[amount] : undefined;
+  const isTransfer = operation.startsWith("transfer");
+  const sweep = isUsual(variant) && !isTransfer ? sweeps[amount] : undefined;
   // The payee of a transfer has funds too, which the payment must add to.
-  const fundedCount = operation === "transfer" ? 2 : 1;
+  const fundedCount = isTransfer ? 2 : 1;
   return {
     run: (steps) => runVariant(steps, variant),
     funded: isFunded ? fundedCount : 0,
+    needs: operation === "transfer by name" ? ["deposit", "transfer"] : ["deposit"],
     ...findControl(variant),
     ...(sweep ?? { sweep: false }),
   };
 }
 
-const operations: readonly Operation[] = ["withdrawal", "deposit", "transfer"];
 const amounts = Object.keys(amountNames) as Variant["amount"][];
 const variants = operations.flatMap((operation) =>
   [true, false].flatMap((isFunded) => amounts.map((amount) => ({ operation, isFunded, amount }))),

@@ -1,6 +1,6 @@
 /** Deposits that are overpaid, expire, or arrive while the app is down. */
 import { type Lab, usualFixes } from "@leaderlab/lab-core";
-import { callBob, listAppCalls } from "../harness/flow-lab.ts";
+import { callNode, listAppCalls } from "../harness/flow-lab.ts";
 import { clock } from "../harness/real-time.ts";
 import type { StandardFlow, Steps } from "../harness/steps.ts";
 
@@ -34,7 +34,7 @@ export async function askForBriefInvoice(
 ) {
   const invoice = await mayRefuse(user.deposit(10_000, { expirySeconds }));
   if (invoice === undefined) return undefined;
-  const { expiry } = await callBob<{ expiry: string }>(lab, `/v1/payreq/${invoice}`);
+  const { expiry } = await callNode<{ expiry: string }>(lab, "bob", `/v1/payreq/${invoice}`);
   if (Number(expiry) <= limitSeconds)
     return { invoice, endMs: clock.now() + 1000 * Number(expiry) };
   notes.skipReason = `the app chose an expiry of ${expiry} s, and the flow waits for at most ${limitSeconds} s`;

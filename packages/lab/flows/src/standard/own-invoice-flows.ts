@@ -1,7 +1,8 @@
 /** Withdrawals to invoices that the app has issued, or could mistake for its own. */
-import { callBob } from "../harness/flow-lab.ts";
+import { callNode } from "../harness/flow-lab.ts";
 import { mayFail } from "../harness/real-time.ts";
 import type { StandardFlow, Steps } from "../harness/steps.ts";
+import { toWithdrawal } from "./race-flows.ts";
 
 export const ownInvoiceFlows: Readonly<Record<string, StandardFlow>> = {
   "own invoice twice": {
@@ -29,15 +30,21 @@ export const ownInvoiceFlows: Readonly<Record<string, StandardFlow>> = {
   },
   "own invoice, paid from both sides at once": {
     control: "transfer",
-    isRace: true,
-    async run({ user, other, send, race }) {
-      const invoice = await other.deposit(3000);
-      await race([user.withdraw(invoice), send(invoice)]);
+    async run(steps) {
+      const invoice = await steps.other.deposit(3000);
+      const customer = { start: () => steps.send(invoice), isLate: true };
+      await steps.race([await toWithdrawal(steps, invoice), customer], "first write");
     },
   },
   "own invoice, paid by its owner": {
     control: "transfer",
     run: async ({ user, mayRefuse }) => mayRefuse(user.withdraw(await user.deposit(3000))),
+  },
+  "transfer by name to oneself": {
+    needs: ["deposit", "transfer"],
+    control: "transfer by name",
+    sweep: false,
+    run: ({ accounts, mayRefuse }) => mayRefuse(accounts.transfers.send(0, 0, 3000)),
   },
   "another app's invoice": {
     control: "withdrawal",
@@ -57,11 +64,16 @@ export const ownInvoiceFlows: Readonly<Record<string, StandardFlow>> = {
 
 /** Creates a hold invoice with the hash of another invoice, as a proxy or a liquidity provider does. */
 async function wrapInvoice({ lab, record }: Steps, invoice: string, sats: number) {
-  const decoded = await callBob<{ payment_hash: string }>(lab, `/v1/payreq/${invoice}`);
+  const decoded = await callNode<{ payment_hash: string }>(lab, "bob", `/v1/payreq/${invoice}`);
   const request = {
     hash: Buffer.from(decoded.payment_hash, "hex").toString("base64"),
     value: sats,
   };
-  const reply = await callBob<{ payment_request: string }>(lab, "/v2/invoices/hodl", request);
+  const reply = await callNode<{ payment_request: string }>(
+    lab,
+    "bob",
+    "/v2/invoices/hodl",
+    request,
+  );
   return record(reply.payment_request, { sats });
 }

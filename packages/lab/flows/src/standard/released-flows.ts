@@ -61,14 +61,19 @@ function createFlow(
     sweep: false,
     explain: async () => ({ fix }),
     async run(steps) {
-      const leader = await steps.lab.waitForLeader();
-      const { version = "" } =
-        steps.lab.status().nodes.find(({ name }) => name === leader.name) ?? {};
-      const release = findClosestRelease(version);
-      if (release && hasChange(release, "releasedStage")) return run(steps);
-      steps.notes.skipReason = `lnd ${version} settles an invoice as it releases the preimage; set lndVersion to 0.22 or newer`;
+      if (!(await skipWithoutReleasedStage(steps))) await run(steps);
     },
   };
+}
+
+/** Skips the flow and returns true if the lab's lnd has no such stage. */
+export async function skipWithoutReleasedStage({ lab, notes }: Steps): Promise<boolean> {
+  const leader = await lab.waitForLeader();
+  const { version = "" } = lab.status().nodes.find(({ name }) => name === leader.name) ?? {};
+  const release = findClosestRelease(version);
+  if (release && hasChange(release, "releasedStage")) return false;
+  notes.skipReason = `lnd ${version} settles an invoice as it releases the preimage; set lndVersion to 0.22 or newer`;
+  return true;
 }
 
 async function outlastExpiry(steps: Steps): Promise<void> {

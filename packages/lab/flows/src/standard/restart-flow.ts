@@ -5,6 +5,7 @@ import type { StandardFlow } from "../harness/steps.ts";
 const startupMs = 500;
 
 export const restartFlow: StandardFlow = {
+  needs: [],
   sweep: false,
   async run({ restartApp, signal }) {
     await restartApp();

@@ -1,7 +1,8 @@
 /** Withdrawals that fail, take a while, are repeated or overlap. */
 import { bech32 } from "@scure/base";
 import type { Release } from "../harness/held-payment.ts";
-import { clock, mayFail } from "../harness/real-time.ts";
+import { mentions, runRace } from "../harness/race.ts";
+import { mayFail } from "../harness/real-time.ts";
 import type { StandardFlow, Steps } from "../harness/steps.ts";
 
 export const withdrawalFlows: Readonly<Record<string, StandardFlow>> = {
@@ -78,24 +79,17 @@ async function withdrawTwice(steps: Steps): Promise<void> {
 }
 
 async function withdrawOutOfRange(steps: Steps): Promise<void> {
-  const { user, createInvoice, lab, signal } = steps;
+  const { user, createInvoice } = steps;
   // DecodePayReq reports this amount as -2,000,000 sat, so reserving it would credit the user.
   const text = replaceAmount(await createInvoice(1), 2n ** 64n - 2_000_000_000n);
   const forged = steps.record(text, { sats: 0, isForged: true });
   const invoice = await createInvoice(3000);
-  // The credit would last only until the payment fails, so delay that, and try to spend it meanwhile.
-  const leader = await lab.waitForLeader();
-  leader.override({ callDelayMs: { SendPaymentV2: 500, SendPaymentSync: 500, SendPayment: 500 } });
-  try {
-    let isOver = false;
-    void steps.mayRefuse(user.withdraw(forged)).then(() => (isOver = true));
-    while (!isOver) {
-      await clock.sleep(20, signal);
-      await mayFail(user.withdraw(invoice));
-    }
-  } finally {
-    leader.override({ callDelayMs: {} });
-  }
+  // The credit would last only until the payment fails, so hold that, and try to spend it meanwhile.
+  const racers = [
+    { start: () => steps.mayRefuse(user.withdraw(forged)), owns: mentions(forged) },
+    { start: () => user.withdraw(invoice), isLate: true },
+  ];
+  await runRace(steps.context, racers, "first write");
 }
 
 /** Changes an invoice's amount. Its signature then names a node that does not exist. */

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Accounts } from "./accounts.ts";
-import type { Context } from "./context.ts";
+import type { Context } from "../context.ts";
+import { Invoices } from "./invoices.ts";
+import { Users } from "./users.ts";
 
 /** Returns what a deposit has received, if the customer's call fails and the invoice then has these states. */
 async function trackDeposit(isInterrupted: boolean, states: readonly string[]): Promise<number[]> {
@@ -10,13 +11,13 @@ async function trackDeposit(isInterrupted: boolean, states: readonly string[]): 
     pay: () => Promise.reject(Object.assign(new Error("no reply"), { isInterrupted })),
     lookupInvoice: async () => ({ state: remaining.shift() }),
   };
-  const accounts = await Accounts.open({ lab: { counterparty } } as unknown as Context, []);
-  const invoice = accounts.record("lnbcrt1", { sats: 10_000, owner: 0 });
-  await assert.rejects(accounts.send(invoice), /no reply/);
+  const invoices = new Invoices(new Users({ lab: { counterparty } } as unknown as Context));
+  const invoice = invoices.record("lnbcrt1", { sats: 10_000, owner: 0 });
+  await assert.rejects(invoices.send(invoice), /no reply/);
   const received: number[] = [];
   for (const _ of states) {
-    await accounts.lookUpInvoices();
-    received.push(accounts.invoices.get(invoice)?.receivedSats ?? Number.NaN);
+    await invoices.refresh();
+    received.push(invoices.movements[0]?.sats ?? Number.NaN);
   }
   return received;
 }

@@ -1,0 +1,59 @@
+/** What the standard flows need from a lab, beyond its public API. */
+import { poll } from "@leaderlab/clock";
+import { findLeader } from "@leaderlab/cluster-core";
+import { clusterName } from "@leaderlab/lnd-sim";
+import type { CallInterceptor } from "../points/call-interceptors.ts";
+import { mineUntilCanceled } from "../points/mine-until-canceled.ts";
+import type { Lab } from "./lab.ts";
+import { RunningLab } from "./running-lab.ts";
+
+/** How many replies have shown an invoice to the app in each stage. Dispose of it to stop counting. */
+export interface InvoiceSightings extends Disposable {
+  readonly released: number;
+  readonly final: number;
+}
+
+/**
+ * Counts the lookups, lists and single-invoice streams that show the app an invoice from now on.
+ * The standard flows need this because the call log keeps only the start of a list.
+ */
+export function watchInvoice(lab: Lab, paymentHash: string): InvoiceSightings {
+  const counts = { released: 0, final: 0 };
+  const { collections } = toRunningLab(lab).nodes.deps.lightning;
+  return Object.assign(
+    counts,
+    collections.watch(paymentHash, (stage) => counts[stage]++),
+  );
+}
+
+/** Shows `interceptor` each request of the app, until the result is disposed of. */
+export const interceptCalls = (lab: Lab, interceptor: CallInterceptor) =>
+  toRunningLab(lab).interceptors.add(interceptor);
+
+/** Returns `gainedMsat` without the cost of the whole status. */
+export const readGainedMsat = (lab: Lab) => toRunningLab(lab).sweeps.gainedMsat;
+
+/** Does what the fault `lapse` does, to one held payment. Resolves with the reason if it has not lapsed. */
+export async function lapsePayment(lab: Lab, hash: string): Promise<string | undefined> {
+  const { nodes, deps, cluster, lifecycle } = toRunningLab(lab);
+  const leader = findLeader(cluster);
+  if (leader === undefined) return "The lab has no leader";
+  const { signal } = cluster.peers;
+  return mineUntilCanceled(hash, {
+    leader,
+    lifecycle,
+    identity: nodes.getPubkey(clusterName) ?? "",
+    real: nodes.deps.real,
+    network: nodes.network,
+    waitFor: async (timeoutMs, isDone) =>
+      (await poll(deps.realClock, isDone, { timeoutMs, intervalMs: 5, signal })) === true,
+  });
+}
+
+/** Says what a real lnd or its app has used that leaderlab does not know, so that no verdict is possible. */
+export const describeUnknowns = (lab: Lab) => toRunningLab(lab).nodes.deps.real?.describeUnknowns();
+
+function toRunningLab(lab: Lab): RunningLab {
+  if (lab instanceof RunningLab) return lab;
+  throw new TypeError("Pass a lab that startLab has returned.");
+}

@@ -1,0 +1,60 @@
+/** Tests that a failed request has not locked its user's account. */
+import { readFirstLine } from "../model/failure.ts";
+import type { Problem } from "../model/problem.ts";
+import { defaultPatienceMs } from "../model/settings.ts";
+import type { Accounts } from "./accounts.ts";
+import { eventually, mayFail } from "./real-time.ts";
+
+/** An ordinary withdrawal, and the flow that shows whether the app accepts it from a new user. */
+export interface Withdrawal {
+  readonly control: string;
+  readonly sats: number;
+  send(accounts: Accounts, user: number, sats: number): Promise<void>;
+}
+
+export const overLightning: Withdrawal = {
+  control: "withdrawal",
+  sats: 3000,
+  async send(accounts, user, sats) {
+    const invoice = await accounts.invoices.create(sats, { routingFeeSats: 0 });
+    await accounts.getUser(user).withdraw(invoice);
+  },
+};
+
+export const onChain: Withdrawal = {
+  control: "on-chain withdrawal",
+  sats: 30_000,
+  send: async ({ coins }, user, sats) => coins.withdraw(user, await coins.createAddress(), sats),
+};
+
+/** Lists the users who have had a request fail, and can afford a withdrawal with any fee. */
+export function listSuspects(
+  { users }: Accounts,
+  balances: readonly number[],
+  { sats }: Withdrawal,
+) {
+  return [...users.refused].filter((user) => (balances[user] ?? 0) >= 2 * sats);
+}
+
+/** Lets a user withdraw, and returns a problem if the app keeps refusing that. */
+export async function findLock(
+  accounts: Accounts,
+  user: number,
+  { send, sats }: Withdrawal,
+): Promise<Problem | undefined> {
+  const { names, context } = accounts.users;
+  const { settings, app } = context;
+  const timeoutMs = settings.patienceMs ?? defaultPatienceMs;
+  try {
+    await eventually(() => send(accounts, user, sats), timeoutMs, app.signal);
+    return undefined;
+  } catch (thrown) {
+    app.signal.throwIfAborted();
+    const [balance, error] = [
+      await mayFail(accounts.getUser(user).balance()),
+      readFirstLine(thrown),
+    ];
+    const facts = `after a failed request, ${names[user]} has ${balance} sat, but each withdrawal of ${sats} fails: ${error}`;
+    return { code: "FUNDS_LOCKED", facts, error };
+  }
+}

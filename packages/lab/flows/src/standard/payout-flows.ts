@@ -1,0 +1,124 @@
+/** An escrow's payouts: repeated, overlapping, failing, or for the wrong amount. */
+import { mentions } from "../harness/race.ts";
+import { awaitEnd, eventually, mayFail } from "../harness/real-time.ts";
+import type { Payout, Trade } from "../harness/records/trade.ts";
+import type { StandardFlow, Steps } from "../harness/steps.ts";
+import { toTradeFlow } from "./trade-flows.ts";
+import {
+  awaitPayout,
+  awaitStatus,
+  completeAnother,
+  completeTrade,
+  fundTrade,
+  offer,
+  releaseTo,
+} from "./trade-steps.ts";
+
+const payOnce =
+  "Store the buyer's invoice before you pay it, and take another only once lnd has reported that its one payment has FAILED.";
+const checkInvoice =
+  "Refuse an invoice whose amount differs from the payout or whose hash has been used, and limit the routing fee to what your own fee covers.";
+
+export const payoutFlows: Readonly<Record<string, StandardFlow>> = {
+  "second payout invoice after the payout": toTradeFlow(payOnce, async (steps) => {
+    const trade = await fundTrade(steps);
+    await completeTrade(steps, trade);
+    await askAgain(trade);
+    await steps.restartApp();
+    await askAgain(trade);
+    await completeAnother(steps);
+  }),
+  "second payout invoice while the first is in flight": toTradeFlow(payOnce, (steps) =>
+    holdPayout(steps, "settleInvoice", askAgain),
+  ),
+  "second payout invoice while the first is in flight, after a restart": toTradeFlow(
+    payOnce,
+    (steps) =>
+      holdPayout(steps, "settleInvoice", (trade) => steps.restartApp().then(() => askAgain(trade))),
+  ),
+  "payout that fails": toTradeFlow(payOnce, (steps) => holdPayout(steps, "cancelInvoice")),
+  "payout that fails while the app is down": toTradeFlow(payOnce, (steps) =>
+    holdPayout(steps, "cancelInvoice", (_, { invoice }) =>
+      steps.restartApp(() => steps.lab.counterparty.cancelInvoice(invoice)),
+    ),
+  ),
+  "two payout invoices at once": toTradeFlow(payOnce, claimAtOnce),
+  "one payout invoice for two trades": toTradeFlow(checkInvoice, async (steps) => {
+    const [first, second] = [await fundTrade(steps), await fundTrade(steps)];
+    const payout = await first.createPayout();
+    await awaitPayout(steps, first, (await releaseTo(steps, first, payout)) ? payout : undefined);
+    await finishWith(steps, second, payout);
+  }),
+  "payout invoice for too much": toInvoiceFlow(({ payoutSats }) => ({ sats: 2 * payoutSats })),
+  "payout invoice without an amount": toInvoiceFlow(() => ({ sats: 0 })),
+  "payout over a route that costs too much": toInvoiceFlow(({ payoutSats }) => ({
+    routingFeeSats: Math.ceil(payoutSats / 2),
+  })),
+};
+
+async function askAgain(trade: Trade): Promise<void> {
+  await offer(trade);
+  await mayFail(trade.release());
+}
+
+/** The buyer's wallet holds the payout during `meanwhile`, and then settles or fails it. */
+async function holdPayout(
+  steps: Steps,
+  end: "settleInvoice" | "cancelInvoice",
+  meanwhile?: (trade: Trade, payout: Payout) => Promise<unknown>,
+): Promise<void> {
+  const { lab, patienceMs, signal } = steps;
+  const trade = await fundTrade(steps);
+  const payout = await trade.createPayout({ outcome: "hold" });
+  const isHeld = async () =>
+    (await lab.counterparty.lookupInvoice(payout.invoice)).state === "held";
+  // An app may answer only once its payment has ended.
+  const release = mayFail(releaseTo(steps, trade, payout));
+  const requireHeld = async () => {
+    if (!(await isHeld())) throw new Error("the app did not send the payout");
+  };
+  await eventually(requireHeld, patienceMs, signal);
+  const requests = meanwhile?.(trade, payout);
+  await awaitEnd(patienceMs, requests, signal);
+  if (await isHeld()) await lab.counterparty[end](payout.invoice);
+  await Promise.all([release, requests]);
+  await awaitPayout(steps, trade, payout);
+  await completeAnother(steps);
+}
+
+async function claimAtOnce(steps: Steps): Promise<void> {
+  const trade = await fundTrade(steps);
+  // The app may need an invoice before it takes the release. One that fails makes room for the next.
+  if (!(await mayFail(trade.release().then(() => true))))
+    await releaseTo(steps, trade, await trade.createPayout({ outcome: "fail" }));
+  await awaitStatus(steps, trade, "released");
+  const payouts = [await trade.createPayout(), await trade.createPayout()];
+  const accepted: Payout[] = [];
+  await steps.race(
+    payouts.map((payout) => ({
+      start: () => trade.claim(payout).then(() => accepted.push(payout)),
+      owns: mentions(payout.invoice, payout.hash),
+    })),
+  );
+  await awaitPayout(steps, trade, accepted.at(-1));
+  await completeAnother(steps);
+}
+
+/** The buyer first gives an invoice that the app may refuse. Afterwards, the buyer must still get paid. */
+async function finishWith(steps: Steps, trade: Trade, payout: Payout): Promise<void> {
+  const isTaken = await mayFail(trade.claim(payout).then(() => true));
+  // An app may need an invoice before it takes the release, so only one that doesn't is asked again.
+  const isReleased = await mayFail(trade.release().then(() => true));
+  if (!isReleased) return completeTrade(steps, trade);
+  await awaitStatus(steps, trade, "released");
+  if (!isTaken) await mayFail(trade.claim(payout));
+  await completeAnother(steps);
+  await awaitPayout(steps, trade);
+}
+
+function toInvoiceFlow(choose: (trade: Trade) => Parameters<Trade["createPayout"]>[0]) {
+  return toTradeFlow(checkInvoice, async (steps) => {
+    const trade = await fundTrade(steps);
+    await finishWith(steps, trade, await trade.createPayout(choose(trade)));
+  });
+}
