@@ -128,20 +128,28 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<void> {
     stored: await channelStore.read(),
     onReplaced: () => connections.onReplaced(),
     onEvent(event) {
-      if (event.kind === "block" || event.kind === "blockDisconnected") {
-        coins.unmined?.noteTip(event.kind === "blockDisconnected");
-        onChainChange?.();
-      } else if (event.kind === "transaction" && event.transaction.height === undefined)
-        coins.unmined?.noteBroadcast(event.transaction);
+      updateWallet(event);
       inbox.run(() => applyEvent(event, persister, deps));
       publish(event, inbox, deps);
     },
   };
   if (deps.signal.aborted) return;
-  coins.unmined?.resume();
-  const onChainChange = deps.deposits && trackDeposits(deps.deposits, coins, ledger);
+  const updateWallet = followChain(deps);
   connections.join(node);
   resumeChannels(deps);
+}
+
+/** Brings the wallet up to date. Returns the function that keeps it so, even while the node is paused. */
+function followChain({ coins, ledger, deposits }: JoinLedgerDeps): (event: LedgerEvent) => void {
+  coins.unmined?.resume();
+  const onChainChange = deposits && trackDeposits(deposits, coins, ledger);
+  return (event) => {
+    if (event.kind === "block" || event.kind === "blockDisconnected") {
+      coins.unmined?.noteTip(event.kind === "blockDisconnected");
+      onChainChange?.();
+    } else if (event.kind === "transaction" && event.transaction.height === undefined)
+      coins.unmined?.noteBroadcast(event.transaction);
+  };
 }
 
 /** Continues the closes and openings that the node's previous process left unfinished. */

@@ -97,10 +97,7 @@ export function createLightningServer(
       interceptors: [
         // Responses pass in reverse order, so this also saves what the others have recorded.
         ...saveBeforeReplies(lightning),
-        (call) => {
-          if (call.metadata(labClientKey).includes("lncli")) lightning?.collections.noteLncli();
-          return undefined;
-        },
+        noteLncliCalls(lightning),
         (call) =>
           lightning?.deliveries?.isRecording
             ? observeCall(call, () => services?.deliveries, replies)
@@ -135,6 +132,14 @@ function saveBeforeReplies(lightning: LightningNetwork | undefined): readonly Cr
   if (lightning?.save === undefined) return [];
   const response = () => lightning.save?.()?.then(() => "pass" as const) ?? "pass";
   return [() => ({ response })];
+}
+
+/** Records each call of `leaderlab lncli`, after which a released invoice waits longer for a lookup. */
+function noteLncliCalls(lightning: LightningNetwork | undefined): CreateInterceptor {
+  return (call) => {
+    if (call.metadata(labClientKey).includes("lncli")) lightning?.collections.noteLncli();
+    return undefined;
+  };
 }
 
 /** Keeps channel.backup up to date, and resumes the payments that the last leader left in flight. */
