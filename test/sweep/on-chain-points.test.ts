@@ -178,3 +178,22 @@ test("the gain leaves out any number of unconfirmed deposits", options, async ()
     await lab.counterparty.fund(address, 1000, { confirmed: false });
   assert.equal(lab.status().gainedMsat, 0);
 });
+
+test("the gain counts the coins of a cooperative close before it confirms", options, async () => {
+  await using lab = await startLab({ web: false });
+  const { channels } = await callRest(lab, "/v1/channels");
+  const [funding_txid_str, output_index] = channels[0].channel_point.split(":");
+  const client = createRpcClient(lab.grpcHost, { ca: Buffer.from(lab.cert) });
+  using _ = { [Symbol.dispose]: () => client.close() };
+  const request = { channel_point: { funding_txid_str, output_index: Number(output_index) } };
+  const settings = { metadata: { macaroon: lab.macaroon } };
+  for await (const update of client.serverStream(
+    lnd.lightning.methods.CloseChannel,
+    request,
+    settings,
+  ))
+    if (update.close_pending) break;
+  const { gainedMsat } = lab.status();
+  await lab.counterparty.mine();
+  assert.equal(gainedMsat, lab.status().gainedMsat);
+});

@@ -302,7 +302,7 @@ export class NodeMirror {
 
   /** Since 0.22, the wallet lists a deposit that has a rival, but leaves its outputs out of the balance. */
   async #sumPending(deposits: readonly lnd.Transaction[], all: readonly lnd.Transaction[]) {
-    const pending = deposits.filter(({ num_confirmations }) => num_confirmations === 0);
+    const pending = deposits.filter((each) => each.num_confirmations === 0 && !isFromChannel(each));
     if (pending.length === 0) return 0;
     const { utxos } = await this.client.call(rpc.methods.ListUnspent, { max_confs: 2 ** 31 - 1 });
     const counted = new Set([
@@ -321,10 +321,16 @@ export class NodeMirror {
   }
 }
 
-/** Leaves out block rewards, and the closes and sweeps that lnd labels. */
-function isConfirmedDeposit({ num_confirmations, label, previous_outpoints }: lnd.Transaction) {
+/** Whether lnd has labeled a transaction as a close or a sweep. */
+function isFromChannel({ label }: lnd.Transaction): boolean {
+  return /^0:(closechannel|sweep)/.test(label);
+}
+
+/** Leaves out block rewards, closes and sweeps. */
+function isConfirmedDeposit(transaction: lnd.Transaction) {
+  const { num_confirmations, previous_outpoints } = transaction;
   const isReward = previous_outpoints.some(({ outpoint }) => /^0{64}:/.test(outpoint));
-  return num_confirmations > 0 && !isReward && !/^0:(closechannel|sweep)/.test(label);
+  return num_confirmations > 0 && !isReward && !isFromChannel(transaction);
 }
 
 function toConfirmedDeposit({

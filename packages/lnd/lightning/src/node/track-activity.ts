@@ -141,11 +141,16 @@ function listDeposits({ scripts }: Coins, { chain }: Ledger): Deposit[] {
 
 /** Asks the chain, because the wallet goes on counting a transaction that has been replaced. */
 function sumOwnedCoins(coins: Coins, ledger: Ledger): number {
-  const { chain, leases } = ledger;
+  const { chain, leases, sweeper } = ledger;
   const owned = [...coins.scripts.all.keys()]
     .flatMap((script) => [...chain.eachCoinOf(script)])
     .filter((coin) => chain.isMature(coin) && !leases.of(coin));
-  const pending = listDeposits(coins, ledger).filter(({ confirmations }) => confirmations === 0);
+  // A close or a sweep only moves funds that were the node's already.
+  const isFromChannel = (txid: string) =>
+    ledger.channelsIn(txid).length > 0 || sweeper.hasPublished(txid);
+  const pending = listDeposits(coins, ledger).filter(
+    ({ txid, confirmations }) => confirmations === 0 && !isFromChannel(txid),
+  );
   return pending.reduce((rest, { satoshis }) => rest - satoshis, Number(sumAmounts(owned)));
 }
 
