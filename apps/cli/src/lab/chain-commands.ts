@@ -60,7 +60,7 @@ AMOUNT is in satoshis, or ends with btc: 100000, 0.5btc. Further pairs add outpu
   async run({ api, args, flags }) {
     const [to, amount, ...extraArgs] = args;
     if (to === undefined || amount === undefined || extraArgs.length % 2 === 1) {
-      throw new UsageError("expected a node and an amount, such as alice 1btc");
+      throw new UsageError("expected a node and an amount for each output, such as alice 1btc");
     }
     const first = { to, satoshis: parseAmount(amount) };
     const outputs = extraArgs.flatMap((to, index) =>

@@ -17,7 +17,8 @@ const texts = {
     "the earlier closing transaction cannot be replaced: it has confirmed, its outputs are spent, or the new fee rate is not at least 1 sat/vbyte higher",
   replacementRefused: (reason: string, detail: string) =>
     `the mempool refuses the replacement: ${reason}, ${detail}`,
-  notInMempool: (txid: string) => `the transaction ${txid} is not in the mempool`,
+  notInMempool: (txid: string) =>
+    `the transaction ${txid} is not in the mempool. If it has been replaced, use the txid of its replacement`,
   alreadyConfirmed: (txid: string, confirmations: number) =>
     `the transaction ${txid} has confirmed. A reorg of depth ${confirmations} can undo that`,
   foreignTransaction: (txid: string) =>
