@@ -92,7 +92,7 @@ test("a verdict counts the payments that it did not judge", async (t) => {
   await app.pay(await bob.addInvoice({ value: 5 }));
   assert.match(
     await counterparty.assertNoMissedEvents(),
-    /Judged 1 change.*\n {2}Not judged: 2 keysend or AMP payments .*, and 1 invoice or payment /,
+    /Judged 1 change.*\n {2}Not judged: 2 keysend, AMP or offer payments .*, and 1 invoice or payment /,
   );
 });
 

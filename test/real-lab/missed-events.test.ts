@@ -48,7 +48,7 @@ test("a deposit is judged once the app watches the chain, unless it has read the
   assert.match(await counterparty.assertNoMissedEvents(), /Judged 2 .*Not judged: 1 on-chain/s);
 });
 
-test("a keysend is missed by an app whose only stream was closed", async () => {
+test("a keysend is judged once the app has looked one up", async () => {
   const stream = client.serverStream(SubscribeInvoices, {}, settings)[Symbol.asyncIterator]();
   const first = stream.next();
   await untilStream("SubscribeInvoices", true);
@@ -56,7 +56,10 @@ test("a keysend is missed by an app whose only stream was closed", async () => {
   await first;
   await stream.return?.();
   await untilStream("SubscribeInvoices", false);
+  const known = await counterparty.pay("lnd", { satoshis: 10 });
   const { paymentHash } = await counterparty.pay("lnd", { satoshis: 20 });
+  assert.deepEqual(await listMissed(), []);
+  await callRest(lab, `/v1/invoice/${known.paymentHash}`);
   assert.deepEqual(await listMissed(), [`invoice ${paymentHash}`]);
   await callRest(lab, "/v1/invoices");
   assert.deepEqual(await listMissed(), []);

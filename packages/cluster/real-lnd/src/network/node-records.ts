@@ -113,7 +113,7 @@ export class NodeRecords {
     };
     this.activity.invoices.set(summary);
     const stored = { hash, memo, state, htlcs, paymentRequest: request, ...readIndexes(invoice) };
-    this.deliveries?.noteInvoice(stored, this.#name);
+    this.deliveries?.noteInvoice({ ...stored, offer: invoice.bolt12_detail }, this.#name);
     this.#listener.onInvoice(summary);
   }
 

@@ -271,3 +271,20 @@ test("a full log counts what it cannot follow, and has room again once items are
   for (const hash of ["x", "y", "z"]) log.claim("invoice", hash);
   assert.equal(log.report().untrackedCount, 3);
 });
+
+test("an offer makes its payments judged, also after a restart, but not keysends", () => {
+  const records = new Map<string, unknown>();
+  const open = () => new DeliveryLog("self", createVirtualClock(), records);
+  open().spontaneous.noteOffer();
+  const log = open();
+  const paid = { memo: "tea", paymentRequest: "", state: "SETTLED", htlcs: [] } as const;
+  log.noteInvoice({ ...paid, hash: "a", settleIndex: 1 }, "lnd-1");
+  log.noteInvoice({ ...paid, hash: "b", settleIndex: 2, offer: {} }, "lnd-1");
+  for (const each of [log, open()]) {
+    assert.deepEqual(
+      each.listUnsent().map(({ message }) => message),
+      ['Your app was never told that offer payment "tea" (0 sat) arrived.'],
+    );
+    assert.equal(each.report().spontaneousCount, 1);
+  }
+});

@@ -38,7 +38,7 @@ type UnjudgedKind = "spontaneous" | "foreign";
  */
 export class DeliveryLog {
   readonly deposits: DepositLog;
-  readonly spontaneous = new SpontaneousPayments();
+  readonly spontaneous: SpontaneousPayments;
   readonly #identity: string;
   readonly #clock: AppClock;
   readonly #saved: SavedItems;
@@ -59,6 +59,7 @@ export class DeliveryLog {
     this.#identity = identity;
     this.#clock = clock;
     this.deposits = new DepositLog(identity, clock, records);
+    this.spontaneous = new SpontaneousPayments(identity, records);
     this.#saved = new SavedItems(records, identity);
     for (const key of this.#saved.listActive()) this.#restore(key);
   }
@@ -163,7 +164,8 @@ export class DeliveryLog {
     item.isUnresolved = invoiceStates[state].isUnresolved;
     const satoshis = Number(paidMsat(htlcs)) / 1000;
     const note = (state: Change["state"], progress: number, details?: Partial<Change>) => {
-      const change = { state, progress, memo, satoshis, settleIndex, ...details };
+      const isOffer = Boolean(invoice.offer);
+      const change = { state, progress, memo, satoshis, settleIndex, isOffer, ...details };
       this.#noteChange(item, change, node);
     };
     if (settledSets !== undefined) {
@@ -262,7 +264,6 @@ export class DeliveryLog {
 
   #noteGlobalStream(stream: AppStream): void {
     this.#grace[stream.kind].noteSubscription();
-    if (stream.kind === "invoice") this.spontaneous.noteSubscription();
     this.#openGlobalStreams.add(stream);
     this.#latestGlobalStreams[stream.kind] = stream;
     for (const { kind, change } of this.#unsent.values()) {
@@ -291,8 +292,8 @@ export class DeliveryLog {
     return item;
   }
 
-  #isJudged({ isSpontaneous }: TrackedItem): boolean {
-    return !isSpontaneous || this.spontaneous.areJudged;
+  #isJudged(item: TrackedItem): boolean {
+    return !item.isSpontaneous || this.spontaneous.isExpected(item);
   }
 
   #listJudged(): TrackedItem[] {

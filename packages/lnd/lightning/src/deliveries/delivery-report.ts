@@ -10,7 +10,7 @@ export interface DeliveryReport {
   readonly sentCount: number;
   /** How many invoices and payments are held, released or in flight, and so have no outcome yet. */
   readonly unresolvedCount: number;
-  /** How many keysend and AMP payments were not sent, and are not judged because the app may ignore them. */
+  /** How many keysend, AMP and offer payments were not sent, and are not judged because the app may ignore them. */
   readonly spontaneousCount: number;
   /** How many confirmed deposits were not sent, and are not judged because the app may know of them, or need not yet. */
   readonly depositCount: number;

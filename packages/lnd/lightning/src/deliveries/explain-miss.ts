@@ -74,9 +74,10 @@ function describeCancellation({ collectedSatoshis }: ObservedChange): string {
   return ` after its preimage was released, with ${collectedSatoshis.toLocaleString("en-US")} sat collected`;
 }
 
-function nameItem(item: TrackedItem, { memo, satoshis }: ObservedChange): string {
+function nameItem(item: TrackedItem, { memo, satoshis, isOffer }: ObservedChange): string {
   const { hash, isSpontaneous } = item;
-  const kind = isSpontaneous ? "keysend or AMP payment" : item.kind;
+  const spontaneousKind = isOffer ? "offer payment" : "keysend or AMP payment";
+  const kind = isSpontaneous ? spontaneousKind : item.kind;
   const characters = [...memo];
   const shortMemo = characters.slice(0, maxMemoLength).join("");
   const ellipsis = characters.length > maxMemoLength ? "…" : "";

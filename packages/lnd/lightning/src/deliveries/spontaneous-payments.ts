@@ -1,46 +1,45 @@
+import { SavedRows } from "./saved-rows.ts";
 import type { TrackedItem } from "./tracked-item.ts";
 
 /** How many are followed at a time. Later ones are not judged. */
 const maxOpen = 10_000;
 
+/** A spontaneous AMP payment counts as a keysend. */
+type SpontaneousKind = "keysend" | "offer";
+
+const getKind = ({ change }: TrackedItem): SpontaneousKind =>
+  change?.isOffer ? "offer" : "keysend";
+
 /**
  * Decides whether an app must learn of payments without an invoice, such as keysends. A correct app
- * may ignore them, so that takes evidence from its calls.
+ * may ignore them, so that takes evidence from its calls. SubscribeInvoices is none, because an app
+ * needs it for its own invoices.
  */
 export class SpontaneousPayments {
   /** The hashes of those that are being followed. */
   readonly open = new Set<string>();
-  #isExpected = false;
-  #followsAllInvoices = false;
-  #readsOwnInvoices = false;
+  /** The kinds that the app expects. They are saved, because an app creates an offer only once. */
+  readonly #expected: SavedRows<true>;
+
+  constructor(identity: string, records?: Map<string, unknown>) {
+    this.#expected = new SavedRows(records, `${identity} expects`);
+  }
 
   get hasRoom(): boolean {
     return this.open.size < maxOpen;
   }
 
-  /** An app that catches up on its own invoices alone may have chosen to ignore the others. */
-  get areJudged(): boolean {
-    return this.#isExpected || (this.#followsAllInvoices && !this.#readsOwnInvoices);
+  isExpected(item: TrackedItem): boolean {
+    return this.#expected.rows.has(getKind(item));
   }
 
-  /** Records that the app has created an offer, or has asked about such a payment. */
-  noteExpected(): void {
-    this.#isExpected = true;
-  }
-
-  /** Records that the app has called SubscribeInvoices. */
-  noteSubscription(): void {
-    this.#followsAllInvoices = true;
-  }
-
-  /** Records a list that has only pending invoices. */
-  notePendingList(): void {
-    this.#readsOwnInvoices = true;
+  /** Records that the app has created an offer. */
+  noteOffer(): void {
+    this.#expected.set("offer", true);
   }
 
   /** Records a lookup of one invoice, or a stream for it. */
   noteLookup(item: TrackedItem | undefined): void {
-    if (item?.isSpontaneous) this.noteExpected();
-    else if (item?.kind === "invoice") this.#readsOwnInvoices = true;
+    if (item?.isSpontaneous && item.change) this.#expected.set(getKind(item), true);
   }
 }

@@ -48,8 +48,10 @@ export interface AppStream {
 export interface StoredInvoice {
   readonly hash: string;
   readonly memo: string;
-  /** Empty if a keysend or AMP payment has created the invoice. */
+  /** Empty if a keysend, an AMP payment or a payment to an offer has created the invoice. */
   readonly paymentRequest: string;
+  /** Set if a payment to an offer has created it. */
+  readonly offer?: object | null;
   readonly state: InvoiceState;
   readonly settleIndex: number;
   readonly settledSets?: Readonly<Record<string, number>>;
@@ -84,6 +86,8 @@ export interface Change {
   readonly collectedSatoshis?: number;
   /** Whether it is the success of a payment to the payer's own wallet. */
   readonly isPaidToSelf?: boolean;
+  /** Whether it concerns a payment to an offer. */
+  readonly isOffer?: boolean;
 }
 
 /** A change, and what the app's streams were doing when it happened. */

@@ -323,20 +323,22 @@ test("the log keeps every miss, however many invoices follow it", async () => {
   assert.deepEqual([missed.length, missed[0]?.includes('"i0"')], [1002, true]);
 });
 
-test("a keysend is missed by an app that relies on its stream, and not judged for one that may ignore it", async () => {
-  const { node, peer, log, readMissed, addOrder } = await startLab(["--accept-keysend"]);
-  const dest_custom_records = { [String(keysendType)]: preimage };
-  await pay(peer, { dest: node.keyBytes, amt: 900, payment_hash: hash, dest_custom_records });
-  const isUnjudged = async () =>
-    (await readMissed(20_000)).length === 0 && log.report().spontaneousCount === 1;
-  assert.ok(await isUnjudged());
+test("a keysend is judged only once the app has looked one up", async () => {
+  const { node, peer, log, readMissed } = await startLab(["--accept-keysend"]);
+  const keysend = async (secret: Buffer) => {
+    const dest_custom_records = { [String(keysendType)]: secret };
+    const payment_hash = sha256(secret);
+    await pay(peer, { dest: node.keyBytes, amt: 900, payment_hash, dest_custom_records });
+  };
+  await keysend(preimage);
+  await keysend(hash);
   await node.stream(ln.SubscribeInvoices, {}).take();
+  assert.deepEqual([await readMissed(20_000), log.report().spontaneousCount], [[], 2]);
+  await node.call(ln.LookupInvoice, { r_hash: hash });
   assert.match(
     String(await readMissed()),
     /^Your app was never told that keysend or AMP payment HASH \(900 sat\) arrived\. .* without a settle_index/,
   );
-  await node.call(ln.LookupInvoice, { r_hash: (await addOrder()).r_hash });
-  assert.ok(await isUnjudged());
   await node.call(ln.ListInvoices, {});
-  assert.deepEqual([log.report().sentCount, log.report().spontaneousCount], [1, 0]);
+  assert.deepEqual([log.report().sentCount, log.report().spontaneousCount], [2, 0]);
 });

@@ -26,7 +26,6 @@ interface Message {
   readonly payment_hash_string?: string;
   readonly payment_request?: string;
   readonly settle_index?: string | number;
-  readonly pending_only?: boolean;
 }
 
 /** Records that a reply contains a state. Without `progress`, it is the current one. */
@@ -164,7 +163,7 @@ export function observeCall(
   const afterReply = (onSent: (() => void) | undefined) => {
     if (onSent && !call.signal.aborted) trackReply(call.peer, onSent);
   };
-  if (method === "CreateOffer") getLog()?.spontaneous.noteExpected();
+  if (method === "CreateOffer") getLog()?.spontaneous.noteOffer();
   if (rule === undefined) return observeDeposits(method, () => getLog()?.deposits, afterReply);
   const { kind, role, getHash, getClaim, onResponse } = rule;
   const note: NoteState = (...state) => afterReply(getLog()?.noteReply(...state));
@@ -176,7 +175,6 @@ export function observeCall(
       hash = getHash?.(request);
       if (role === "send" && hash) getLog()?.claim(kind, hash);
       if (role === "read") getLog()?.noteRead(kind, hash);
-      if (request.pending_only) getLog()?.spontaneous.notePendingList();
       if (callKind === "serverStream" && role !== "other") {
         const settleIndex = Number(request.settle_index ?? 0);
         noteEnd = getLog()?.noteStream({ kind, method, node, settleIndex }, hash);

@@ -95,7 +95,7 @@ export const deliveryFields = {
       foreign: number,
       untracked: number,
     }),
-    "The other changes: those sent to your app, and those that it still has time to catch up on. `unresolved` counts its held invoices and payments in flight. Not judged are the `spontaneous` keysend and AMP payments and the on-chain `deposits` that your app may not need, and `foreign` invoices and payments, which are not known as your app's. `untracked` counts those that did not fit in the lab's log, which makes a verdict without a miss inconclusive.",
+    "The other changes: those sent to your app, and those that it still has time to catch up on. `unresolved` counts its held invoices and payments in flight. Not judged are the `spontaneous` keysend, AMP and offer payments and the on-chain `deposits` that your app may not need, and `foreign` invoices and payments, which are not known as your app's. `untracked` counts those that did not fit in the lab's log, which makes a verdict without a miss inconclusive.",
   ),
 };
 

@@ -60,7 +60,7 @@ function describeOmissions(report: DeliveryReport): string {
       `the outcome of ${pluralize(unresolvedCount, "payment")} still in flight`,
     pendingCount > 0 && `${pluralize(pendingCount, "change")} that happened during the wait`,
     spontaneousCount > 0 &&
-      `${pluralize(spontaneousCount, "keysend or AMP payment")} that your app was never sent, and may ignore on purpose`,
+      `${pluralize(spontaneousCount, "keysend, AMP or offer payment")} that your app was never sent, and may ignore on purpose`,
     depositCount > 0 &&
       `${pluralize(depositCount, "on-chain deposit")} that no stream or list has sent to your app, which may watch the chain in another way, or wait for more confirmations`,
     foreignCount > 0 && `${foreignCount} ${foreign} that the lab did not see your app create`,

@@ -110,7 +110,7 @@ export interface NetworkStatus {
     readonly pending: number;
     /** How many of its invoices and payments are held, released or in flight. */
     readonly unresolved: number;
-    /** How many keysend and AMP payments were not sent, and are not judged because the app may ignore them. */
+    /** How many keysend, AMP and offer payments were not sent, and are not judged because the app may ignore them. */
     readonly spontaneous: number;
     /** How many confirmed on-chain deposits were not sent, and are not judged. */
     readonly deposits: number;
