@@ -187,12 +187,11 @@ test("the gain counts the coins of a cooperative close before it confirms", opti
   using _ = { [Symbol.dispose]: () => client.close() };
   const request = { channel_point: { funding_txid_str, output_index: Number(output_index) } };
   const settings = { metadata: { macaroon: lab.macaroon } };
-  for await (const update of client.serverStream(
-    lnd.lightning.methods.CloseChannel,
-    request,
-    settings,
-  ))
-    if (update.close_pending) break;
+  const updates = client.serverStream(lnd.lightning.methods.CloseChannel, request, settings);
+  const { value } = await updates[Symbol.asyncIterator]().next();
+  const txid = Buffer.from(value.close_pending.txid).reverse().toString("hex");
+  // The block brings the lab's copy of a real node up to date.
+  await lab.counterparty.mine(1, { exclude: [txid] });
   const { gainedMsat } = lab.status();
   await lab.counterparty.mine();
   assert.equal(gainedMsat, lab.status().gainedMsat);
