@@ -24,6 +24,16 @@ const onChainMistakes: Record<string, Mistake> = {
     [["/v1/newaddress", "/v1/newaddress?type=UNUSED_WITNESS_PUBKEY_HASH"]],
     /the first user and the second user have got the same deposit address/,
   ],
+  "scans on from a block that has too few confirmations": [
+    "on-chain deposits in consecutive blocks",
+    [
+      [
+        "  if (JSON.stringify(db) !==",
+        "  db.height = Math.max(db.height, ...transactions.map((each) => each.block_height));\n  if (JSON.stringify(db) !==",
+      ],
+    ],
+    /no deposit was credited|the users lose 50000 sat/,
+  ],
   "credits one confirmation early": [
     "on-chain deposit that confirms late",
     [["< confirmations) continue", "< confirmations - 1) continue"]],
@@ -161,10 +171,20 @@ const escrowMistakes: Record<string, Mistake> = {
     [[/if \(!isNew \|\| .*/, "if (false)"]],
     /the users lose 10000 sat/,
   ],
-  "sets no limit on the routing fee": [
+  "recognizes a used invoice by its text": [
+    "one payout invoice for two trades",
+    [["payout?.hash === hash", "payout?.invoice === request.invoice"]],
+    /the users lose 10000 sat/,
+  ],
+  "allows a routing fee of 5 %": [
     "payout over a route that costs too much",
-    [["fee_limit_sat: feeSats", "fee_limit_sat: trade.sats"]],
-    /the app loses 4950 sat/,
+    [["fee_limit_sat: feeSats", "fee_limit_sat: trade.sats / 20"]],
+    /the app loses 200 sat/,
+  ],
+  "resumes only a payout that it has sent": [
+    "payout that begins just before a crash",
+    [[": payOut(trade));", ": trade.payout?.calls && payOut(trade));"]],
+    /the users lose 10000 sat/,
   ],
   "forgets its trades in a restart": [
     "trades during a restart",

@@ -58,8 +58,7 @@ async function runSweep(
 ) {
   const { lab, app, settings, known } = harness.context;
   const { outageMs } = flow;
-  // This request cannot repair anything.
-  const ping = await app.createPing();
+  const ping = await harness.createPing();
   const hasOtherPayments = getEntry(flow) === "deposit";
   const longestFaultMs = Math.max(settings.stallMs, outageMs ?? 0) + faultMarginMs;
   let hasCrashed = false;

@@ -73,9 +73,11 @@ export function checkBooks(books: Books): Problem[] {
     .sort((a, b) => a.problems.length - b.problems.length || a.distanceSats - b.distanceSats);
   const { facts = "", problems = [] } = closest ?? {};
   const found: Problem[] = [];
-  const unpaid = movements.filter(({ kind, state }) => kind === "withdrawal" && state === "void");
-  if (unpaid.some(({ isReportedPaid }) => isReportedPaid))
-    found.push({ code: "UNPAID_REPORTED_PAID", facts });
+  const unpaid = movements.find(
+    ({ kind, state, isReportedPaid }) =>
+      kind === "withdrawal" && state === "void" && isReportedPaid,
+  );
+  if (unpaid) found.push({ code: unpaid.isOnChain ? "NOT_SENT" : "UNPAID_REPORTED_PAID", facts });
   for (const [user, sats] of balances.entries()) {
     if (sats < 0)
       found.push({ code: "OVERDRAWN", facts: describeBalance(names[user], sats, "0 or more") });

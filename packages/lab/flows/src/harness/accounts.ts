@@ -63,6 +63,13 @@ export class Accounts {
     return trade;
   }
 
+  /** Returns a request that can repair nothing, because its trade has ended or its user is new. */
+  async createPing(): Promise<() => Promise<unknown>> {
+    const [trade] = this.#trades;
+    if (trade) return () => trade.readStatus();
+    return (await this.users.context.app.createUser()).requests.balance;
+  }
+
   /** Asks the lab what has become of the recorded items. */
   async refresh(): Promise<void> {
     for (const records of this.#records) await records.refresh?.();

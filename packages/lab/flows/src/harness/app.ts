@@ -90,15 +90,6 @@ export class App {
     return { ...user, requests: Object.fromEntries(requests) };
   }
 
-  /** Returns a request that changes nothing, of a user who has nothing pending. */
-  async createPing(): Promise<() => Promise<unknown>> {
-    const { requests, offers } = await this.createUser();
-    if (offers.has("balance")) return requests.balance;
-    const trade = await requests.openTrade((await this.createUser()).original, tradeSats);
-    await requests.cancelTrade(trade);
-    return () => requests.tradeStatus(trade);
-  }
-
   /**
    * Whether the app has exited by itself, so that its port refuses this request. The request
    * may reach lnd, so without `mayAsk` it is made only if another one has lost its connection.

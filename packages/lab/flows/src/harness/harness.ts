@@ -129,6 +129,11 @@ export class Harness {
     return this.#traffic.stop();
   }
 
+  /** Returns a request that shows whether the app runs. Call it after a run has ended. */
+  createPing() {
+    return this.#current.accounts.createPing();
+  }
+
   /** Takes the steps of the run. */
   async run(): Promise<void> {
     const { flow, steps } = this.#current;

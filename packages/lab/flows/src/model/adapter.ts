@@ -72,6 +72,7 @@ export interface FlowSettings {
    * - `APP_LOSES`, `USERS_LOSE`: the users together have that many satoshis too much, or too little.
    * - `WRONG_USER`, `OVERDRAWN`: one user has another's money, or a negative balance.
    * - `UNPAID_REPORTED_PAID`: `withdraw` returned, although the payee was not paid.
+   * - `NOT_SENT`: `withdrawOnChain` returned, but no coins were sent.
    * - `NOT_CREDITED`: a paid deposit did not change the balance.
    * - `DEPOSIT_CANCELED`: your app canceled a deposit's invoice that nobody had paid.
    * - `FUNDS_LOCKED`: after a failed request, a user can no longer withdraw.

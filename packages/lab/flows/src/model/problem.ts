@@ -1,6 +1,7 @@
 /** The stable code of each way to fail a flow, and the words that report it. */
 export const problemWords = {
   UNPAID_REPORTED_PAID: "an unpaid invoice was reported as paid",
+  NOT_SENT: "an accepted on-chain withdrawal was not sent",
   OVERDRAWN: "a user is overdrawn",
   APP_LOSES: "the app loses",
   USERS_LOSE: "the users lose",

@@ -20,6 +20,7 @@ export const unlock =
 const fixes = {
   UNPAID_REPORTED_PAID:
     "Report a withdrawal as paid only for the status SUCCEEDED. A call that returns can still carry a failure, and an invoice that is already being paid can still fail.",
+  NOT_SENT: usualFixes.spendOnce,
   OVERDRAWN:
     "Check the balance and reserve the amount plus the fee limit in one transaction, before you pay. Give lnd exactly that limit, in the right unit.",
   WRONG_USER: `Store the user with each invoice and payment, and refuse an amount of 0 or less. ${bookOnce}`,

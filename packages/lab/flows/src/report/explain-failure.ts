@@ -17,6 +17,7 @@ const isAmount = (code: ProblemCode) => code === "APP_LOSES" || code === "USERS_
 
 const expectations: Record<ProblemCode, string> = {
   UNPAID_REPORTED_PAID: "withdraw throws unless the payee has been paid.",
+  NOT_SENT: "Once withdrawOnChain has returned, your app sends the coins.",
   OVERDRAWN: "Your app refuses what a user cannot afford together with its fees.",
   APP_LOSES: rightBalances,
   USERS_LOSE: rightBalances,

@@ -54,6 +54,15 @@ export const onChainDepositFlows: Readonly<Record<string, StandardFlow>> = {
       await coins.mine();
     },
   ),
+  "on-chain deposits in consecutive blocks": toFlow(usualFixes.listDeposits, async (steps) => {
+    const { coins } = steps.accounts;
+    // The app looks while the first user's deposits have different numbers of confirmations.
+    await coins.deposit(1, markerSats, async () => {
+      for (const _ of [0, 1]) await coins.mine(1).then(() => broadcast(steps));
+      await coins.mine(Math.max(1, coins.confirmations - 2));
+    });
+    await coins.mine();
+  }),
   "on-chain deposit that confirms late": toFlow(awaitConfirmations, async (steps) => {
     const { coins } = steps.accounts;
     const txid = await broadcast(steps);

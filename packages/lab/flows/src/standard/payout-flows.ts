@@ -1,4 +1,5 @@
 /** An escrow's payouts: repeated, overlapping, failing, or for the wrong amount. */
+import { interceptCalls } from "@leaderlab/lab-core";
 import { mentions } from "../harness/race.ts";
 import { awaitEnd, eventually, mayFail } from "../harness/real-time.ts";
 import type { Payout, Trade } from "../harness/records/trade.ts";
@@ -9,6 +10,7 @@ import {
   awaitStatus,
   completeAnother,
   completeTrade,
+  decide,
   fundTrade,
   offer,
   releaseTo,
@@ -42,17 +44,17 @@ export const payoutFlows: Readonly<Record<string, StandardFlow>> = {
       steps.restartApp(() => steps.lab.counterparty.cancelInvoice(invoice)),
     ),
   ),
+  "payout that begins just before a crash": toTradeFlow(
+    "At startup, resume every trade that is collected but not paid out.",
+    crashAtPayout,
+  ),
   "two payout invoices at once": toTradeFlow(payOnce, claimAtOnce),
-  "one payout invoice for two trades": toTradeFlow(checkInvoice, async (steps) => {
-    const [first, second] = [await fundTrade(steps), await fundTrade(steps)];
-    const payout = await first.createPayout();
-    await awaitPayout(steps, first, (await releaseTo(steps, first, payout)) ? payout : undefined);
-    await finishWith(steps, second, payout);
-  }),
+  "one payout invoice for two trades": toTradeFlow(checkInvoice, shareInvoice),
   "payout invoice for too much": toInvoiceFlow(({ payoutSats }) => ({ sats: 2 * payoutSats })),
   "payout invoice without an amount": toInvoiceFlow(() => ({ sats: 0 })),
-  "payout over a route that costs too much": toInvoiceFlow(({ payoutSats }) => ({
-    routingFeeSats: Math.ceil(payoutSats / 2),
+  // An app may bear a little more than its own fee, but not lnd's default limit of 5 %.
+  "payout over a route that costs too much": toInvoiceFlow(({ feeSats, payoutSats }) => ({
+    routingFeeSats: Math.ceil(feeSats + 0.02 * payoutSats),
   })),
 };
 
@@ -86,6 +88,25 @@ async function holdPayout(
   await completeAnother(steps);
 }
 
+/** The app is killed at its first call about the payout after the release, which a sweep has no point for. */
+async function crashAtPayout(steps: Steps): Promise<void> {
+  const trade = await fundTrade(steps);
+  const payout = await offer(trade);
+  const [reached, restarted] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const isPayout = payout ? mentions(payout.invoice, payout.hash) : () => false;
+  using _ = interceptCalls(steps.lab, (call) => {
+    if (!isPayout(call)) return undefined;
+    reached.resolve();
+    return restarted.promise;
+  });
+  const release = mayFail(trade.release());
+  await awaitEnd(steps.patienceMs, payout ? reached.promise : release, steps.signal);
+  await steps.restartApp(restarted.resolve).finally(restarted.resolve);
+  await release;
+  await decide(steps, trade, "release");
+  await awaitPayout(steps, trade, payout);
+}
+
 async function claimAtOnce(steps: Steps): Promise<void> {
   const trade = await fundTrade(steps);
   // The app may need an invoice before it takes the release. One that fails makes room for the next.
@@ -102,6 +123,22 @@ async function claimAtOnce(steps: Steps): Promise<void> {
   );
   await awaitPayout(steps, trade, accepted.at(-1));
   await completeAnother(steps);
+}
+
+/** One trade gets the invoice in upper case while it is unpaid, and another gets it once it is paid. */
+async function shareInvoice(steps: Steps): Promise<void> {
+  const [first, second] = [await fundTrade(steps), await fundTrade(steps)];
+  const payout = await first.createPayout();
+  const copy = { ...payout, invoice: payout.invoice.toUpperCase() };
+  let isTaken = await mayFail(first.claim(payout).then(() => true));
+  if (isTaken) await mayFail(second.claim(copy));
+  await decide(steps, first, "release");
+  await awaitStatus(steps, first, "released");
+  isTaken ??= await mayFail(first.claim(payout).then(() => true));
+  await awaitPayout(steps, first, isTaken ? payout : undefined);
+  if (!(await mayFail(second.release().then(() => true)))) await completeTrade(steps, second);
+  await awaitPayout(steps, second);
+  await finishWith(steps, await fundTrade(steps), payout);
 }
 
 /** The buyer first gives an invoice that the app may refuse. Afterwards, the buyer must still get paid. */

@@ -109,7 +109,7 @@ export async function awaitStatus(steps: Steps, trade: Trade, expected: string):
 }
 
 /** Whether the app's node has tried to pay an invoice, and has failed. */
-export async function hasFailed({ lab }: Steps, { hash }: Payout): Promise<boolean> {
+async function hasFailed({ lab }: Steps, { hash }: Payout): Promise<boolean> {
   type Reply = { payments: { payment_hash: string; status: string }[] };
   const path = "/v1/payments?include_incomplete=true&reversed=true&max_payments=5";
   const { payments } = await callNode<Reply>(lab, "lnd", path);

@@ -16,6 +16,11 @@ interface NodeInvoice {
   readonly htlcs: readonly { readonly state: string; readonly amt_msat: string }[];
 }
 
+interface Decoded {
+  readonly payment_hash: string;
+  readonly num_msat: string;
+}
+
 /** An invoice that was given for a trade's payout. */
 export interface Payout {
   readonly invoice: string;
@@ -41,25 +46,28 @@ export class Trade {
   readonly hash: string;
   /** What the buyer is due. */
   readonly payoutSats: number;
+  /** What the seller pays on top of that. */
+  readonly feeSats: number;
   readonly #users: Users;
   readonly #handle: FlowTrade;
   readonly #payouts: PayoutEntry[] = [];
   #isReleaseRequested = false;
   #acceptedRequest: TradeBooks["acceptedRequest"];
 
-  private constructor(users: Users, handle: FlowTrade, hash: string, sats: number) {
+  private constructor(users: Users, handle: FlowTrade, decoded: Decoded, sats: number) {
     this.#users = users;
     this.#handle = handle;
-    this.hash = hash;
+    this.hash = decoded.payment_hash;
     this.payoutSats = handle.payoutSats ?? sats;
+    this.feeSats = Math.max(0, Number(decoded.num_msat) / 1000 - this.payoutSats);
   }
 
   static async open(users: Users, sats: number): Promise<Trade> {
     const text = `opens a trade of ${sats} sat with ${users.names[buyer]}`;
     const handle = await users.ask(seller, "openTrade", text, users.getOriginal(buyer), sats);
     const path = `/v1/payreq/${encodeURIComponent(handle.invoice)}`;
-    const decoded = await callNode<{ payment_hash: string }>(users.context.lab, "bob", path);
-    return new Trade(users, handle, decoded.payment_hash, sats);
+    const decoded = await callNode<Decoded>(users.context.lab, "bob", path);
+    return new Trade(users, handle, decoded, sats);
   }
 
   /** Pays the hold invoice. With `collect: false`, the payment stays released until `collect`. */
