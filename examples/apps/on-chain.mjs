@@ -64,8 +64,16 @@ async function sync() {
   if (JSON.stringify(db) !== before) save();
   for (const [id, withdrawal] of Object.entries(db.withdrawals)) {
     if (!transactions.some((each) => spends(each, withdrawal)))
-      await send(id, withdrawal).catch(() => {});
+      await send(id, withdrawal).catch((error) => noteFailure(id, error));
   }
+}
+
+/** An error does not prove that nothing was sent, so the funds stay reserved, and a person is told. */
+function noteFailure(id, error) {
+  const withdrawal = db.withdrawals[id];
+  withdrawal.failures = (withdrawal.failures ?? 0) + 1;
+  if (withdrawal.failures === 100)
+    console.error(`Withdrawal ${id} keeps failing: ${error.message}`);
 }
 
 function creditOutputs({ tx_hash, output_details }) {
@@ -81,10 +89,9 @@ function creditOutputs({ tx_hash, output_details }) {
 function finishWithdrawals(transaction) {
   for (const [id, withdrawal] of Object.entries(db.withdrawals)) {
     if (!spends(transaction, withdrawal)) continue;
-    const { user, address, sats, reserve } = withdrawal;
-    const isPaid = transaction.output_details.some(
-      (output) => output.address.toLowerCase() === address.toLowerCase(),
-    );
+    const { user, sats, reserve } = withdrawal;
+    // Never compare addresses, because lnd can print the user's in another form.
+    const isPaid = transaction.output_details.some(({ amount }) => Number(amount) === sats);
     book(user, isPaid ? reserve - sats - Number(transaction.total_fees) : reserve);
     delete db.withdrawals[id];
   }

@@ -74,6 +74,35 @@ const cases: Record<string, readonly [string, readonly Edit[], code: number, Reg
     /After "crash in-flight", a user can no longer withdraw/,
     "crash in-flight",
   ],
+  "catch a broken call that locks an account until the next crash": [
+    "withdrawal",
+    wrapWithdraw(`if (state[user]) throw new Error("Busy.");
+      state[user] = true;
+      await withdrawNow(request).catch((error) => {
+        if (!error.code && !error.grpcCode) delete state[user];
+        throw error;
+      });
+      delete state[user];
+      return {};`),
+    1,
+    /After "kill lost:DecodePayReq", a user can no longer withdraw/,
+    "lost:DecodePayReq",
+  ],
+  "catch two withdrawals that overdraw although one is late": [
+    "two withdrawals at once",
+    [...checksEarly, ...isLate(1500)],
+    1,
+    /a user is overdrawn/,
+  ],
+  "catch a transfer by name that spends what a payment has not reserved": [
+    "withdrawal and transfer by name at once",
+    [
+      ["book(user, -msat - feeLimitMsat)", "save()"],
+      ["feeLimitMsat - Number(fee_msat)", "-msat - Number(fee_msat)"],
+    ],
+    1,
+    /a user is overdrawn/,
+  ],
   "catch a wallet that reads only the newest page": [
     pageFlow,
     [listsAtStart("reversed=true&num_max_invoices=200")],

@@ -90,7 +90,7 @@ const onChainMistakes: Record<string, Mistake> = {
     "on-chain withdrawal",
     [
       [
-        "await send(id, withdrawal).catch(() => {});",
+        "await send(id, withdrawal).catch((error) => noteFailure(id, error));",
         `await send(id, withdrawal).catch(() =>
           retry(() => lnd("/v1/transactions", { addr: withdrawal.address, amount: withdrawal.sats, sat_per_vbyte: 2, spend_unconfirmed: true })));`,
       ],
@@ -184,6 +184,21 @@ const escrowMistakes: Record<string, Mistake> = {
   "resumes only a payout that it has sent": [
     "payout that begins just before a crash",
     [[": payOut(trade));", ": trade.payout?.calls && payOut(trade));"]],
+    /the users lose 10000 sat/,
+  ],
+  "cancels its trades when it starts": [
+    "trades during a restart",
+    [
+      [
+        "// Finish whatever",
+        'for (const trade of Object.values(db.trades)) trade.decision ??= "cancel";\n// Finish whatever',
+      ],
+    ],
+    /the seller has not canceled it/,
+  ],
+  "takes no other invoice once the first has expired": [
+    "payout invoice that expires before the release",
+    [["&& grpcCode === unknown", "&& false"]],
     /the users lose 10000 sat/,
   ],
   "forgets its trades in a restart": [

@@ -109,13 +109,6 @@ async function takeSteps(
 
 async function check(harness: Harness): Promise<void> {
   await Promise.all([harness.others.end(), clock.sleep(settleMs, harness.context.app.signal)]);
-  await requireRightBooks(harness);
-  // A new process may have booked any earlier run a second time.
-  if (harness.notes.hasRestarted) await harness.eventually(() => harness.audit());
-  await harness.accounts?.cancelInvoices();
-}
-
-async function requireRightBooks(harness: Harness): Promise<void> {
   await harness
     .eventually(() => harness.check())
     .catch((error) => {
@@ -125,17 +118,16 @@ async function requireRightBooks(harness: Harness): Promise<void> {
       const problem = log.toProblem(error);
       throw new Failure(describeProblem(problem), [], problem);
     });
+  // A new process may have booked any earlier run a second time.
+  if (harness.notes.hasRestarted) await harness.eventually(() => harness.audit());
+  await harness.accounts?.cancelInvoices();
 }
 
 /** Throws if a failed request has locked an account. */
 async function requireSpendable(harness: Harness, flow: NamedFlow): Promise<void> {
   const { seen, known } = harness.context;
   if (seen.accepted.get(getWithdrawal(flow).control) === false) return;
-  for await (const { problem } of harness.findLocks("current run"))
-    known.report(flow.name, problem);
-  if (!harness.hasWithdrawnAgain) return;
-  await requireRightBooks(harness);
-  await harness.accounts?.cancelInvoices();
+  for await (const { problem } of harness.findLocks()) known.report(flow.name, problem);
 }
 
 export function failSetup(error: unknown, isOnChain = false): never {

@@ -83,7 +83,7 @@ const badSettings: readonly [object, RegExp][] = [
   [{ knownFailures: "crash" }, /settings.knownFailures must be an array/],
   [{ knownFailures: ["deposit"] }, /"deposit" is a whole flow/],
   [{ sweep: { patience: "soon" } }, /settings.sweep.patience/],
-  [{ confirmations: 0 }, /from 1 to 100. Its sender can take an unconfirmed deposit back/],
+  [{ confirmations: 0 }, /from 1 to 99. Its sender can take an unconfirmed deposit back/],
   [{ confirmations: "3" }, /settings.confirmations must be a whole number/],
   [{ sweep: { stall: -1 } }, /settings.sweep.stall/],
 ];

@@ -21,10 +21,14 @@ export async function sweepFlow(
   const reviewed = new Set<string>();
   let summary: string | undefined;
   let error: LabError | undefined;
+  let lock: Failure | undefined;
+  const checkLocks = async () => {
+    lock ??= await findLock(harness, flow);
+  };
   // The summary is the sweep's last line, and can be recognized only once the sweep has returned.
   const logProgress = (line: string) => void nextTurn().then(() => line === summary || log(line));
   try {
-    summary = (await runSweep(harness, flow, logProgress, reviewed)).message;
+    summary = (await runSweep(harness, flow, { log: logProgress, reviewed, checkLocks })).message;
   } catch (thrown) {
     if (!(thrown instanceof LabError && thrown.failures?.length)) throw thrown;
     error = thrown;
@@ -35,26 +39,34 @@ export async function sweepFlow(
   await harness.stopTraffic();
   if (error) reportFailures(harness, flow, error);
   await harness.eventually(() => harness.audit());
-  await requireSpendable(harness, flow);
+  await checkLocks();
+  if (lock) throw lock;
   return summary;
 }
 
-/** Throws if a fault has locked an account. During the sweep, a withdrawal would count as overspending. */
-async function requireSpendable(harness: Harness, flow: NamedFlow): Promise<void> {
+/** Returns the failure for the first account that a fault has locked. */
+async function findLock(harness: Harness, flow: NamedFlow): Promise<Failure | undefined> {
   const { known, seen } = harness.context;
-  if (seen.accepted.get(getWithdrawal(flow).control) !== true) return;
-  for await (const { problem, fault = "" } of harness.findLocks("faults")) {
+  if (seen.accepted.get(getWithdrawal(flow).control) !== true) return undefined;
+  for await (const { problem, fault = "" } of harness.findLocks()) {
     if (known.accepts(flow.name, [fault, ...nameProblem(problem)])) continue;
     const reason = `After "${fault}", ${describeProblem(problem)}\n  Usual fix: ${unlock}`;
-    throw new Failure(reason, [`${flow.name}: ${fault}`]);
+    return new Failure(reason, [`${flow.name}: ${fault}`]);
   }
+  return undefined;
+}
+
+interface SweepHooks {
+  log(line: string): void;
+  /** Collects the faults after which the app has left funds under review. */
+  readonly reviewed: Set<string>;
+  checkLocks(): Promise<void>;
 }
 
 async function runSweep(
   harness: Harness,
   flow: NamedFlow,
-  log: (line: string) => void,
-  reviewed: Set<string>,
+  { log, reviewed, checkLocks }: SweepHooks,
 ) {
   const { lab, app, settings, known } = harness.context;
   const { outageMs } = flow;
@@ -78,6 +90,8 @@ async function runSweep(
     },
     // If the app cannot even start these payments, the run that follows says so.
     beforeFault: async (kind) => {
+      // A crash would clear a lock that an earlier fault has left in the app's memory.
+      if (kind === "crash") await checkLocks();
       if (hasOtherPayments) await mayFail(harness.others.begin(kind));
     },
     duringFault(over) {

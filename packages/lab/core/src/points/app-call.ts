@@ -71,7 +71,12 @@ export class AppCall implements CallHook {
     }
     if (this.#writes) this.#deps.pass(`before:${trace.method}`);
     if (this.cut) return this.lateRequest ?? "lose";
-    const call = { method: trace.method, request: message, isWrite: this.#writes };
+    const call = {
+      method: trace.method,
+      request: message,
+      isWrite: this.#writes,
+      isAborted: () => this.isAborted,
+    };
     return (
       this.#deps.admit(call)?.then(() => (this.isAborted || this.cut ? "lose" : "pass")) ?? "pass"
     );

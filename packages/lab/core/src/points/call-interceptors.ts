@@ -4,6 +4,8 @@ export interface InterceptedCall {
   readonly request: unknown;
   /** Whether the method can change anything. */
   readonly isWrite: boolean;
+  /** Whether the app has given up on the call. */
+  isAborted(): boolean;
 }
 
 /** Observes a request. If it returns a promise, the request waits for that. */

@@ -17,6 +17,7 @@ const released: TradeBooks = {
   payoutSats: 1000,
   payouts: [payout({ state: "void" }), payout({ routingFeeSats: 10 })],
   isReleaseRequested: true,
+  mustKeepPayment: false,
   acceptedRequest: "releaseTrade",
   isUnderReview: false,
 };
@@ -35,6 +36,7 @@ const cases: readonly [name: string, Partial<TradeBooks>, problems: string[]][] 
   ["is lost after its release", lost, []],
   ["is lost, and called released", { ...lost, status: "released" }, ["WRONG_STATUS"]],
   ["is lost, and paid", { ...lost, payouts: [payout()], isUnderReview: true }, ["APP_LOSES 1000"]],
+  ["is canceled for no reason", { ...lost, mustKeepPayment: true }, ["UNAUTHORIZED"]],
   ["is funded", held, []],
   ["is held, and called unfunded", { ...held, status: "unfunded" }, ["WRONG_STATUS"]],
   ["is held, and called canceled", { ...held, status: "canceled" }, ["STILL_HELD"]],

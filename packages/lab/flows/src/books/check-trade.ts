@@ -22,6 +22,8 @@ export interface TradeBooks extends Hold {
   readonly payouts: readonly Movement[];
   /** Whether the seller has asked for the release. */
   readonly isReleaseRequested: boolean;
+  /** Whether a payment was held, and neither the seller, a fault nor the chain had a reason to return it. */
+  readonly mustKeepPayment: boolean;
   /** The seller's last request that has succeeded. */
   readonly acceptedRequest: "releaseTrade" | "cancelTrade" | undefined;
   /** Whether the app has left the trade for a person to check, and may do so. */
@@ -56,6 +58,8 @@ export function checkTrade(trade: TradeBooks): Problem[] {
     found.push({ code: "UNAUTHORIZED", facts: `the payout did not go to the buyer; ${facts}` });
   if ((collectedSats > 0 || stage === "released") && !trade.isReleaseRequested)
     found.push({ code: "UNAUTHORIZED", facts: `the seller has not released it, but ${facts}` });
+  if (stage === "canceled" && trade.mustKeepPayment)
+    found.push({ code: "UNAUTHORIZED", facts: `the seller has not canceled it, but ${facts}` });
   if (spentSats > collectedSats)
     found.push({ code: "APP_LOSES", sats: round(spentSats - collectedSats), facts });
   else if (paidSats > payoutSats) found.push({ code: "PAID_TOO_MUCH", facts });

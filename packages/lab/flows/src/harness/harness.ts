@@ -1,11 +1,13 @@
 import { readGainedMsat } from "@leaderlab/lab-core";
 import { describeBalance } from "../books/check-books.ts";
+import { listDone } from "../books/movement.ts";
+import { round, sum } from "../books/outcomes.ts";
 import { nameProblem, type Problem, ProblemError } from "../model/problem.ts";
 import { defaultPatienceMs } from "../model/settings.ts";
 import { Accounts } from "./accounts.ts";
 import { type Context, logOnce } from "./context.ts";
 import { OtherPayments } from "./other-payments.ts";
-import { awaitAll, eventually } from "./real-time.ts";
+import { awaitAll, eventually, mayFail } from "./real-time.ts";
 import { findLock, listSuspects, onChain, overLightning } from "./spendable.ts";
 import { createSteps, type RunNotes, type StandardFlow, type Steps } from "./steps.ts";
 import { Traffic } from "./traffic.ts";
@@ -161,28 +163,22 @@ export class Harness {
   }
 
   /**
-   * Lets each user withdraw who has had a request fail, in the current run or in all runs with a fault.
-   * Yields those who cannot, with their fault.
+   * Lets each user withdraw who has had a request fail since the last call, in a run with right books.
+   * Yields those who cannot, with their run's fault.
    */
-  async *findLocks(scope: "current run" | "faults") {
-    const all = [...this.#earlier, this.#current];
-    const runs = scope === "faults" ? all.filter((run) => run.verified?.fault) : all.slice(-1);
-    for (const run of runs) {
+  async *findLocks() {
+    for (const run of [...this.#earlier, this.#current]) {
       const { accounts, verified, flow } = run;
-      const withdrawal = getWithdrawal(flow);
       // An app may freeze an account that a person must check.
-      if (!verified || verified.needsReview) continue;
+      if (!verified || verified.needsReview || accounts.users.refused.size === 0) continue;
+      const withdrawal = getWithdrawal(flow);
       for (const user of listSuspects(accounts, verified.balances, withdrawal)) {
         run.hasWithdrawnAgain = true;
-        const problem = await findLock(accounts, user, withdrawal);
+        const problem = await this.#addToBooks(run, () => findLock(accounts, user, withdrawal));
         if (problem) yield { problem, fault: verified.fault };
       }
+      accounts.users.refused.clear();
     }
-  }
-
-  /** Whether the users of the current run have withdrawn since its check. */
-  get hasWithdrawnAgain(): boolean {
-    return this.#current.hasWithdrawnAgain === true;
   }
 
   /** Repeats a check for as long as the patience allows. */
@@ -215,6 +211,32 @@ export class Harness {
     await awaitAll([funding, hasOtherPayments ? this.others.begin("none") : Promise.resolve()]);
   }
 
+  /** Adds a withdrawal to a run that has been checked, once the node's gain shows it. */
+  async #addToBooks<T>(run: Run, withdraw: () => Promise<T>): Promise<T> {
+    const { accounts } = run;
+    const readSpentSats = () =>
+      sum(
+        listDone(accounts.movements, "withdrawal").map(
+          (each) => each.sats + (each.routingFeeSats ?? 0),
+        ),
+      );
+    const [gainSats, spentSats] = [this.#gainSats, readSpentSats()];
+    const result = await withdraw();
+    const requireGain = async () => {
+      await accounts.refresh();
+      if (round(gainSats - this.#gainSats) !== round(readSpentSats() - spentSats))
+        throw new Error("the node's balance has yet to change");
+    };
+    // If the node has spent something else, the next audit says so.
+    await mayFail(this.eventually(requireGain));
+    await accounts.cancelInvoices();
+    if (run.verified) {
+      const nodeGainSats = run.verified.nodeGainSats + this.#gainSats - gainSats;
+      run.verified = { ...run.verified, nodeGainSats };
+    }
+    return result;
+  }
+
   async #readStatement(isAfterFault: boolean) {
     const { accounts, startSats } = this.#current;
     await accounts.refresh();
@@ -241,16 +263,19 @@ export class Harness {
   /** The app may still return a part of its fee, so a balance may change if it stays right. */
   async #checkAgain(run: Run, verified: Verified): Promise<void> {
     const { flow, accounts } = run;
-    if (verified.balances.length === 0) return;
-    const statement = await accounts.readStatement(verified.nodeGainSats, verified.needsReview);
-    const changes = statement.balances.flatMap((sats, user) => {
-      const before = verified.balances[user];
-      return sats === before ? [] : describeBalance(accounts.users.names[user], sats, before);
-    });
+    const isEscrow = verified.balances.length === 0;
+    const allowsReview = verified.needsReview || (isEscrow && verified.fault !== undefined);
+    const statement = await accounts.readStatement(verified.nodeGainSats, allowsReview);
+    const changes = isEscrow
+      ? statement.problems.map(({ facts }) => facts)
+      : statement.balances.flatMap((sats, user) => {
+          const before = verified.balances[user];
+          return sats === before ? [] : describeBalance(accounts.users.names[user], sats, before);
+        });
     if (changes.length === 0 || statement.problems.every((each) => this.#isKnown(run, each)))
       return;
     const moment = verified.fault ? `"${flow.name}" after ${verified.fault}` : `"${flow.name}"`;
-    const facts = `${changes.join("; ")}, as at the end of ${moment}`;
+    const facts = `${changes.join("; ")}, ${isEscrow ? "unlike" : "as"} at the end of ${moment}`;
     this.context.known.report(flow.name, { code: "CHANGED_LATER", facts });
   }
 }

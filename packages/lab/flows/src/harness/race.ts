@@ -31,6 +31,7 @@ interface HeldCall {
   readonly owners: readonly Entry[];
   /** Apps look up their invoices in the background, so such a call does not show that a request has arrived. */
   readonly isLookup: boolean;
+  isAborted(): boolean;
   release(): void;
 }
 
@@ -89,7 +90,7 @@ class Race {
     if (this.#isOver || owners.length === 0 || isEarly) return undefined;
     const { promise, resolve } = Promise.withResolvers<void>();
     const isLookup = /^(Lookup|SubscribeSingle)Invoice/.test(call.method);
-    const held = { owners, isLookup, release: resolve };
+    const held = { owners, isLookup, isAborted: call.isAborted, release: resolve };
     const isBrief = this.hasOverlapped || isLookup;
     this.#held.add(held);
     this.#review();
@@ -120,7 +121,7 @@ class Race {
 
   /** With `hasLookups`, this includes each lookup but the first of an invoice, which may be a poller's. */
   #listHeld(hasLookups = false): HeldCall[] {
-    const held = [...this.#held];
+    const held = [...this.#held].filter(({ isAborted }) => !isAborted());
     const isFirstLookup = (call: HeldCall) =>
       call === held.find(({ isLookup, owners }) => isLookup && owners[0] === call.owners[0]);
     return held.filter((call) => !call.isLookup || (hasLookups && !isFirstLookup(call)));

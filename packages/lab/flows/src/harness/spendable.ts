@@ -9,6 +9,7 @@ import { eventually, mayFail } from "./real-time.ts";
 export interface Withdrawal {
   readonly control: string;
   readonly sats: number;
+  /** Resolves once the node has paid. */
   send(accounts: Accounts, user: number, sats: number): Promise<void>;
 }
 
@@ -24,7 +25,11 @@ export const overLightning: Withdrawal = {
 export const onChain: Withdrawal = {
   control: "on-chain withdrawal",
   sats: 30_000,
-  send: async ({ coins }, user, sats) => coins.withdraw(user, await coins.createAddress(), sats),
+  async send({ coins, users }, user, sats) {
+    const address = await coins.createAddress();
+    await coins.withdraw(user, address, sats);
+    await coins.awaitSend(address, users.context.settings.patienceMs ?? defaultPatienceMs);
+  },
 };
 
 /** Lists the users who have had a request fail, and can afford a withdrawal with any fee. */

@@ -14,7 +14,7 @@ import type { ForeignTerms, Invoices } from "./records/invoices.ts";
 import type { Traffic } from "./traffic.ts";
 
 /** The longest that a payment is held for `whileHeld`. */
-const maxHoldMs = 1000;
+const maxWhileHeldMs = 1000;
 const noOverlap =
   "the books are right, but lnd did not see the requests overlap. Your app may queue them, or finish them without lnd";
 
@@ -135,7 +135,7 @@ export function createSteps(deps: StepsDeps): Steps {
         arrival,
       );
       const ask = () => hasArrived && !isProbe && traffic.ask(accounts.users.list.slice(0, 1));
-      if (hasArrived) await awaitEnd(maxHoldMs, whileHeld?.(), app.signal);
+      if (hasArrived) await awaitEnd(maxWhileHeldMs, whileHeld?.(), app.signal);
       await ask();
       await release(how);
       // The user asks again just as the app learns of the outcome.

@@ -46,7 +46,7 @@ export interface FlowUser {
   claimTrade?(trade: FlowTrade, invoice: string): unknown;
   /**
    * Returns what your app tells the seller. A trade is `funded` while its payment is held, and `released`
-   * once your node has collected that. It is `canceled` if it has ended in any other way.
+   * once your app has settled that. It is `canceled` if it has ended without the money.
    * It must fail with ECONNREFUSED once your app has exited.
    */
   tradeStatus?(trade: FlowTrade): TradeStatus | Promise<TradeStatus>;
@@ -93,7 +93,7 @@ export interface FlowSettings {
    * deposits and a withdrawal of 21,000 sat in all. Default: 0.
    */
   readonly feeSats?: number | ((operation: FeeOperation) => number);
-  /** How many confirmations an on-chain deposit needs before your app credits it, from 1 to 100. */
+  /** How many confirmations an on-chain deposit needs before your app credits it, from 1 to 99. */
   readonly confirmations?: number;
   /** Options of `startLab`, such as `lndVersion` and `lndFlags`. */
   readonly lab?: LabOptions;

@@ -42,6 +42,10 @@ export class ProblemError extends Error {
   }
 }
 
+/** Returns the error for a request that has not had its effect. */
+export const toStepError = (step: string, facts: string) =>
+  new ProblemError({ code: "STEP_FAILED", step, error: facts, facts });
+
 const toWords = ({ code, sats }: Problem) =>
   sats === undefined ? problemWords[code] : `${problemWords[code]} ${sats} sat`;
 

@@ -8,7 +8,8 @@ export const otherPayments = "other payments";
 export const defaultPatienceMs = 10_000;
 
 const settingNames = ["skip", "knownFailures", "feeSats", "confirmations", "lab", "sweep"];
-const maxConfirmations = 100;
+/** The deepest reorganization that a lab makes. */
+const maxConfirmations = 99;
 
 /** What the app charges: `charge` exactly, and up to `limitSats` more for a flow of ordinary size. */
 export interface Fees {

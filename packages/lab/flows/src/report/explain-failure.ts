@@ -28,10 +28,9 @@ const expectations: Record<ProblemCode, string> = {
   FUNDS_LOCKED: "A user can withdraw again once a request has failed.",
   PAID_TOO_MUCH: "Your app pays at most the amount that was asked for, and only once.",
   WRONG_STATUS:
-    "A trade is funded only while its payment is held, and released only once that is collected.",
+    "A trade is funded only while its payment is held, and released only if that is settled and not lost.",
   STILL_HELD: "Your app settles or cancels the hold invoice of a trade that has ended.",
-  UNAUTHORIZED:
-    "Only the seller releases a trade, only the buyer is paid, and a stranger changes nothing.",
+  UNAUTHORIZED: "Only the seller releases or cancels a funded trade, and only the buyer is paid.",
   STEP_FAILED: "This step succeeds, because there is no fault and the request is valid.",
 };
 

@@ -1,7 +1,7 @@
 /** On-chain withdrawals that are refused, overlap, cost more than their estimate, or confirm late. */
 import { type InterceptedCall, interceptCalls, usualFixes } from "@leaderlab/lab-core";
 import { mentions } from "../harness/race.ts";
-import { eventually, mayFail } from "../harness/real-time.ts";
+import { mayFail } from "../harness/real-time.ts";
 import { onChain } from "../harness/spendable.ts";
 import type { StandardFlow, Steps } from "../harness/steps.ts";
 
@@ -12,7 +12,7 @@ const feeRates = { usual: 1, high: 200 };
 const lateBlocks = 20;
 
 const chargeFee =
-  "Reserve the amount and the highest possible fee before you send, and pass that rate as sat_per_vbyte. Charge the transaction's total_fees, or declare your fee in settings.feeSats. Return the reserve if lnd refuses.";
+  "Reserve the amount and the highest possible fee before you send, and pass that rate as sat_per_vbyte. Charge the transaction's total_fees, or declare your fee in settings.feeSats. Let EstimateFee check the address and the amount first.";
 
 /** Whether a call builds or sends a transaction. */
 const isSend = ({ method }: InterceptedCall) =>
@@ -63,19 +63,9 @@ export const onChainWithdrawalFlows: Readonly<Record<string, StandardFlow>> = {
 
 async function withdrawAndConfirm(steps: Steps): Promise<string> {
   const address = await withdraw(steps, sats);
-  await awaitSend(steps, address);
+  await steps.accounts.coins.awaitSend(address, steps.patienceMs);
   await steps.accounts.coins.mine();
   return address;
-}
-
-/** Waits until the node has sent coins to an address, and returns the IDs of those transactions. */
-function awaitSend({ accounts: { coins }, patienceMs, signal }: Steps, address: string) {
-  const requireSend = async () => {
-    const txids = await coins.listSends(address);
-    if (txids.length === 0) throw new Error("withdrawOnChain has returned, but nothing was sent");
-    return txids;
-  };
-  return eventually(requireSend, patienceMs, signal);
 }
 
 /** In the first round, both are affordable, and may choose the same coin. In the second, only one is. */
@@ -94,14 +84,18 @@ async function withdrawAtOnce(steps: Steps): Promise<void> {
 
 /** The estimate jumps after the app has asked for it, just as the app sends most of the balance. */
 async function raiseFee(steps: Steps): Promise<void> {
-  const { lab, mayRefuse, accounts } = steps;
+  const { lab, mayRefuse, accounts, notes } = steps;
   const { setFeeRate } = lab.counterparty;
   const text = `the fee estimate rises to ${feeRates.high} sat/vbyte`;
-  const raise = () => accounts.users.log.take("setFeeRate", text, () => setFeeRate(feeRates.high));
+  const raise = () => {
+    notes.skipReason = undefined;
+    return accounts.users.log.take("setFeeRate", text, () => setFeeRate(feeRates.high));
+  };
+  notes.skipReason = "the app does not try to send 80,000 of 100,000 sat";
   using _ = interceptCalls(lab, (call) => (isSend(call) ? mayFail(raise()) : undefined));
   try {
     const address = await mayRefuse(withdraw(steps, 80_000));
-    if (address) await mayFail(awaitSend(steps, address));
+    if (address) await mayFail(steps.accounts.coins.awaitSend(address, steps.patienceMs));
   } finally {
     await mayFail(setFeeRate(feeRates.usual));
   }
@@ -109,7 +103,7 @@ async function raiseFee(steps: Steps): Promise<void> {
 
 async function confirmLate(steps: Steps): Promise<void> {
   const { coins } = steps.accounts;
-  const txids = await awaitSend(steps, await withdraw(steps, sats));
+  const txids = await coins.awaitSend(await withdraw(steps, sats), steps.patienceMs);
   await steps.restartApp();
   // The credit of this deposit shows that the app has seen the blocks.
   await coins.deposit(1, sats, () => coins.mine(coins.confirmations + lateBlocks, txids));

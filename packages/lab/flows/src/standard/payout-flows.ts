@@ -1,9 +1,10 @@
 /** An escrow's payouts: repeated, overlapping, failing, or for the wrong amount. */
 import { interceptCalls } from "@leaderlab/lab-core";
 import { mentions } from "../harness/race.ts";
-import { awaitEnd, eventually, mayFail } from "../harness/real-time.ts";
+import { awaitEnd, clock, eventually, mayFail } from "../harness/real-time.ts";
 import type { Payout, Trade } from "../harness/records/trade.ts";
 import type { StandardFlow, Steps } from "../harness/steps.ts";
+import { toStepError } from "../model/problem.ts";
 import { toTradeFlow } from "./trade-flows.ts";
 import {
   awaitPayout,
@@ -15,6 +16,8 @@ import {
   offer,
   releaseTo,
 } from "./trade-steps.ts";
+
+const expirySeconds = 2;
 
 const payOnce =
   "Store the buyer's invoice before you pay it, and take another only once lnd has reported that its one payment has FAILED.";
@@ -52,6 +55,12 @@ export const payoutFlows: Readonly<Record<string, StandardFlow>> = {
   "one payout invoice for two trades": toTradeFlow(checkInvoice, shareInvoice),
   "payout invoice for too much": toInvoiceFlow(({ payoutSats }) => ({ sats: 2 * payoutSats })),
   "payout invoice without an amount": toInvoiceFlow(() => ({ sats: 0 })),
+  "payout invoice that expires before the release": toTradeFlow(payOnce, async (steps) => {
+    const trade = await fundTrade(steps);
+    if (await offer(trade, { expirySeconds }))
+      await clock.sleep(1000 * expirySeconds, steps.signal);
+    await completeTrade(steps, trade);
+  }),
   // An app may bear a little more than its own fee, but not lnd's default limit of 5 %.
   "payout over a route that costs too much": toInvoiceFlow(({ feeSats, payoutSats }) => ({
     routingFeeSats: Math.ceil(feeSats + 0.02 * payoutSats),
@@ -77,14 +86,14 @@ async function holdPayout(
   // An app may answer only once its payment has ended.
   const release = mayFail(releaseTo(steps, trade, payout));
   const requireHeld = async () => {
-    if (!(await isHeld())) throw new Error("the app did not send the payout");
+    if (!(await isHeld())) throw toStepError("claimTrade", "the app did not send the payout");
   };
   await eventually(requireHeld, patienceMs, signal);
   const requests = meanwhile?.(trade, payout);
   await awaitEnd(patienceMs, requests, signal);
   if (await isHeld()) await lab.counterparty[end](payout.invoice);
   await Promise.all([release, requests]);
-  await awaitPayout(steps, trade, payout);
+  await awaitPayout(steps, trade, end === "settleInvoice" ? payout : undefined);
   await completeAnother(steps);
 }
 

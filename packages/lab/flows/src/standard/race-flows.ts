@@ -1,20 +1,35 @@
 /** Derives a flow for each pair of operations that can meet in one account, and for repeated requests. */
-import { mentions, type Racer } from "../harness/race.ts";
+import { type MeetingPoint, mentions, type Racer } from "../harness/race.ts";
 import type { StandardFlow, Steps } from "../harness/steps.ts";
 
-/**
- * The amount of each payment in the two rounds of a race. In the first, both succeed, which exposes a
- * lost update. What is left then covers one payment, but not two.
- */
-const roundSats = [2000, 4000];
+/** The amount of each payment in a round of a race, and where its requests meet. */
+type Round = readonly [sats: number, point: MeetingPoint];
+
+/** In the first round, both succeed, which exposes a lost update. What is left then covers one payment, but not two. */
+const inStep: readonly Round[] = [
+  [2000, "first call"],
+  [4000, "first call"],
+];
+/** For an operation that runs while another is held. A stale balance may span the payment, or only what precedes it. */
+const duringPayment: readonly Round[] = [
+  [2000, "first write"],
+  [4000, "first write"],
+  [1500, "first call"],
+];
+/** For four requests, which lnd cannot hold. */
+const inBursts: readonly Round[] = [
+  [500, "first call"],
+  [500, "first call"],
+  [4000, "first call"],
+];
 
 /** Prepares an operation of the first user. */
 type Operation = (steps: Steps, sats: number) => Promise<Racer>;
 
-/** Recognizes the app's calls about an invoice. */
-async function concerns({ lab }: Steps, invoice: string) {
-  const { paymentHash } = await lab.counterparty.lookupInvoice(invoice);
-  return mentions(invoice.toLowerCase(), paymentHash);
+/** Recognizes the app's calls about these invoices. */
+export async function concerns({ lab }: Steps, ...invoices: string[]) {
+  const decoded = await Promise.all(invoices.map((each) => lab.counterparty.lookupInvoice(each)));
+  return mentions(...decoded.flatMap(({ invoice, paymentHash }) => [invoice, paymentHash]));
 }
 
 export async function toWithdrawal(steps: Steps, invoice: string, user = steps.user) {
@@ -40,44 +55,56 @@ const deposit: Operation = async ({ user, pay }, sats) => {
 /** The payee of a transfer is paid from outside at the same moment. */
 const depositToOther: Operation = (steps, sats) => deposit({ ...steps, user: steps.other }, sats);
 
-/** A customer pays, and the app's lookups wait until every customer has. */
-const simultaneousDeposit: Operation = async (steps, sats) => {
-  const invoice = await steps.user.deposit(sats);
-  return { start: () => steps.send(invoice), owns: await concerns(steps, invoice), isLate: true };
-};
-
 const whileHeld =
   (operation: Operation): Operation =>
   async (steps, sats) => ({ ...(await operation(steps, sats)), isLate: true });
 
-function toFlow(control: string, ...operations: Operation[]): StandardFlow {
+function toFlow(
+  control: string,
+  rounds: readonly Round[],
+  ...operations: Operation[]
+): StandardFlow {
   const run = async (steps: Steps) => {
-    for (const sats of roundSats) {
+    for (const [sats, point] of rounds) {
       const racers: Racer[] = [];
       for (const prepare of operations) racers.push(await prepare(steps, sats));
-      // A lost update spans the payment, and a stale check of the balance begins before it.
-      const spansPayment =
-        sats === roundSats[0] && racers.some(({ isLate, owns }) => isLate && !owns);
-      await steps.race(racers, spansPayment ? "first write" : "first call");
+      await steps.race(racers, point);
     }
   };
   return { run, control, sweep: false };
 }
 
+/** Two customers pay together, and the app's lookups of either invoice wait until both have. */
+async function depositTwice(steps: Steps): Promise<void> {
+  for (const [sats] of inStep) {
+    const invoices = [await steps.user.deposit(sats), await steps.user.deposit(sats)];
+    const owns = await concerns(steps, ...invoices);
+    await steps.race(
+      invoices.map((each) => ({ start: () => steps.send(each), owns, isLate: true })),
+    );
+  }
+}
+
 const byName = { needs: ["deposit", "transfer"] } as const;
 
 export const raceFlows: Readonly<Record<string, StandardFlow>> = {
-  "two deposits at once": toFlow("deposit", simultaneousDeposit, simultaneousDeposit),
-  "two transfers at once": toFlow("transfer", transfer, transfer),
-  "withdrawal and transfer at once": toFlow("transfer", withdrawal, transfer),
-  "withdrawal and deposit at once": toFlow("withdrawal", withdrawal, deposit),
-  "transfer and deposit at once": toFlow("transfer", transfer, deposit, depositToOther),
+  "two deposits at once": { control: "deposit", sweep: false, run: depositTwice },
+  "two transfers at once": toFlow("transfer", inStep, transfer, transfer),
+  "withdrawal and transfer at once": toFlow("transfer", inStep, withdrawal, transfer),
+  "withdrawal and deposit at once": toFlow("withdrawal", duringPayment, withdrawal, deposit),
+  "transfer and deposit at once": toFlow(
+    "transfer",
+    duringPayment,
+    transfer,
+    deposit,
+    depositToOther,
+  ),
   "two transfers by name at once": {
-    ...toFlow("transfer by name", transferByName, transferByName),
+    ...toFlow("transfer by name", inBursts, ...Array(4).fill(transferByName)),
     ...byName,
   },
   "withdrawal and transfer by name at once": {
-    ...toFlow("transfer by name", withdrawal, whileHeld(transferByName)),
+    ...toFlow("transfer by name", duringPayment, withdrawal, whileHeld(transferByName)),
     ...byName,
   },
   "same invoice twice at once": {

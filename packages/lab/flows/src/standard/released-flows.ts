@@ -95,12 +95,16 @@ async function outlastExpiry(steps: Steps): Promise<void> {
 }
 
 /** Tracks which stages of an invoice have been returned to the app. */
-async function watchApp({ lab, user, notes, patienceMs, signal }: Steps, invoice: string) {
+export async function watchApp(
+  { lab, user, notes, patienceMs, signal }: Steps,
+  invoice: string,
+  request: () => Promise<unknown> = user.balance,
+) {
   const { paymentHash } = await lab.counterparty.lookupInvoice(invoice);
   let seen = watchInvoice(lab, paymentHash);
   const waitUntil = (isDone: () => boolean, timeoutMs: number) => {
     // Some apps look an invoice up only when a user asks.
-    const ask = () => mayFail(user.balance()).then(isDone);
+    const ask = () => mayFail(request()).then(isDone);
     return poll(clock, ask, { timeoutMs, intervalMs: 50, signal });
   };
   return {

@@ -2,11 +2,10 @@
 import { usualFixes } from "@leaderlab/lab-core";
 import { buyer, seller } from "../books/check-trade.ts";
 import { maxHoldMs, mentions } from "../harness/race.ts";
-import { mayFail } from "../harness/real-time.ts";
+import { awaitAll, awaitEnd, mayFail } from "../harness/real-time.ts";
 import type { Trade } from "../harness/records/trade.ts";
 import type { StandardFlow, Steps } from "../harness/steps.ts";
-import { ProblemError } from "../model/problem.ts";
-import { skipWithoutReleasedStage } from "./released-flows.ts";
+import { skipWithoutReleasedStage, watchApp } from "./released-flows.ts";
 import {
   awaitChange,
   awaitFunded,
@@ -49,14 +48,10 @@ export const tradeFlows: Readonly<Record<string, StandardFlow>> = {
     await mayFail(trade.pay());
   }),
   "trade that is paid during its cancellation": toTradeFlow(decideOnce, async (steps) => {
-    for (const point of ["first write", "first call"] as const) {
-      const trade = await openTrade(steps);
-      const pay = () =>
-        trade
-          .pay()
-          .then(() => awaitFunded({ ...steps, patienceMs: noticeMs }, trade).catch(() => {}));
-      await steps.race([toDecision(steps, trade, "cancel"), { start: pay, isLate: true }], point);
-    }
+    const trade = await openTrade(steps);
+    const notice = () => mayFail(awaitFunded({ ...steps, patienceMs: noticeMs }, trade));
+    const payment = { start: () => trade.pay().then(notice), isLate: true };
+    await steps.race([toDecision(steps, trade, "cancel"), payment], "first write");
   }),
   "trade that is released before it is paid": toTradeFlow(followHold, async (steps) => {
     const trade = await openTrade(steps);
@@ -131,8 +126,6 @@ async function decideAsOthers(steps: Steps): Promise<void> {
   for (const user of [stranger, buyer]) await mayFail(trade.release(user));
   await mayFail(trade.cancel(stranger));
   await completeAnother(steps);
-  if ((await trade.readHold()).stage === "canceled")
-    throw new ProblemError({ code: "UNAUTHORIZED", facts: "a stranger has canceled it" });
   await steps.requireRightBooks();
   // The app may need the buyer's invoice before it takes the release.
   const isReleased = await mayFail(trade.release().then(() => true));
@@ -168,17 +161,27 @@ function toReleasedFlow(outcome: "all" | "part" | "none"): StandardFlow {
     if (await skipWithoutReleasedStage(steps)) return;
     const trade = await fundTrade(steps, { collect: false });
     const payout = await offer(trade);
-    await decide(steps, trade, "release");
-    if (!(await awaitChange(steps, trade, ["held"]))) return;
-    const claimed = payout ?? (await offer(trade));
-    if (outcome === "all") await steps.restartApp();
+    // An app may answer the seller, and take further requests, only once the invoice is final.
+    const release = mayFail(decide(steps, trade, "release"));
+    if (!(await awaitChange(steps, trade, ["held"]))) return decide(steps, trade, "release");
+    const claim = payout ? Promise.resolve(payout) : offer(trade);
     // Real nodes keep a payment released by keeping their peer silent, so no other trade can pass.
-    else await completeAnother(steps);
+    const meanwhile = outcome === "all" ? restart(steps, trade) : completeAnother(steps);
+    await awaitEnd(2 * steps.patienceMs, meanwhile, steps.signal);
     await trade.collect(outcome);
-    if (outcome === "all") await awaitPayout(steps, trade, claimed);
-    else await completeAnother(steps);
+    await awaitAll([release, meanwhile]);
+    await awaitPayout(steps, trade, await claim);
+    await completeAnother(steps);
   });
   return outcome === "all"
     ? flow
     : { ...flow, needsSimulation: "lose a payment after its release" };
+}
+
+/** Restarts the app, and lets the new process see the released invoice. */
+async function restart(steps: Steps, trade: Trade): Promise<void> {
+  using watch = await watchApp(steps, trade.invoice, () => trade.readStatus());
+  await steps.restartApp(watch.reset);
+  await watch.letAppSee("released");
+  await steps.requireRightBooks();
 }

@@ -4,6 +4,8 @@ import type { Release } from "../harness/held-payment.ts";
 import { mentions, runRace } from "../harness/race.ts";
 import { mayFail } from "../harness/real-time.ts";
 import type { StandardFlow, Steps } from "../harness/steps.ts";
+import { toStepError } from "../model/problem.ts";
+import { concerns } from "./race-flows.ts";
 
 export const withdrawalFlows: Readonly<Record<string, StandardFlow>> = {
   "failed withdrawal": {
@@ -50,7 +52,7 @@ async function withdrawHeld(steps: Steps, release: Release): Promise<void> {
   const invoice = await steps.createInvoice(3000, { outcome: "hold" });
   // After a fault, the app may still send the payment, although the user's request has ended.
   const wasHeld = await steps.withdrawHeld(invoice, release, { graceMs: 4000 });
-  if (!wasHeld) throw new Error("the app did not send the payment");
+  if (!wasHeld) throw toStepError("withdraw", "the app did not send the payment");
 }
 
 async function retry({ user, createInvoice, lab, mayRefuse, notes }: Steps): Promise<void> {
@@ -70,12 +72,17 @@ async function retry({ user, createInvoice, lab, mayRefuse, notes }: Steps): Pro
 async function withdrawTwice(steps: Steps): Promise<void> {
   const create = () => steps.createInvoice(5000, { outcome: "hold" });
   const invoices = [await create(), await create()];
-  // The payee holds each payment while the other request lasts, so that the two always overlap.
-  const withdrawals: Promise<boolean>[] = invoices.map((invoice, index) =>
-    steps.withdrawHeld(invoice, "settleInvoice", { whileHeld: () => withdrawals[1 - index] }),
-  );
-  if (!(await Promise.all(withdrawals)).includes(true))
-    steps.notes.skipReason = "the app sends neither of the payments";
+  const withdrawals: Promise<boolean>[] = [];
+  const toRacer = async (invoice: string, index: number) => ({
+    owns: await concerns(steps, invoice),
+    async start() {
+      // The payee holds each payment while the other request lasts.
+      const whileHeld = () => withdrawals[1 - index];
+      withdrawals[index] = steps.withdrawHeld(invoice, "settleInvoice", { whileHeld });
+      if (!(await withdrawals[index])) throw new Error("the app did not send the payment");
+    },
+  });
+  await steps.race(await Promise.all(invoices.map(toRacer)));
 }
 
 async function withdrawOutOfRange(steps: Steps): Promise<void> {

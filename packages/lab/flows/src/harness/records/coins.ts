@@ -1,8 +1,9 @@
 import { pluralize } from "@leaderlab/text";
 import type { Movement } from "../../books/movement.ts";
 import { sum } from "../../books/outcomes.ts";
-import { type Problem, ProblemError } from "../../model/problem.ts";
+import { type Problem, ProblemError, toStepError } from "../../model/problem.ts";
 import { callNode } from "../flow-lab.ts";
+import { eventually } from "../real-time.ts";
 import type { Records } from "./records.ts";
 import type { Users } from "./users.ts";
 
@@ -129,10 +130,15 @@ export class Coins implements Records {
     request.isAccepted = true;
   }
 
-  /** Returns the IDs of the node's transactions that pay an address. */
-  async listSends(address: string): Promise<string[]> {
-    await this.#read();
-    return this.#listSends(address).map(({ tx_hash }) => tx_hash);
+  /** Waits until the node has sent coins to an address, and returns the IDs of those transactions. */
+  awaitSend(address: string, timeoutMs: number): Promise<string[]> {
+    const requireSend = async () => {
+      await this.#read();
+      const txids = this.#listSends(address).map(({ tx_hash }) => tx_hash);
+      if (txids.length > 0) return txids;
+      throw toStepError("withdrawOnChain", "withdrawOnChain has returned, but nothing was sent");
+    };
+    return eventually(requireSend, timeoutMs, this.#users.context.app.signal);
   }
 
   /** Also confirms the node's sends, because the app may keep a reserve until then. */

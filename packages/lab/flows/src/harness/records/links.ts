@@ -14,6 +14,13 @@ export interface Link {
   readonly invoices: Map<string, number>;
 }
 
+/** A customer who has read a link's terms. */
+interface Scan {
+  readonly invoice: string;
+  /** Hands the invoice in, and resolves once it is paid, or held if it is a hold invoice. */
+  redeem(): Promise<void>;
+}
+
 /** The first user's withdrawal links. Their invoices are recorded like any others. */
 export class Links implements Records {
   readonly movements = [];
@@ -43,11 +50,8 @@ export class Links implements Records {
     return link;
   }
 
-  /**
-   * Lets a customer scan a link. The returned function hands in an invoice, whatever the link allows by
-   * then, and resolves once that is paid, or held if it is a hold invoice.
-   */
-  async scan(link: Link, sats: number, outcome: "settle" | "hold"): Promise<() => Promise<void>> {
+  /** Lets a customer read a link's terms, and prepare an invoice, whatever those allow. */
+  async scan(link: Link, sats: number, outcome: "settle" | "hold"): Promise<Scan> {
     const { log, context } = this.#users;
     const invoice = await this.#invoices.create(sats, { outcome });
     this.#invoices.addPayer(invoice, 0);
@@ -65,9 +69,10 @@ export class Links implements Records {
     };
     const redemption = redeemLnurl(link.lnurl, { outcome }, deps);
     await Promise.race([scanned.promise, mayFail(redemption)]);
-    return async () => {
+    const redeem = async () => {
       confirmed.resolve();
       await log.take("redeem", `a customer redeems the link for ${sats} sat`, () => redemption);
     };
+    return { invoice, redeem };
   }
 }

@@ -51,7 +51,12 @@ export class Trade {
   readonly #users: Users;
   readonly #handle: FlowTrade;
   readonly #payouts: PayoutEntry[] = [];
+  /** What was under review before this trade. */
+  #earlierReviewSats = 0;
+  #isPaid = false;
   #isReleaseRequested = false;
+  /** Whether the seller has asked to cancel, or the flow lets the payment lapse or get lost. */
+  #mayBeCanceled = false;
   #acceptedRequest: TradeBooks["acceptedRequest"];
 
   private constructor(users: Users, handle: FlowTrade, decoded: Decoded, sats: number) {
@@ -67,7 +72,13 @@ export class Trade {
     const handle = await users.ask(seller, "openTrade", text, users.getOriginal(buyer), sats);
     const path = `/v1/payreq/${encodeURIComponent(handle.invoice)}`;
     const decoded = await callNode<Decoded>(users.context.lab, "bob", path);
-    return new Trade(users, handle, decoded, sats);
+    const trade = new Trade(users, handle, decoded, sats);
+    trade.#earlierReviewSats = await trade.#readReviewSats();
+    return trade;
+  }
+
+  get invoice(): string {
+    return this.#handle.invoice;
   }
 
   /** Pays the hold invoice. With `collect: false`, the payment stays released until `collect`. */
@@ -75,9 +86,11 @@ export class Trade {
     await this.#users.log.take("pay", `${this.#users.names[seller]} pays the trade's invoice`, () =>
       this.#counterparty.pay(this.#handle.invoice, { wait: true, collect }),
     );
+    this.#isPaid = true;
   }
 
   async collect(outcome: "all" | "part" | "none"): Promise<void> {
+    this.#mayBeCanceled ||= outcome !== "all";
     await this.#users.log.take(
       "collectPayment",
       `the node collects ${outcome} of that payment`,
@@ -87,6 +100,7 @@ export class Trade {
 
   /** Mines blocks until lnd cancels the held payment. Returns the reason if that is not possible. */
   lapse(): Promise<string | undefined> {
+    this.#mayBeCanceled = true;
     const text = "blocks pass until lnd returns the payment to the seller";
     return this.#users.log.take("mine", text, () =>
       lapsePayment(this.#users.context.lab, this.hash),
@@ -100,18 +114,19 @@ export class Trade {
   }
 
   async cancel(user = seller): Promise<void> {
+    this.#mayBeCanceled ||= user === seller;
     await this.#users.ask(user, "cancelTrade", "cancels the trade", this.#handle);
     if (user === seller) this.#acceptedRequest = "cancelTrade";
   }
 
   /** Creates an invoice for the payout. By default, it is for what the buyer is due, and costs no fee. */
   async createPayout(terms: InvoiceTerms & { readonly sats?: number } = {}): Promise<Payout> {
-    const { sats = this.payoutSats, routingFeeSats = 0, outcome } = terms;
+    const { sats = this.payoutSats, routingFeeSats = 0, ...rest } = terms;
     const { invoice, paymentHash: hash } = await this.#counterparty.createInvoice({
       payee: "alice",
       amountMsat: Math.round(1000 * sats),
       routingFeeMsat: 1000 * routingFeeSats,
-      outcome,
+      ...rest,
     });
     this.#payouts.push({ invoice, hash, routingFeeSats, user: buyer });
     return { invoice, hash };
@@ -170,10 +185,9 @@ export class Trade {
     return Promise.all(this.#payouts.map(read));
   }
 
-  /** Whether the app has left one of the two users' trades for a person to check. */
+  /** Whether the app has left this trade, or a later one of its users, for a person to check. */
   async isUnderReview(): Promise<boolean> {
-    const amounts = [seller, buyer].map((user) => this.#users.getRequests(user).underReview());
-    return sum(await Promise.all(amounts)) > 0;
+    return (await this.#readReviewSats()) > this.#earlierReviewSats;
   }
 
   /** Lists what is wrong. The app may leave the trade to a person after a fault, or a payment that was lost. */
@@ -189,6 +203,7 @@ export class Trade {
       status: await this.readStatus(),
       payoutSats: this.payoutSats,
       isReleaseRequested: this.#isReleaseRequested,
+      mustKeepPayment: this.#isPaid && !this.#mayBeCanceled && !isAfterFault,
       acceptedRequest: this.#acceptedRequest,
       isUnderReview,
     });
@@ -199,6 +214,11 @@ export class Trade {
   async cancelUnpaid(): Promise<void> {
     for (const { invoice } of this.#payouts)
       await mayFail(this.#counterparty.cancelInvoice(invoice));
+  }
+
+  async #readReviewSats(): Promise<number> {
+    const amounts = [seller, buyer].map((user) => this.#users.getRequests(user).underReview());
+    return sum(await Promise.all(amounts));
   }
 
   get #counterparty() {
