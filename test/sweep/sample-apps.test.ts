@@ -1,7 +1,7 @@
 // The standard flows on the on-chain sample and the escrow, as they are and with one mistake each.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { type Edit, runExample, runSampleFlow } from "./copy-example.ts";
+import { type Edit, runExample, runSampleFlow, sweepWith } from "./copy-example.ts";
 
 type Mistake = readonly [flow: string, wallet: readonly Edit[], verdict: RegExp, fault?: string];
 
@@ -209,6 +209,40 @@ const escrowMistakes: Record<string, Mistake> = {
 };
 
 describe("the standard flows", { concurrency: 2 }, () => {
+  test("pass an escrow that needs the invoice before the release, although a fault has hit it", async () => {
+    const needsInvoice: Edit = [
+      "  trade.decision = decision;",
+      'if (decision === "release" && !trade.payout) throw new Error("No invoice yet.");\ntrade.decision = decision;',
+    ];
+    const { code, output } = await runSampleFlow(
+      "escrow",
+      "trade",
+      [needsInvoice],
+      "kill lost:DecodePayReq",
+    );
+    assert.deepEqual([code, /survived 1 failover/.test(output)], [0, true], output);
+  });
+
+  test("fund a transfer by name on chain if the app has no Lightning deposits", async () => {
+    const flow = "transfer by name of a negative amount";
+    const transfer = "transfer: ({ user, payee, sats }) => (book(user, -sats), book(payee, sats))";
+    const request =
+      'id: user, transfer: ({ id }, sats) => post("/transfer", { user, payee: id, sats }),';
+    const { code, output } = await runExample(
+      [`--test-name-pattern=${flow}`, "apps/on-chain.test.mjs"],
+      {
+        apps: {
+          "on-chain.mjs": [["serve({ ", `serve({ ${transfer}, `]],
+          "on-chain.test.mjs": [
+            ["    balance:", `${request} balance:`],
+            sweepWith('patience: "4s"'),
+          ],
+        },
+      },
+    );
+    assert.deepEqual([code, /the first user has 103000 sat/.test(output)], [1, true], output);
+  });
+
   for (const [sample, flows, mistakes] of [
     ["on-chain", /on-chain/, onChainMistakes],
     ["escrow", /trade|payout/, escrowMistakes],

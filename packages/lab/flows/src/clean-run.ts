@@ -1,13 +1,9 @@
 import { describeUnknowns, isUnsupported, LabError } from "@leaderlab/lab-core";
+import { getEntry } from "./harness/entry.ts";
 import { slowLookups } from "./harness/flow-lab.ts";
-import {
-  getEntry,
-  getWithdrawal,
-  type Harness,
-  type NamedFlow,
-  type SetUpOptions,
-} from "./harness/harness.ts";
+import type { Harness, NamedFlow, SetUpOptions } from "./harness/harness.ts";
 import { clock } from "./harness/real-time.ts";
+import { getWithdrawal } from "./harness/spendable.ts";
 import type { RunNotes } from "./harness/steps.ts";
 import { AdapterError } from "./model/adapter.ts";
 import { Failure, readMessage } from "./model/failure.ts";
@@ -92,7 +88,7 @@ async function takeSteps(
       log?.has(error) && !(error instanceof TypeError)
         ? new ProblemError(log.toProblem(error))
         : error;
-    if (!seen.hasFunded) failSetup(cause, getEntry(flow) === "depositAddress");
+    if (!seen.hasFunded) failSetup(cause, getEntry(flow, harness.context) === "depositAddress");
     // Without its funds, a flow tests nothing, so no entry of `knownFailures` accepts this.
     const problem = toProblem(error);
     throw new Failure(describeProblem(problem), [], problem);
@@ -126,7 +122,7 @@ async function check(harness: Harness): Promise<void> {
 /** Throws if a failed request has locked an account. */
 async function requireSpendable(harness: Harness, flow: NamedFlow): Promise<void> {
   const { seen, known } = harness.context;
-  if (seen.accepted.get(getWithdrawal(flow).control) === false) return;
+  if (seen.accepted.get(getWithdrawal(flow, harness.context).control) === false) return;
   for await (const { problem } of harness.findLocks()) known.report(flow.name, problem);
 }
 

@@ -1,7 +1,9 @@
 import { findRealFolder, LabError } from "@leaderlab/lab-core";
 import { type CleanRun, failSetup, runWithoutFaults } from "./clean-run.ts";
-import { getWithdrawal, type Harness, type NamedFlow } from "./harness/harness.ts";
+import { getEntry } from "./harness/entry.ts";
+import type { Harness, NamedFlow } from "./harness/harness.ts";
 import type { Session } from "./harness/session.ts";
+import { getWithdrawal } from "./harness/spendable.ts";
 import { getStandardFlow, type PlannedFlow } from "./list-flows.ts";
 import { Failure, readFirstLine, readMessage } from "./model/failure.ts";
 import { sweepFlow } from "./sweep-flow.ts";
@@ -42,7 +44,7 @@ export async function runFlow(
     if (wrongBooks) throw wrongBooks;
   }
   const run = await runWithoutFaults(harness, flow);
-  if (run.lock && (await isAccepted(session, getWithdrawal(flow).control))) throw run.lock;
+  if (run.lock && (await isAccepted(session, getWithdrawal(flow, session).control))) throw run.lock;
   if (!flow.isSwept || run.refusal || run.skipReason || run.lock) {
     if (run.wrongBooks) throw run.wrongBooks;
     // The error that has ended the steps may have left the app in any state.
@@ -61,10 +63,13 @@ export async function runFlow(
 }
 
 /** Says what the adapter lacks for a flow, if anything. */
-export function findMissing({ seen, settings }: Session, { needs = ["deposit"] }: NamedFlow) {
-  const missing = needs.find((name) => !seen.offers?.has(name));
+export function findMissing(session: Session, flow: NamedFlow): string | undefined {
+  const { needs = ["deposit"] } = flow;
+  const missing = needs.find((name) => !session.seen.offers?.has(name));
   if (missing) return `the adapter has no ${missing}`;
-  if (needs.includes("depositAddress") && settings.confirmations === undefined)
+  const isOnChain =
+    needs.length > 0 && (getEntry(flow, session) ?? "depositAddress") === "depositAddress";
+  if (isOnChain && session.settings.confirmations === undefined)
     return "the adapter has no settings.confirmations, which says when your app credits a deposit";
   return undefined;
 }

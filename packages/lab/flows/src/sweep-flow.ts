@@ -1,7 +1,9 @@
 import { nextTurn } from "@leaderlab/clock";
 import { LabError } from "@leaderlab/lab-core";
-import { getEntry, getWithdrawal, type Harness, type NamedFlow } from "./harness/harness.ts";
+import { getEntry } from "./harness/entry.ts";
+import type { Harness, NamedFlow } from "./harness/harness.ts";
 import { awaitEnd, clock, mayFail } from "./harness/real-time.ts";
+import { getWithdrawal } from "./harness/spendable.ts";
 import { Failure } from "./model/failure.ts";
 import { describeProblem, nameProblem } from "./model/problem.ts";
 import { unlock } from "./report/choose-fix.ts";
@@ -47,7 +49,7 @@ export async function sweepFlow(
 /** Returns the failure for the first account that a fault has locked. */
 async function findLock(harness: Harness, flow: NamedFlow): Promise<Failure | undefined> {
   const { known, seen } = harness.context;
-  if (seen.accepted.get(getWithdrawal(flow).control) !== true) return undefined;
+  if (seen.accepted.get(getWithdrawal(flow, harness.context).control) !== true) return undefined;
   for await (const { problem, fault = "" } of harness.findLocks()) {
     if (known.accepts(flow.name, [fault, ...nameProblem(problem)])) continue;
     const reason = `After "${fault}", ${describeProblem(problem)}\n  Usual fix: ${unlock}`;
@@ -71,7 +73,7 @@ async function runSweep(
   const { lab, app, settings, known } = harness.context;
   const { outageMs } = flow;
   const ping = await harness.createPing();
-  const hasOtherPayments = getEntry(flow) === "deposit";
+  const hasOtherPayments = getEntry(flow, harness.context) === "deposit";
   const longestFaultMs = Math.max(settings.stallMs, outageMs ?? 0) + faultMarginMs;
   let hasCrashed = false;
   return lab.sweep({

@@ -6,9 +6,10 @@ import { nameProblem, type Problem, ProblemError } from "../model/problem.ts";
 import { defaultPatienceMs } from "../model/settings.ts";
 import { Accounts } from "./accounts.ts";
 import { type Context, logOnce } from "./context.ts";
+import { getEntry } from "./entry.ts";
 import { OtherPayments } from "./other-payments.ts";
 import { awaitAll, eventually, mayFail } from "./real-time.ts";
-import { findLock, listSuspects, onChain, overLightning } from "./spendable.ts";
+import { findLock, getWithdrawal, listSuspects } from "./spendable.ts";
 import { createSteps, type RunNotes, type StandardFlow, type Steps } from "./steps.ts";
 import { Traffic } from "./traffic.ts";
 
@@ -29,13 +30,6 @@ export interface SetUpOptions {
   /** How long a fault may keep the app from answering. Default: 0. */
   readonly faultMs?: number;
 }
-
-/** Returns the request through which a flow's money enters the app. */
-export const getEntry = ({ needs }: StandardFlow) => needs?.[0] ?? "deposit";
-
-/** Returns the withdrawal that shows whether the money of a flow's users can still be spent. */
-export const getWithdrawal = (flow: StandardFlow) =>
-  getEntry(flow) === "depositAddress" ? onChain : overLightning;
 
 /** One run of a flow, with two users of its own. */
 interface Run {
@@ -92,8 +86,8 @@ export class Harness {
     this.#earlier = this.#run?.verified ? [...this.#earlier, this.#run] : [];
     this.#run = undefined;
     const startSats = this.#gainSats;
-    const entry = getEntry(flow);
     const offers = await this.listOffers();
+    const entry = getEntry(flow, context);
     const isEscrow = entry === "openTrade" || !offers.has("balance");
     const names = isEscrow ? ["the seller", "the buyer"] : ["the first user", "the second user"];
     const accounts = await Accounts.open(context, names, isEscrow);
@@ -105,7 +99,7 @@ export class Harness {
     const funded = [0, 1].slice(0, flow.funded ?? 1);
     if (entry === "depositAddress")
       for (const user of funded) await accounts.coins.deposit(user, onChainSats);
-    else if (offers.has("deposit")) await this.#fund(funded, hasOtherPayments);
+    else if (entry === "deposit") await this.#fund(funded, hasOtherPayments);
     context.seen.hasFunded ||= funded.length > 0;
     // The other user comes last, which exposes an app that books to the latest user it has seen.
     await steps.other.balance();
@@ -171,7 +165,7 @@ export class Harness {
       const { accounts, verified, flow } = run;
       // An app may freeze an account that a person must check.
       if (!verified || verified.needsReview || accounts.users.refused.size === 0) continue;
-      const withdrawal = getWithdrawal(flow);
+      const withdrawal = getWithdrawal(flow, this.context);
       for (const user of listSuspects(accounts, verified.balances, withdrawal)) {
         run.hasWithdrawnAgain = true;
         const problem = await this.#addToBooks(run, () => findLock(accounts, user, withdrawal));
@@ -256,7 +250,8 @@ export class Harness {
     const { known } = this.context;
     if (known.accepts(flow.name, nameProblem(problem))) return true;
     return (
-      !!hasWithdrawnAgain && known.hasCodeOf([flow.name, getWithdrawal(flow).control], problem)
+      !!hasWithdrawnAgain &&
+      known.hasCodeOf([flow.name, getWithdrawal(flow, this.context).control], problem)
     );
   }
 

@@ -3,17 +3,20 @@ import { readFirstLine } from "../model/failure.ts";
 import type { Problem } from "../model/problem.ts";
 import { defaultPatienceMs } from "../model/settings.ts";
 import type { Accounts } from "./accounts.ts";
+import { getEntry } from "./entry.ts";
 import { eventually, mayFail } from "./real-time.ts";
 
 /** An ordinary withdrawal, and the flow that shows whether the app accepts it from a new user. */
-export interface Withdrawal {
+interface Withdrawal {
+  readonly request: "withdraw" | "withdrawOnChain";
   readonly control: string;
   readonly sats: number;
   /** Resolves once the node has paid. */
   send(accounts: Accounts, user: number, sats: number): Promise<void>;
 }
 
-export const overLightning: Withdrawal = {
+const overLightning: Withdrawal = {
+  request: "withdraw",
   control: "withdrawal",
   sats: 3000,
   async send(accounts, user, sats) {
@@ -23,6 +26,7 @@ export const overLightning: Withdrawal = {
 };
 
 export const onChain: Withdrawal = {
+  request: "withdrawOnChain",
   control: "on-chain withdrawal",
   sats: 30_000,
   async send({ coins, users }, user, sats) {
@@ -32,12 +36,17 @@ export const onChain: Withdrawal = {
   },
 };
 
+/** Returns the withdrawal that shows whether the money of a flow's users can still be spent. */
+export const getWithdrawal = (...args: Parameters<typeof getEntry>) =>
+  getEntry(...args) === "depositAddress" ? onChain : overLightning;
+
 /** Lists the users who have had a request fail, and can afford a withdrawal with any fee. */
 export function listSuspects(
   { users }: Accounts,
   balances: readonly number[],
-  { sats }: Withdrawal,
+  { request, sats }: Withdrawal,
 ) {
+  if (!users.context.seen.offers?.has(request)) return [];
   return [...users.refused].filter((user) => (balances[user] ?? 0) >= 2 * sats);
 }
 

@@ -70,7 +70,7 @@ export interface StandardFlow extends Flow<Steps> {
   readonly control?: string;
   /** What the flow needs, if real nodes cannot do it. It completes "a lab on real lnd cannot …". */
   readonly needsSimulation?: string;
-  /** The adapter's requests that the flow makes. The first is the one that funds it. Default: `deposit`. */
+  /** The adapter's requests that the flow makes. Default: `deposit`. */
   readonly needs?: readonly OperationName[];
   /** Returns the mistake that a failure of the flow's run without faults points to, if it can tell. */
   explain?(lab: Lab): Promise<{ readonly facts?: string; readonly fix?: string }>;

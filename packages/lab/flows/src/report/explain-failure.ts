@@ -1,7 +1,8 @@
 /** Explains a failure without faults in the form that a sweep uses for one after a fault. */
 import { visibleText } from "@leaderlab/text";
+import { getEntry } from "../harness/entry.ts";
 import { listAppCalls } from "../harness/flow-lab.ts";
-import { getEntry, type Harness, type NamedFlow } from "../harness/harness.ts";
+import type { Harness, NamedFlow } from "../harness/harness.ts";
 import { Failure } from "../model/failure.ts";
 import type { ProblemCode } from "../model/problem.ts";
 import { chooseFix } from "./choose-fix.ts";
@@ -56,7 +57,7 @@ export async function explainFailure(
     fees: settings.fees,
     missedEvents: lab.status().missedEvents,
   };
-  const isTrade = getEntry(flow) === "openTrade";
+  const isTrade = getEntry(flow, harness.context) === "openTrade";
   // A flow's own advice is about the money, and not about a request that fails.
   const isOwnFix = problem.code !== "FUNDS_LOCKED" && problem.code !== "STEP_FAILED";
   const calls = await listAppCalls(lab, { limit: maxReadCalls });

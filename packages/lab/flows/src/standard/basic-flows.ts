@@ -110,7 +110,7 @@ function toFlow(variant: Variant): StandardFlow {
   return {
     run: (steps) => runVariant(steps, variant),
     funded: isFunded ? fundedCount : 0,
-    needs: operation === "transfer by name" ? ["deposit", "transfer"] : ["deposit"],
+    needs: operation === "transfer by name" ? ["transfer", "balance"] : ["deposit"],
     ...findControl(variant),
     ...(sweep ?? { sweep: false }),
   };

@@ -41,7 +41,7 @@ export const ownInvoiceFlows: Readonly<Record<string, StandardFlow>> = {
     run: async ({ user, mayRefuse }) => mayRefuse(user.withdraw(await user.deposit(3000))),
   },
   "transfer by name to oneself": {
-    needs: ["deposit", "transfer"],
+    needs: ["transfer", "balance"],
     control: "transfer by name",
     sweep: false,
     run: ({ accounts, mayRefuse }) => mayRefuse(accounts.transfers.send(0, 0, 3000)),

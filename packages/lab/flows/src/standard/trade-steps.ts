@@ -51,10 +51,17 @@ export async function awaitChange(
 }
 
 /** Repeats the seller's request until it succeeds, or the payment is no longer held. */
-export function decide(steps: Steps, trade: Trade, decision: "release" | "cancel"): Promise<void> {
+export function decide(
+  steps: Steps,
+  trade: Trade,
+  decision: "release" | "cancel",
+  afterError?: () => Promise<unknown>,
+): Promise<void> {
   return persist(steps, () =>
     trade[decision]().catch(async (error) => {
-      if ((await trade.readHold()).stage === "held") throw error;
+      if ((await trade.readHold()).stage !== "held") return;
+      await afterError?.();
+      throw error;
     }),
   );
 }
@@ -67,8 +74,9 @@ export async function offer(trade: Trade, ...terms: Parameters<Trade["createPayo
 
 /** Gives an invoice, releases a funded trade, and waits for the payout. */
 export async function completeTrade(steps: Steps, trade: Trade): Promise<void> {
-  const payout = await offer(trade);
-  await decide(steps, trade, "release");
+  let payout = await offer(trade);
+  // An app may refuse the release until it has an invoice, which a fault can have kept from it.
+  await decide(steps, trade, "release", async () => (payout ??= await offer(trade)));
   await awaitPayout(steps, trade, payout);
 }
 
