@@ -36,6 +36,7 @@ export {
   interceptCalls,
   lapsePayment,
   readGainedMsat,
+  skipReleasedStage,
   watchInvoice,
 } from "./running/flow-support.ts";
 export type { Connection, Lab, LabNode, LabProcess, NodeOptions } from "./running/lab.ts";

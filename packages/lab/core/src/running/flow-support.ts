@@ -26,6 +26,17 @@ export function watchInvoice(lab: Lab, paymentHash: string): InvoiceSightings {
   );
 }
 
+/** Lets simulated nodes settle invoices without waiting for the app's next poll, until the result is disposed of. */
+export function skipReleasedStage(lab: Lab): Disposable {
+  const { collections } = toRunningLab(lab).nodes.deps.lightning;
+  collections.skipsStage = true;
+  return {
+    [Symbol.dispose]() {
+      collections.skipsStage = false;
+    },
+  };
+}
+
 /** Shows `interceptor` each request of the app, until the result is disposed of. */
 export const interceptCalls = (lab: Lab, interceptor: CallInterceptor) =>
   toRunningLab(lab).interceptors.add(interceptor);

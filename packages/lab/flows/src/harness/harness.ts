@@ -1,4 +1,4 @@
-import { readGainedMsat } from "@leaderlab/lab-core";
+import { readGainedMsat, skipReleasedStage } from "@leaderlab/lab-core";
 import { describeBalance } from "../books/check-books.ts";
 import { listDone } from "../books/movement.ts";
 import { round, sum } from "../books/outcomes.ts";
@@ -193,7 +193,10 @@ export class Harness {
   /** Funds users over Lightning. */
   async #fund(users: readonly number[], hasOtherPayments: boolean): Promise<void> {
     const { accounts, steps } = this.#current;
+    const { lab, seen } = this.context;
     const fund = async () => {
+      // The first funding and the flows' own deposits test that stage.
+      using _ = seen.hasFunded ? skipReleasedStage(lab) : undefined;
       const deposits: string[] = [];
       for (const user of users)
         deposits.push(await accounts.getUser(user).deposit(initialSats[user] ?? 0));
@@ -201,7 +204,7 @@ export class Harness {
     };
     const funding = fund();
     // The first other payments probe the app's limits, which may block it for a while.
-    if (this.context.seen.otherPayments === undefined) await funding;
+    if (seen.otherPayments === undefined) await funding;
     await awaitAll([funding, hasOtherPayments ? this.others.begin("none") : Promise.resolve()]);
   }
 

@@ -29,6 +29,8 @@ export class Collections {
   shouldKeep: ((payment: IncomingKey) => boolean) | undefined;
   /** Called when a hold invoice has accepted a payment, which its payee may release later. */
   onHeld: ((payment: IncomingKey) => void) | undefined;
+  /** While it is set, an invoice is finalized without waiting for an app to see it released. */
+  skipsStage = false;
   readonly #kept: Map<string, KeptPayment>;
   readonly #collectors = new Map<Collector, string>();
   /** The invoices that have uncollected HTLCs. This outlives the payee's process. */

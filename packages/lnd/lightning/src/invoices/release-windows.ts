@@ -43,7 +43,7 @@ interface Window {
 
 /** The dependencies of `ReleaseWindows`. */
 export interface ReleaseWindowsDeps {
-  readonly collections: Pick<Collections, "clock" | "msSinceLncli">;
+  readonly collections: Pick<Collections, "clock" | "msSinceLncli" | "skipsStage">;
   /** The node's clock. Advancing it closes the windows too. */
   readonly clock: Pick<Clock, "setTimer">;
   readonly hasSubscribers: () => boolean;
@@ -75,7 +75,7 @@ export class ReleaseWindows {
 
   open(hash: string, htlcs: readonly IncomingHtlc[]): void {
     const { collections, clock, hasSubscribers } = this.#deps;
-    if (collections.clock === undefined) return;
+    if (collections.clock === undefined || collections.skipsStage) return;
     const usualMs = hasSubscribers() ? durations.subscribed : durations.default;
     const endMs = collections.msSinceLncli < durations.afterLncli ? durations.afterLncli : usualMs;
     const pollMs = this.#polls.waitMs;

@@ -72,6 +72,8 @@ interface Entry extends Pick<LabCall, "id" | "unixMs" | "method" | "transport" |
   request?: AbridgedMessage;
   response?: AbridgedMessage;
   responses: number;
+  /** Cached once the call has ended. */
+  description?: LabCall;
 }
 
 /** Shared by all nodes in the process, so that their calls can be merged in order. */
@@ -101,23 +103,11 @@ export class CallLog {
 
   /** The calls, oldest first. Their messages are converted to JSON when they are first read. */
   get calls(): readonly LabCall[] {
-    const { node, clock } = this.#options;
     const entries = [...this.#olderFailures, ...this.#entries].sort((a, b) => a.id - b.id);
     return entries.map((entry) => {
-      const { definition, endUnixMs = clock.unixNow(), request, response, ...fields } = entry;
-      return {
-        ...fields,
-        node,
-        unixMs: Math.round(entry.unixMs),
-        durationMs: Math.round(endUnixMs - entry.unixMs),
-        isTruncated: request?.isTruncated === true || response?.isTruncated === true,
-        get request() {
-          return toJson(request, definition, "request");
-        },
-        get response() {
-          return toJson(response, definition, "response");
-        },
-      };
+      const call = entry.description ?? this.#describe(entry);
+      if (entry.endUnixMs !== undefined) entry.description = call;
+      return call;
     });
   }
 
@@ -149,6 +139,24 @@ export class CallLog {
       kind === "route" ? "NOT_FOUND" : "UNIMPLEMENTED",
       `the node has no such ${kind}`,
     );
+  }
+
+  #describe(entry: Entry): LabCall {
+    const { node, clock } = this.#options;
+    const { definition, endUnixMs = clock.unixNow(), request, response, ...fields } = entry;
+    return {
+      ...fields,
+      node,
+      unixMs: Math.round(entry.unixMs),
+      durationMs: Math.round(endUnixMs - entry.unixMs),
+      isTruncated: request?.isTruncated === true || response?.isTruncated === true,
+      get request() {
+        return toJson(request, definition, "request");
+      },
+      get response() {
+        return toJson(response, definition, "response");
+      },
+    };
   }
 
   #add(definition: MethodDefinition | undefined, name: string, transport: Entry["transport"]) {
