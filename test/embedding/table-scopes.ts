@@ -60,6 +60,8 @@ export const createScopes: Readonly<Record<string, CreateScope>> = {
       const variables = {
         held,
         offer,
+        outputs: [{ to: "lnd", satoshis: 2000 }],
+        txid: (await counterparty.fund("lnd", 1000, { confirmed: false })).txid,
         deposit: await create({ payee: "lnd" }),
         address: app.address,
         lnurl: app.withdraw,
