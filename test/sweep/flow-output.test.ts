@@ -64,7 +64,7 @@ describe("the standard flows", () => {
       ["skip: []", 'skip: ["other payments"]'],
       [
         '(await post("/balance", { user })).sats',
-        '(await post("/balance", { user })).sats + (number === 10 && userCount >= 13 ? 7 : 0)',
+        '(await post("/balance", { user })).sats + (number === 11 && userCount >= 14 ? 7 : 0)',
       ],
     ];
     const { code, output } = await runFlows("deposit", {
