@@ -59,7 +59,7 @@ describe("the standard flows", { concurrency: 2 }, () => {
       adapter: [sweepWith('patience: "1h"'), ["skip: []", `skip: ["${partialFlow}"]`]],
     });
     assert.match(output, /kill in-flight\n.*passed, after your app had exited and was restarted/);
-    assert.doesNotMatch(output, /check failed|\blate\b/);
+    assert.doesNotMatch(output, /check failed|(?<!confirms )\blate\b/);
     assert.equal(code, 0, output);
   });
 

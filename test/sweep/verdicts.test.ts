@@ -208,7 +208,7 @@ test("an app that only polls its balance is swept, because the balance changes",
     run,
     check: ({ gainedInRunMsat }) => assert.equal(gainedInRunMsat, 5_000_000),
   });
-  assert.deepEqual(played, ["kill lost:WalletBalance"]);
+  assert.deepEqual(played, ["kill unconfirmed", "kill lost:WalletBalance"]);
 });
 
 test("a failed payment that succeeds when it is sent again is no overspending", async () => {
