@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { sha256 } from "@noble/hashes/sha2.js";
 import { explainMissedDeposit } from "./explain-miss.ts";
 import { GracePeriod } from "./grace-period.ts";
 import { SavedRows } from "./saved-rows.ts";
@@ -27,7 +27,7 @@ interface TrackedDeposit {
 }
 
 /** Identifies a transaction by its bytes, because the chain notifier does not send its txid. */
-export const toRawId = (raw: Uint8Array) => createHash("sha256").update(raw).digest("base64");
+export const toRawId = (raw: Uint8Array) => Buffer.from(sha256(raw)).toString("base64");
 
 /**
  * Remembers which confirmed deposits to the app's addresses have been sent to the app. One that has
