@@ -3,7 +3,6 @@ import { getEntry } from "./harness/entry.ts";
 import { slowLookups } from "./harness/flow-lab.ts";
 import type { Harness, NamedFlow, SetUpOptions } from "./harness/harness.ts";
 import { clock } from "./harness/real-time.ts";
-import { getWithdrawal } from "./harness/spendable.ts";
 import type { RunNotes } from "./harness/steps.ts";
 import { AdapterError } from "./model/adapter.ts";
 import { Failure, readMessage } from "./model/failure.ts";
@@ -121,8 +120,7 @@ async function check(harness: Harness): Promise<void> {
 
 /** Throws if a failed request has locked an account. */
 async function requireSpendable(harness: Harness, flow: NamedFlow): Promise<void> {
-  const { seen, known } = harness.context;
-  if (seen.accepted.get(getWithdrawal(flow, harness.context).control) === false) return;
+  const { known } = harness.context;
   for await (const { problem } of harness.findLocks()) known.report(flow.name, problem);
 }
 

@@ -166,6 +166,7 @@ export class Harness {
       // An app may freeze an account that a person must check.
       if (!verified || verified.needsReview || accounts.users.refused.size === 0) continue;
       const withdrawal = getWithdrawal(flow, this.context);
+      if (this.context.seen.accepted.get(withdrawal.control) === false) continue;
       for (const user of listSuspects(accounts, verified.balances, withdrawal)) {
         run.hasWithdrawnAgain = true;
         const problem = await this.#addToBooks(run, () => findLock(accounts, user, withdrawal));
@@ -224,12 +225,16 @@ export class Harness {
       if (round(gainSats - this.#gainSats) !== round(readSpentSats() - spentSats))
         throw new Error("the node's balance has yet to change");
     };
-    // If the node has spent something else, the next audit says so.
+    // If the node has spent something else, the statement shows it.
     await mayFail(this.eventually(requireGain));
     await accounts.cancelInvoices();
     if (run.verified) {
       const nodeGainSats = run.verified.nodeGainSats + this.#gainSats - gainSats;
       run.verified = { ...run.verified, nodeGainSats };
+      await this.eventually(async () => {
+        for (const problem of (await accounts.readStatement(nodeGainSats, false)).problems)
+          if (!this.#isKnown(run, problem)) this.context.known.report(run.flow.name, problem);
+      });
     }
     return result;
   }

@@ -59,6 +59,8 @@ export const payoutFlows: Readonly<Record<string, StandardFlow>> = {
     const trade = await fundTrade(steps);
     if (await offer(trade, { expirySeconds }))
       await clock.sleep(1000 * expirySeconds, steps.signal);
+    await mayFail(trade.release());
+    await completeAnother(steps);
     await completeTrade(steps, trade);
   }),
   // An app may bear a little more than its own fee, but not lnd's default limit of 5 %.
@@ -108,11 +110,11 @@ async function crashAtPayout(steps: Steps): Promise<void> {
     reached.resolve();
     return restarted.promise;
   });
-  const release = mayFail(trade.release());
+  const release = mayFail(trade.release().then(() => true));
+  trade.noteFault();
   await awaitEnd(steps.patienceMs, payout ? reached.promise : release, steps.signal);
   await steps.restartApp(restarted.resolve).finally(restarted.resolve);
-  await release;
-  await decide(steps, trade, "release");
+  if (!(await release)) await decide(steps, trade, "release");
   await awaitPayout(steps, trade, payout);
 }
 
@@ -146,6 +148,7 @@ async function shareInvoice(steps: Steps): Promise<void> {
   isTaken ??= await mayFail(first.claim(payout).then(() => true));
   await awaitPayout(steps, first, isTaken ? payout : undefined);
   if (!(await mayFail(second.release().then(() => true)))) await completeTrade(steps, second);
+  await completeAnother(steps);
   await awaitPayout(steps, second);
   await finishWith(steps, await fundTrade(steps), payout);
 }

@@ -54,6 +54,7 @@ export class Trade {
   /** What was under review before this trade. */
   #earlierReviewSats = 0;
   #isPaid = false;
+  #hasMetFault = false;
   #isReleaseRequested = false;
   /** Whether the seller has asked to cancel, or the flow lets the payment lapse or get lost. */
   #mayBeCanceled = false;
@@ -105,6 +106,11 @@ export class Trade {
     return this.#users.log.take("mine", text, () =>
       lapsePayment(this.#users.context.lab, this.hash),
     );
+  }
+
+  /** Notes that the flow interrupts the app's work on this trade, which it may then leave to a person. */
+  noteFault(): void {
+    this.#hasMetFault = true;
   }
 
   async release(user = seller): Promise<void> {
@@ -196,7 +202,8 @@ export class Trade {
     const payouts = await this.readPayouts();
     const hold = await this.readHold();
     const isLost = hold.stage === "canceled" && this.#isReleaseRequested;
-    const isUnderReview = (isAfterFault || isLost) && (await this.isUnderReview());
+    const isUnderReview =
+      (isAfterFault || this.#hasMetFault || isLost) && (await this.isUnderReview());
     const problems = checkTrade({
       ...hold,
       payouts,
