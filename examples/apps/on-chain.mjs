@@ -91,7 +91,10 @@ function finishWithdrawals(transaction) {
     if (!spends(transaction, withdrawal)) continue;
     const { user, sats, reserve } = withdrawal;
     // Never compare addresses, because lnd can print the user's in another form.
-    const isPaid = transaction.output_details.some(({ amount }) => Number(amount) === sats);
+    const isPaid = transaction.label === id;
+    const hasAmount = transaction.output_details.some(({ amount }) => Number(amount) === sats);
+    // This may be ours or another program's. It stays reserved, and `noteFailure` tells a person.
+    if (!isPaid && hasAmount) continue;
     book(user, isPaid ? reserve - sats - Number(transaction.total_fees) : reserve);
     delete db.withdrawals[id];
   }
