@@ -94,7 +94,7 @@ export class Chain extends TransactionIndex {
   }
 
   /** Returns a block and its ancestors, newest first, as far as they are stale. */
-  listStaleBranch({ hash }: ChainBlock): readonly ChainBlock[] {
+  listStaleBranch({ hash }: Pick<ChainBlock, "hash">): readonly ChainBlock[] {
     const branch: ChainBlock[] = [];
     let block = this.#staleBlocks.get(hash);
     for (; block !== undefined; block = this.#staleBlocks.get(getParentHash(block)))

@@ -8,7 +8,6 @@ import type {
   TxOutput,
 } from "@leaderlab/ledger";
 import { hasChange, type LndRelease } from "@leaderlab/lnd-node";
-import { listStaleBranch } from "../chain/stale-branch.ts";
 
 /** The dependencies of `UnminedTransactions`. */
 export interface UnminedTransactionsDeps {
@@ -148,7 +147,7 @@ export class UnminedTransactions {
   #sync(): void {
     const chain = this.#chain;
     const txids = new Set(this.#txids);
-    for (const block of listStaleBranch(chain, this.#read<string>("tip") ?? "")) {
+    for (const block of chain.listStaleBranch({ hash: this.#read<string>("tip") ?? "" })) {
       for (const tx of block.transactions.slice(1)) if (this.#isRelevant(tx)) txids.add(tx.txid);
     }
     this.#write("tip", chain.tip.hash);

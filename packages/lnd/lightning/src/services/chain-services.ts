@@ -3,7 +3,6 @@ import type { ChainBlock, Ledger, Outpoint } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
 import { type Implementation, implement } from "@leaderlab/rpc";
-import { listStaleBranch } from "../chain/stale-branch.ts";
 import { type MinedMatch, reorgSafetyLimit, toIndex } from "../notifier/tx-notifier.ts";
 import { requestConfirmation, requestSpend } from "../notifier/watch-request.ts";
 import { emptyStreamUntil } from "../streams/empty-stream.ts";
@@ -121,7 +120,7 @@ function readHash(bytes: Uint8Array): string {
  * neither a backlog nor an error. Mirrors: lnd chainntnfs GetClientMissedBlocks.
  */
 function listMissedBlocks({ chain }: Ledger, hash: string, height: number): readonly ChainBlock[] {
-  const branch = listStaleBranch(chain, hash);
+  const branch = chain.listStaleBranch({ hash });
   const isKnown = (branch[0] ?? chain.blockOf(hash))?.height === height;
   return isKnown && height <= chain.tip.height ? chain.blocksAfter(height - branch.length) : [];
 }
