@@ -48,7 +48,7 @@ export class RealNetwork extends ChannelNetwork {
   onMined = (_blocks: number, _transactions: number) => {};
   readonly #deps: RealNetworkDeps;
   readonly #chain: RealChain;
-  /** Changes the chain one call at a time. */
+  /** Serializes the calls that modify the chain. */
   readonly #changes = pLimit(1);
 
   constructor(deps: RealNetworkDeps, nodes: () => readonly CallableNode[]) {

@@ -42,7 +42,7 @@ export class Injection<Fault extends FaultSettings = FaultSettings> {
   heldNodes: readonly ClusterNode[] = [];
   /** Whether `later` is full, and lacks the latest calls. */
   isTraceTruncated = false;
-  /** What the counterparty has got done while the app's requests were still waiting. */
+  /** The counterparty's changes that completed while the app's requests were delayed. */
   readonly missed = new Set<MissedChange>();
   /** Keeps the next leader's channels inactive. It outlasts the phase `active`. */
   dialHold: DialHold | undefined;

@@ -1,4 +1,4 @@
-/** What the standard flows need from a lab, beyond its public API. */
+/** Internal lab APIs for the standard flows. */
 import { poll } from "@leaderlab/clock";
 import { findLeader } from "@leaderlab/cluster-core";
 import { clusterName } from "@leaderlab/lnd-sim";

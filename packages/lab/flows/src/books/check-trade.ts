@@ -1,4 +1,4 @@
-/** Compares what an escrow says about a trade with what has happened to its money. */
+/** Checks an escrow's reported trade status against the hold invoice and the payouts. */
 import type { TradeStatus } from "../model/adapter.ts";
 import type { Problem } from "../model/problem.ts";
 import { listDone, type Movement } from "./movement.ts";
@@ -7,16 +7,16 @@ import { round, sum } from "./outcomes.ts";
 /** The index of each party among a run's users. */
 export const [seller, buyer] = [0, 1];
 
-/** What the app's node says about a hold invoice. */
+/** The state of a hold invoice on the app's node. */
 export interface Hold {
   readonly stage: "unpaid" | "held" | "released" | "settled" | "canceled";
   readonly collectedSats: number;
 }
 
-/** What is known about one trade. */
+/** The observed state of one trade. */
 export interface TradeBooks extends Hold {
   readonly status: TradeStatus;
-  /** What the buyer is due. */
+  /** The amount owed to the buyer, in satoshis. */
   readonly payoutSats: number;
   /** A withdrawal for each invoice that was given for the payout. Its payer is the user who gave it. */
   readonly payouts: readonly Movement[];

@@ -70,7 +70,7 @@ export class Accounts {
     return (await this.users.context.app.createUser()).requests.balance;
   }
 
-  /** Asks the lab what has become of the recorded items. */
+  /** Refreshes the state of the recorded invoices and transactions from the lab. */
   async refresh(): Promise<void> {
     for (const records of this.#records) await records.refresh?.();
   }

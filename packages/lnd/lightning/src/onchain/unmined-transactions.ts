@@ -82,7 +82,7 @@ export class UnminedTransactions {
     });
   }
 
-  /** Whether the wallet has never seen a transaction of the ledger that concerns it. */
+  /** Whether a deposit is unknown to the wallet, because it entered the mempool while the node was stopped. */
   isMissed({ txid, height }: Pick<ChainTransaction, "txid" | "height">): boolean {
     return height === undefined && this.#missed.has(txid) && !this.#txids.has(txid);
   }

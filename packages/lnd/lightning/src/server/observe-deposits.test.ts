@@ -24,7 +24,7 @@ async function startLab() {
       await settle();
       return txid;
     },
-    /** Opens a stream and loses it, which shows that the app watches the chain. */
+    /** Opens and drops a stream, so that the lab knows that the app watches the chain. */
     async loseStream() {
       const stream = node.stream(ln.SubscribeTransactions);
       await stream.take();

@@ -25,7 +25,7 @@ interface Request {
 /** An address, and what to pay to it. */
 export type Output = readonly [address: string, sats: number];
 
-/** The on-chain deposits and withdrawals of some users. The node's wallet says what has become of them. */
+/** The on-chain deposits and withdrawals of some users. Their state is read from the node's wallet. */
 export class Coins implements Records {
   readonly #users: Users;
   /** The user of each deposit address. */

@@ -10,7 +10,7 @@ import type { Users } from "./users.ts";
 /** With the payee `lnd`, the app's node issues the invoice for another app. */
 export type ForeignTerms = InvoiceTerms & { readonly payee?: "lnd" };
 
-/** What has been done with one invoice. */
+/** The record of one invoice and its payments. */
 interface InvoiceEntry {
   /** The amount that a payer owes, before fees. */
   sats: number;

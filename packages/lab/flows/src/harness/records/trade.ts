@@ -44,14 +44,14 @@ const notFound = 5;
 /** One trade of an escrow, between the first user as the seller and the second as the buyer. */
 export class Trade {
   readonly hash: string;
-  /** What the buyer is due. */
+  /** The amount owed to the buyer, in satoshis. */
   readonly payoutSats: number;
-  /** What the seller pays on top of that. */
+  /** The fee that the seller pays on top of the payout, in satoshis. */
   readonly feeSats: number;
   readonly #users: Users;
   readonly #handle: FlowTrade;
   readonly #payouts: PayoutEntry[] = [];
-  /** What was under review before this trade. */
+  /** The satoshis that were already under review when this trade was opened. */
   #earlierReviewSats = 0;
   #isPaid = false;
   #hasMetFault = false;
