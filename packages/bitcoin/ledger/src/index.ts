@@ -27,6 +27,13 @@ export {
   maxBlocks,
   maxBlockWeight,
 } from "./chain/chain.ts";
+export {
+  findOutput,
+  findTransaction,
+  listDoubleSpends,
+  listRemovedFamily,
+  listWinners,
+} from "./chain/conflicts.ts";
 export { decodeDetails, disassemble } from "./chain/decode.ts";
 export { decodeRawTransaction } from "./chain/decode-raw.ts";
 export { type AddressRecord, feeIncrement, type ReplacementKind } from "./chain/double-spend.ts";
@@ -37,7 +44,7 @@ export { getVsize, maxChainLength, sortParentsFirst } from "./chain/mempool-chai
 export type { NamedAccount } from "./chain/named-accounts.ts";
 export type { FundedPsbt, PsbtParts } from "./chain/psbt.ts";
 export type { RemovedTransaction } from "./chain/removed-transactions.ts";
-export { formatMoney } from "./chain/replacement-rules.ts";
+export { formatMoney, sumFees } from "./chain/replacement-rules.ts";
 export { isPushOnly } from "./chain/script/parse-script.ts";
 export { classifyScript, readWitnessProgram, type ScriptType } from "./chain/script-types.ts";
 export type { CoinLock, OwnCoin, Selection, SpendOrder } from "./chain/spend.ts";

@@ -1,4 +1,4 @@
-import { type Chain, getVsize, type Transaction } from "@leaderlab/ledger";
+import { type Chain, getVsize, sumFees, type Transaction } from "@leaderlab/ledger";
 import { notSimulated } from "../protocol/rpc-error.ts";
 
 const deltasKey = "fee deltas";
@@ -23,7 +23,7 @@ export function addFeeDelta(chain: Chain, txid: string, delta: bigint): void {
 /** Adds up the virtual sizes and the fees of transactions. `modifiedFees` includes their deltas. */
 export function summarize(chain: Chain, transactions: readonly Transaction[]) {
   const deltas = getDeltas(chain);
-  const fees = transactions.reduce((total, member) => total + chain.calculateFee(member), 0n);
+  const fees = sumFees(chain, transactions);
   return {
     count: transactions.length,
     size: transactions.reduce((total, member) => total + getVsize(member), 0),

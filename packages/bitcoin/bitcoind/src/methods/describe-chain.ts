@@ -4,6 +4,8 @@ import {
   classifyScript,
   decodeDetails,
   disassemble,
+  findOutput,
+  findTransaction,
   getMedianTime,
   type Ledger,
   type ScriptType,
@@ -11,7 +13,6 @@ import {
   type Transaction,
 } from "@leaderlab/ledger";
 import { JsonNumber, toBitcoins } from "../protocol/json.ts";
-import { findOutput, findTransaction } from "../wallet/conflicts.ts";
 import { countConfirmations, sumAmounts } from "../wallet/wallet.ts";
 
 /** The proof of work of every regtest block. */

@@ -3,12 +3,14 @@ import {
   type ChainTransaction,
   decodeDetails,
   type Ledger,
+  listDoubleSpends,
+  listRemovedFamily,
+  listWinners,
   scriptToAddress,
   type Transaction,
 } from "@leaderlab/ledger";
 import { toBitcoins } from "../protocol/json.ts";
 import { sequences } from "../wallet/build-payment.ts";
-import { listDoubleSpends, listRemovedFamily, listWinners } from "../wallet/conflicts.ts";
 import { countConfirmations, sumAmounts, type Wallet } from "../wallet/wallet.ts";
 
 /** The comments that `sendtoaddress` and `bumpfee` store with a transaction. */

@@ -1,4 +1,5 @@
 import type { Ledger, TxOutput } from "@leaderlab/ledger";
+import { findTransaction } from "@leaderlab/ledger";
 import { formatRejection, minSatPerKvb } from "../mempool/accept.ts";
 import {
   type Arguments,
@@ -14,7 +15,6 @@ import { isJsonObject, toBitcoins } from "../protocol/json.ts";
 import { notSimulated, RpcError } from "../protocol/rpc-error.ts";
 import { buildBump, checkBumpable } from "../wallet/build-bump.ts";
 import { maxTransactionFee, type Recipient } from "../wallet/build-payment.ts";
-import { findTransaction } from "../wallet/conflicts.ts";
 import type { Wallet } from "../wallet/wallet.ts";
 import { estimateSatPerKvb } from "./chain-methods.ts";
 import { type Comments, commentsKey, getComments } from "./describe-wallet.ts";

@@ -1,8 +1,7 @@
-import { bytesToHex, type CoinLock, scriptToAddress } from "@leaderlab/ledger";
+import { bytesToHex, type CoinLock, findTransaction, scriptToAddress } from "@leaderlab/ledger";
 import { checkLength, readHash } from "../protocol/arguments.ts";
 import { toBitcoins } from "../protocol/json.ts";
 import { notSimulated, RpcError } from "../protocol/rpc-error.ts";
-import { findTransaction } from "../wallet/conflicts.ts";
 import { sumAmounts } from "../wallet/wallet.ts";
 import { describeTransaction } from "./describe-chain.ts";
 import { describeStatus, describeTip, getFee, listEntries } from "./describe-wallet.ts";

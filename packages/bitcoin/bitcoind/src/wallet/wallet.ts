@@ -5,13 +5,13 @@ import {
   type CoinLock,
   deriveSpendingKey,
   faucetKeySeed,
+  findOutput,
   type Ledger,
   type OwnCoin,
   type Transaction,
 } from "@leaderlab/ledger";
 import { RpcError } from "../protocol/rpc-error.ts";
 import { buildPayment, type PaymentOrder } from "./build-payment.ts";
-import { findOutput } from "./conflicts.ts";
 
 /** A wallet's balances, in satoshis. */
 export interface Balances {

@@ -1,11 +1,14 @@
-import type {
-  ChainTransaction,
-  Coin,
-  Ledger,
-  Outpoint,
-  RemovedTransaction,
-  Transaction,
-  TxOutput,
+import {
+  type ChainTransaction,
+  type Coin,
+  findOutput,
+  findTransaction,
+  type Ledger,
+  listRemovedFamily,
+  type Outpoint,
+  type RemovedTransaction,
+  type Transaction,
+  type TxOutput,
 } from "@leaderlab/ledger";
 import { hasChange, type LndRelease } from "@leaderlab/lnd-node";
 
@@ -105,8 +108,8 @@ export class UnminedTransactions {
   }
 
   /** Returns an output, also one of a replaced transaction. */
-  findOutput({ txid, index }: Outpoint): TxOutput | undefined {
-    return this.#find(txid)?.outputs[index];
+  findOutput(outpoint: Outpoint): TxOutput | undefined {
+    return findOutput(this.#chain, outpoint);
   }
 
   /** Returns undefined if the wallet has exactly the ledger's coins. */
@@ -137,7 +140,7 @@ export class UnminedTransactions {
     }
     // The loop also visits the children that it adds.
     for (const txid of contested) {
-      for (const index of this.#find(txid)?.outputs.keys() ?? [])
+      for (const index of findTransaction(this.#chain, txid)?.outputs.keys() ?? [])
         for (const child of listSpenders({ txid, index })) contested.add(child.txid);
     }
     return contested;
@@ -153,7 +156,7 @@ export class UnminedTransactions {
     this.#write("tip", chain.tip.hash);
     if (txids.size === 0) return;
     const unmined = [...txids]
-      .flatMap((txid) => this.#find(txid) ?? [])
+      .flatMap((txid) => findTransaction(chain, txid) ?? [])
       .filter(({ height }) => height === undefined);
     const replaced = unmined.filter(({ txid }) => chain.removed.get(txid));
     for (const winner of replaced.flatMap((tx) => this.#listWinners(tx))) {
@@ -172,13 +175,9 @@ export class UnminedTransactions {
 
   /** Whether the wallet knows that a replaced transaction, or one of its ancestors, cannot confirm. */
   #isDead(transaction: Transaction): boolean {
-    const family = new Set([transaction]);
-    for (const member of family) {
-      if (member.inputs.length === 0 || this.#listWinners(member).length > 0) return true;
-      for (const parent of member.inputs.flatMap(({ txid }) => this.#chain.removed.get(txid) ?? []))
-        family.add(parent);
-    }
-    return false;
+    return listRemovedFamily(this.#chain, transaction).some(
+      (member) => member.inputs.length === 0 || this.#listWinners(member).length > 0,
+    );
   }
 
   #listReplacedRivals({ inputs }: Transaction): Transaction[] {
@@ -198,10 +197,6 @@ export class UnminedTransactions {
 
   #isOwn(outpoint: Outpoint): boolean {
     return this.#deps.watches(this.findOutput(outpoint)?.script ?? "");
-  }
-
-  #find(txid: string): ChainTransaction | undefined {
-    return this.#chain.transaction(txid) ?? this.#chain.removed.get(txid);
   }
 
   #addForeign(transaction: Transaction): void {

@@ -1,4 +1,6 @@
-import type { Chain, ChainTransaction, Outpoint, Transaction, TxOutput } from "@leaderlab/ledger";
+import type { Chain } from "./chain.ts";
+import type { Outpoint, Transaction, TxOutput } from "./transaction.ts";
+import type { ChainTransaction } from "./transaction-index.ts";
 
 /** Returns a transaction, even if it has been replaced or reorganized away. */
 export function findTransaction(chain: Chain, txid: string): ChainTransaction | undefined {
