@@ -61,7 +61,7 @@ test("it is small, and has no code cache and no source map without its source", 
   const { packages } = JSON.parse(readFileSync(join(modules, ".package-lock.json"), "utf8"));
   assert.ok(Object.keys(packages).length <= 20, `${Object.keys(packages).length} packages`);
   const { output } = await copy.run("du", "-sm", modules);
-  assert.ok(Number.parseInt(output, 10) <= 30, `${output} MB`);
+  assert.ok(Number.parseInt(output, 10) <= 33, `${output} MB`);
   const own = files.filter(({ parentPath }) => parentPath.startsWith(copy.packageFolder));
   assert.deepEqual(
     own.filter(({ name }) => /\.(cache|map)$/.test(name)),

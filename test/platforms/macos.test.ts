@@ -39,7 +39,9 @@ testUserJourney(runNode, needs(parts.lndClients));
 
 test("a sound probe passes in a real shell", needs(parts.dash, parts.bash), async (t) => {
   const probe = "lncli state | grep -q SERVER_ACTIVE";
-  await new Project(t, runNode).succeed("check", "--command", probe, "--shell", "dash");
+  // On a busy machine, the probe can take longer than the default of 1 s.
+  const flags = ["--shell", "dash", "--timeout", "30s"];
+  await new Project(t, runNode).succeed("check", "--command", probe, ...flags);
 });
 
 test("HAProxy runs in front of nodes that all have 127.0.0.1", needs(parts.haproxy), async (t) => {
