@@ -32,6 +32,12 @@ const listsAtStart = (query: string, isPaged = false): Edit => [
     if (${!isPaged} || page.invoices.length === 0) break;
   }`,
 ];
+const creditsAfterFailure = wrapWithdraw(`await withdrawNow(request).catch((error) => {
+    state[user] = true;
+    throw error;
+  });
+  if (state[user]) book(user, 1000);
+  return {};`);
 const pageFlow = "deposit beyond the first page of a list";
 
 const cases: Record<string, readonly [string, readonly Edit[], code: number, RegExp, string?]> = {
@@ -86,6 +92,19 @@ const cases: Record<string, readonly [string, readonly Edit[], code: number, Reg
       return {};`),
     1,
     /After "kill lost:DecodePayReq", a user can no longer withdraw/,
+    "lost:DecodePayReq",
+  ],
+  "catch wrong books after the withdrawal that follows a failed one": [
+    "failed withdrawal",
+    creditsAfterFailure,
+    1,
+    /"failed withdrawal: APP_LOSES 1"/,
+  ],
+  "name the fault after which the next withdrawal is booked wrongly": [
+    "withdrawal",
+    creditsAfterFailure,
+    1,
+    /After "kill lost:DecodePayReq", the app loses 1 sat(?!.*Usual fix)/s,
     "lost:DecodePayReq",
   ],
   "catch two withdrawals that overdraw although one is late": [

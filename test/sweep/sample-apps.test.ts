@@ -86,6 +86,11 @@ const onChainMistakes: Record<string, Mistake> = {
     ],
     /a user is overdrawn/,
   ],
+  "finds its transaction under another label": [
+    "on-chain withdrawal",
+    [["label: id", 'label: "other"']],
+    /Check whether \w+ has paid withdrawal.*the users lose \d{1,3} sat/s,
+  ],
   "sends again with other coins": [
     "on-chain withdrawal",
     [
@@ -105,6 +110,11 @@ const trustsSettle: Edit = [
   `if (trade.decision !== "release") return;
   await lnd("/v2/invoices/settle", { preimage: trade.preimage }).catch(() => {});
   return { htlcs: [{ state: "SETTLED", amt_msat: 1000 * (trade.sats + feeSats) }] };`,
+];
+
+const replacesInvoice: Edit = [
+  "if (trade.payout) throw",
+  "if (trade.payout && isCollected(trade)) throw",
 ];
 
 const escrowMistakes: Record<string, Mistake> = {
@@ -186,6 +196,24 @@ const escrowMistakes: Record<string, Mistake> = {
     [[": payOut(trade));", ": trade.payout?.calls && payOut(trade));"]],
     /the users lose 10000 sat/,
   ],
+  "resumes a payout only when the release is repeated": [
+    "payout that begins just before a crash",
+    [
+      [": payOut(trade));", ": undefined);"],
+      ["  trade.decision = decision;", "  trade.decision = decision;\n  void payOut(trade);"],
+    ],
+    /the users lose 10000 sat/,
+  ],
+  "replaces an expired invoice only before the release": [
+    "payout invoice that expires before the release",
+    [replacesInvoice, ["&& grpcCode === unknown", "&& false"]],
+    /the users lose 10000 sat/,
+  ],
+  "recognizes a used invoice by its text, and lets the buyer replace it": [
+    "one payout invoice for two trades",
+    [replacesInvoice, ["payout?.hash === hash", "payout?.invoice === request.invoice"]],
+    /the users lose 10000 sat/,
+  ],
   "cancels its trades when it starts": [
     "trades during a restart",
     [
@@ -221,6 +249,16 @@ describe("the standard flows", { concurrency: 2 }, () => {
       "kill lost:DecodePayReq",
     );
     assert.deepEqual([code, /survived 1 failover/.test(output)], [0, true], output);
+  });
+
+  test("pass an escrow that leaves an interrupted payout to a person, and say so", async () => {
+    const asksPerson: Edit = [
+      "  let { status } =",
+      "  if (payout.isStarted) return void (trade.needsReview = true);\n  payout.isStarted = true;\n  save();\n  let { status } =",
+    ];
+    const flow = "payout that begins just before a crash";
+    const { code, output } = await runSampleFlow("escrow", flow, [asksPerson]);
+    assert.deepEqual([code, /left funds for a person/.test(output)], [0, true], output);
   });
 
   test("fund a transfer by name on chain if the app has no Lightning deposits", async () => {

@@ -21,7 +21,7 @@ export interface CleanRun extends RunNotes {
   readonly isCutShort: boolean;
   /** Set if the steps have succeeded, but the books are wrong. */
   readonly wrongBooks?: Failure | undefined;
-  /** Set if a user could not withdraw afterwards. It counts only if a new user can. */
+  /** Set if a withdrawal afterwards was refused or booked wrongly. It counts only if a new user can. */
   readonly lock?: Failure | undefined;
 }
 
@@ -46,7 +46,7 @@ export async function runWithoutFaults(
     });
     const { notes } = harness;
     seen.accepted.set(flow.name, !notes.refusal && !notes.skipReason && !isCutShort);
-    const wrongBooks = await check(harness).then(() => undefined, explain);
+    const wrongBooks = await check(harness, flow).then(() => undefined, explain);
     const lock =
       wrongBooks || isCutShort
         ? undefined
@@ -102,9 +102,9 @@ async function takeSteps(
   }
 }
 
-async function check(harness: Harness): Promise<void> {
+async function check(harness: Harness, { name }: NamedFlow): Promise<void> {
   await Promise.all([harness.others.end(), clock.sleep(settleMs, harness.context.app.signal)]);
-  await harness
+  const { needsReview } = await harness
     .eventually(() => harness.check())
     .catch((error) => {
       const log = harness.accounts?.users.log;
@@ -113,12 +113,14 @@ async function check(harness: Harness): Promise<void> {
       const problem = log.toProblem(error);
       throw new Failure(describeProblem(problem), [], problem);
     });
+  if (needsReview && harness.notes.hasRestarted)
+    harness.context.settings.log(`Your app left funds for a person to check in "${name}".`);
   // A new process may have booked any earlier run a second time.
   if (harness.notes.hasRestarted) await harness.eventually(() => harness.audit());
   await harness.accounts?.cancelInvoices();
 }
 
-/** Throws if a failed request has locked an account. */
+/** Throws if a failed request has locked an account, or if the next withdrawal is booked wrongly. */
 async function requireSpendable(harness: Harness, flow: NamedFlow): Promise<void> {
   const { known } = harness.context;
   for await (const { problem } of harness.findLocks()) known.report(flow.name, problem);

@@ -46,13 +46,14 @@ export async function sweepFlow(
   return summary;
 }
 
-/** Returns the failure for the first account that a fault has locked. */
+/** Returns the failure for the first account that a fault has locked, or whose next withdrawal is booked wrongly. */
 async function findLock(harness: Harness, flow: NamedFlow): Promise<Failure | undefined> {
   const { known, seen } = harness.context;
   if (seen.accepted.get(getWithdrawal(flow, harness.context).control) !== true) return undefined;
   for await (const { problem, fault = "" } of harness.findLocks()) {
     if (known.accepts(flow.name, [fault, ...nameProblem(problem)])) continue;
-    const reason = `After "${fault}", ${describeProblem(problem)}\n  Usual fix: ${unlock}`;
+    const advice = problem.code === "FUNDS_LOCKED" ? `\n  Usual fix: ${unlock}` : "";
+    const reason = `After "${fault}", ${describeProblem(problem)}${advice}`;
     return new Failure(reason, [`${flow.name}: ${fault}`]);
   }
   return undefined;

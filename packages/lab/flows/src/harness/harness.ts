@@ -158,7 +158,7 @@ export class Harness {
 
   /**
    * Lets each user withdraw who has had a request fail since the last call, in a run with right books.
-   * Yields those who cannot, with their run's fault.
+   * Yields the problem, with the run's fault, if a user cannot, or if the books are wrong afterwards.
    */
   async *findLocks() {
     for (const run of [...this.#earlier, this.#current]) {
@@ -171,6 +171,7 @@ export class Harness {
         run.hasWithdrawnAgain = true;
         const problem = await this.#addToBooks(run, () => findLock(accounts, user, withdrawal));
         if (problem) yield { problem, fault: verified.fault };
+        if (!run.verified) break;
       }
       accounts.users.refused.clear();
     }
@@ -209,8 +210,11 @@ export class Harness {
     await awaitAll([funding, hasOtherPayments ? this.others.begin("none") : Promise.resolve()]);
   }
 
-  /** Adds a withdrawal to a run that has been checked, once the node's gain shows it. */
-  async #addToBooks<T>(run: Run, withdraw: () => Promise<T>): Promise<T> {
+  /**
+   * Adds a withdrawal to a run that has been checked, once the node's gain shows it, and checks the
+   * books again. Returns the problem with the withdrawal or with the books.
+   */
+  async #addToBooks(run: Run, withdraw: () => Promise<Problem | undefined>) {
     const { accounts } = run;
     const readSpentSats = () =>
       sum(
@@ -219,7 +223,7 @@ export class Harness {
         ),
       );
     const [gainSats, spentSats] = [this.#gainSats, readSpentSats()];
-    const result = await withdraw();
+    const lock = await withdraw();
     const requireGain = async () => {
       await accounts.refresh();
       if (round(gainSats - this.#gainSats) !== round(readSpentSats() - spentSats))
@@ -228,15 +232,19 @@ export class Harness {
     // If the node has spent something else, the statement shows it.
     await mayFail(this.eventually(requireGain));
     await accounts.cancelInvoices();
-    if (run.verified) {
-      const nodeGainSats = run.verified.nodeGainSats + this.#gainSats - gainSats;
-      run.verified = { ...run.verified, nodeGainSats };
+    if (!run.verified) return lock;
+    const nodeGainSats = run.verified.nodeGainSats + this.#gainSats - gainSats;
+    run.verified = { ...run.verified, nodeGainSats };
+    try {
       await this.eventually(async () => {
-        for (const problem of (await accounts.readStatement(nodeGainSats, false)).problems)
-          if (!this.#isKnown(run, problem)) this.context.known.report(run.flow.name, problem);
+        this.#requireKnown(run, (await accounts.readStatement(nodeGainSats, false)).problems);
       });
+      return lock;
+    } catch (error) {
+      if (!(error instanceof ProblemError || accounts.users.log.has(error))) throw error;
+      run.verified = undefined;
+      return lock ?? accounts.users.log.toProblem(error);
     }
-    return result;
   }
 
   async #readStatement(isAfterFault: boolean) {
@@ -249,7 +257,11 @@ export class Harness {
 
   async #requireRightBooks(): Promise<void> {
     const { statement } = await this.#readStatement(false);
-    const problem = statement.problems.find((each) => !this.#isKnown(this.#current, each));
+    this.#requireKnown(this.#current, statement.problems);
+  }
+
+  #requireKnown(run: Run, problems: readonly Problem[]): void {
+    const problem = problems.find((each) => !this.#isKnown(run, each));
     if (problem) throw new ProblemError(problem);
   }
 

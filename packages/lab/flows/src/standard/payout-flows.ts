@@ -107,13 +107,14 @@ async function crashAtPayout(steps: Steps): Promise<void> {
   const isPayout = payout ? mentions(payout.invoice, payout.hash) : () => false;
   using _ = interceptCalls(steps.lab, (call) => {
     if (!isPayout(call)) return undefined;
+    trade.noteInterruption();
     reached.resolve();
     return restarted.promise;
   });
   const release = mayFail(trade.release().then(() => true));
-  trade.noteFault();
   await awaitEnd(steps.patienceMs, payout ? reached.promise : release, steps.signal);
   await steps.restartApp(restarted.resolve).finally(restarted.resolve);
+  // Repeating a release that has succeeded could resume the payout, and hide the bug.
   if (!(await release)) await decide(steps, trade, "release");
   await awaitPayout(steps, trade, payout);
 }

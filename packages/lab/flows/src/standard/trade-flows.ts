@@ -165,7 +165,8 @@ function toReleasedFlow(outcome: "all" | "part" | "none"): StandardFlow {
     const release = mayFail(decide(steps, trade, "release"));
     if (!(await awaitChange(steps, trade, ["held"]))) return decide(steps, trade, "release");
     const claim = payout ? Promise.resolve(payout) : offer(trade);
-    await awaitEnd(steps.patienceMs, claim, steps.signal);
+    // The claim must arrive while the payment is uncollected, unless it waits behind the release.
+    await awaitEnd(maxHoldMs, claim, steps.signal);
     // Real nodes keep a payment released by keeping their peer silent, so no other trade can pass.
     const meanwhile = outcome === "all" ? restart(steps, trade) : completeAnother(steps);
     await awaitEnd(2 * steps.patienceMs, meanwhile, steps.signal);

@@ -54,7 +54,7 @@ export class Trade {
   /** The satoshis that were already under review when this trade was opened. */
   #earlierReviewSats = 0;
   #isPaid = false;
-  #hasMetFault = false;
+  #wasInterrupted = false;
   #isReleaseRequested = false;
   /** Whether the seller has asked to cancel, or the flow lets the payment lapse or get lost. */
   #mayBeCanceled = false;
@@ -109,8 +109,8 @@ export class Trade {
   }
 
   /** Notes that the flow interrupts the app's work on this trade, which it may then leave to a person. */
-  noteFault(): void {
-    this.#hasMetFault = true;
+  noteInterruption(): void {
+    this.#wasInterrupted = true;
   }
 
   async release(user = seller): Promise<void> {
@@ -203,7 +203,7 @@ export class Trade {
     const hold = await this.readHold();
     const isLost = hold.stage === "canceled" && this.#isReleaseRequested;
     const isUnderReview =
-      (isAfterFault || this.#hasMetFault || isLost) && (await this.isUnderReview());
+      (isAfterFault || this.#wasInterrupted || isLost) && (await this.isUnderReview());
     const problems = checkTrade({
       ...hold,
       payouts,
