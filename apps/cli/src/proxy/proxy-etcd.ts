@@ -1,4 +1,4 @@
-import { parseEtcdEndpoint } from "@leaderlab/lab-core/options";
+import { parseEtcdEndpoints } from "@leaderlab/lab-core/options";
 import { knownPrefixes } from "@leaderlab/leader-proxy";
 import { UsageError } from "@leaderlab/options";
 import { etcdUrlsFlag, etcdUserFlag, readEtcdUser } from "../command-line/etcd-user.ts";
@@ -73,7 +73,7 @@ export function readEtcdOptions(values: FlagValues<typeof etcdFlags>): ProxyEtcd
     if (given.length > 0) throw new UsageError(`--${given[0]} requires --etcd`);
     return undefined;
   }
-  const endpoints = urls.map(parseEtcdEndpoint);
+  const endpoints = parseEtcdEndpoints(values.etcd);
   const isTls = endpoints.some((endpoint) => endpoint.isTls);
   if (isTls && !endpoints.every((endpoint) => endpoint.isTls)) {
     throw new UsageError("--etcd takes members that are all https, or all http");

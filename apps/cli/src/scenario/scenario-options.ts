@@ -8,7 +8,7 @@ import {
   scenarioNames,
 } from "@leaderlab/experiments/scenarios";
 import { goErrorReason } from "@leaderlab/golang";
-import { parseEtcdEndpoint } from "@leaderlab/lab-core/options";
+import { parseEtcdEndpoints } from "@leaderlab/lab-core/options";
 import { InputError, UsageError } from "@leaderlab/options";
 import { program } from "@leaderlab/text";
 import type { CommandLine } from "../command-line/command-line.ts";
@@ -122,9 +122,10 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
     checkTimelineFlag(values, name);
     if (real !== undefined && (values.runtime ?? values.phases) !== undefined)
       throw new UsageError("--real cannot be combined with --runtime or --phases");
-    const etcd = (real === undefined ? values.etcd : [])
-      .flatMap((text) => text.split(","))
-      .map((url) => ({ ...parseEtcdEndpoint(url), insecureSkipVerify: false }));
+    const etcd = parseEtcdEndpoints(real === undefined ? values.etcd : []).map((endpoint) => ({
+      ...endpoint,
+      insecureSkipVerify: false,
+    }));
     const runtime = values.runtime ?? (etcd.length > 0 ? "sockets" : "memory");
     if (runtime === "memory" && etcd.length > 0)
       throw new UsageError("--etcd requires --runtime sockets");

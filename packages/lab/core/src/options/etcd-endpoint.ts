@@ -3,16 +3,26 @@ import { OptionError } from "../messages/lab-error.ts";
 
 const maxPort = 65_535;
 
-/** Parses an etcd URL into `host:port` and whether it uses TLS. Throws an OptionError. */
-export function parseEtcdEndpoint(url: string): { address: string; isTls: boolean } {
+interface EtcdAddress {
+  readonly address: string;
+  readonly isTls: boolean;
+}
+
+/** Parses comma-separated etcd URLs into `host:port` and whether each uses TLS. Throws an OptionError. */
+export function parseEtcdEndpoints(lists: readonly string[]): EtcdAddress[] {
+  // A password may contain a comma, so a later error could quote a part of it.
+  if (lists.some((list) => list.includes("@")))
+    throw new OptionError(
+      (spell) =>
+        `${spell("etcd")} takes a URL without credentials; pass them with ${spell("etcdUser")}`,
+    );
+  return lists.flatMap((list) => list.split(",")).map(parseEtcdEndpoint);
+}
+
+function parseEtcdEndpoint(url: string): EtcdAddress {
   const [, scheme = "http", host, port] =
     /^(?:(https?):\/\/)?(\[[0-9a-fA-F:]+\]|[A-Za-z0-9._-]+):(\d{1,5})\/?$/.exec(url.trim()) ?? [];
   if (host === undefined || Number(port) > maxPort) {
-    if (url.includes("@"))
-      throw new OptionError(
-        (spell) =>
-          `${spell("etcd")} takes a URL without credentials; pass them with ${spell("etcdUser")}`,
-      );
     throw new OptionError(
       (spell) =>
         `${spell("etcd")} takes a URL such as http://127.0.0.1:2379, not ${quoteInput(url)}`,

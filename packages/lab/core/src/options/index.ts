@@ -1,4 +1,4 @@
-export { parseEtcdEndpoint } from "./etcd-endpoint.ts";
+export { parseEtcdEndpoints } from "./etcd-endpoint.ts";
 export { defaultTtlSeconds, labDefaults, usualPorts } from "./lab-defaults.ts";
 export {
   defaultWebPort,

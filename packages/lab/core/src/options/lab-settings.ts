@@ -5,7 +5,7 @@ import { quoteInput } from "@leaderlab/text";
 import { readLabDir } from "../folder/lab-paths.ts";
 import { OptionError } from "../messages/lab-error.ts";
 import { type DatabaseSettings, readDatabaseOptions } from "./database-options.ts";
-import { parseEtcdEndpoint, parseEtcdUser } from "./etcd-endpoint.ts";
+import { parseEtcdEndpoints, parseEtcdUser } from "./etcd-endpoint.ts";
 import type { LabDefaults } from "./lab-defaults.ts";
 import { type LabOptions, labLimits, loopback, type ProxyPorts, toLndFlag } from "./lab-options.ts";
 import { listOwnPorts, type OwnPort, type PortOption } from "./own-ports.ts";
@@ -143,9 +143,11 @@ export function resolveSettings(given: LabOptions, base: LabDefaults): LabSettin
     isLocked: given.locked ?? false,
     speed: given.clock === "virtual" ? 0 : (given.speed ?? 1),
     ...readWatchdogOptions(given, nodes),
-    etcd: (given.etcd ?? [])
-      .flatMap((text) => text.split(","))
-      .map((url) => ({ ...parseEtcdEndpoint(url), insecureSkipVerify, ...(user && { user }) })),
+    etcd: parseEtcdEndpoints(given.etcd ?? []).map((endpoint) => ({
+      ...endpoint,
+      insecureSkipVerify,
+      ...(user && { user }),
+    })),
     namespace: given.namespace ?? "",
     ...readDatabaseOptions(real === undefined ? given : {}, nodes),
     webPort: given.port ?? ports.webPort,
