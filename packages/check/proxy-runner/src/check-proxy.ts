@@ -10,7 +10,12 @@ import {
   labScenarios,
   validateScenarios,
 } from "./lab-scenarios.ts";
-import { type ProxySession, type ProxyUnderTest, startSession } from "./proxy-session.ts";
+import {
+  type ProxySession,
+  type ProxyUnderTest,
+  startSession,
+  warmUpTimeoutMs,
+} from "./proxy-session.ts";
 
 export type { ProxyUnderTest };
 
@@ -63,8 +68,6 @@ const maxBusyClusters = 3;
 const maxRepeatMs = 180_000;
 /** How long a proxy may avoid a healthy leader after one connection to it has broken. */
 const maxLostWriteOutageMs = 60_000;
-/** How long a proxy has to find the leader before a scenario, unless `recoveryMs` is longer. */
-const warmUpTimeoutMs = 10_000;
 
 /**
  * Puts a proxy in front of clusters of simulated lnd nodes on real sockets, sends an app's traffic,

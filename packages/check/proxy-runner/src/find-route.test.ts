@@ -25,7 +25,7 @@ test("any host name in a configuration may select lnd, except for addresses and 
   assert.deepEqual(listServerNames(text), ["ln.example.com", "rest.test", "lnd.example.org"]);
 });
 
-test("the route is the host name and path under which a node answers", async (t) => {
+test("the route is the host name, path and transport under which a node answers", async (t) => {
   const server = createServer(({ url, headers }, response) => {
     if (`${headers.host}${url}` === "b.test/ln/v1/getinfo")
       response.end(JSON.stringify({ alias: "lnd-1", color: labColor }));
@@ -47,4 +47,8 @@ test("the route is the host name and path under which a node answers", async (t)
     failures: [],
   });
   assert.deepEqual(await find("/ln"), { endpoint, failures: ["404 {}", "404 {}"] });
+  const misjudged = await findRoute("rest", [{ ...endpoint, isTls: true }], "/ln b.test", {
+    clock,
+  });
+  assert.deepEqual(misjudged.endpoint, { ...endpoint, prefix: "/ln", serverName: "b.test" });
 });

@@ -40,7 +40,7 @@ const hasReachedLnd = ({ node, kind }: RequestResult) => node !== undefined || k
 
 /**
  * Finds how a proxy's clients reach lnd, by trying each of its listeners with the host names and path
- * prefixes in its configuration. `listeners` are in the order of preference.
+ * prefixes in its configuration, with and without TLS. `listeners` are in the order of preference.
  */
 export async function findRoute(
   protocol: Protocol,
@@ -65,6 +65,13 @@ export async function findRoute(
       signal?.throwIfAborted();
       if (hasReachedLnd(response) || response.kind === "hang") return candidate;
       failures.push(response.detail.trim());
+    }
+    // Traefik answers both TLS and plain text on every port, so only a call shows which leads to lnd.
+    for (const candidate of candidates.map((item) => ({ ...item, isTls: !item.isTls }))) {
+      const response = await requestGetInfo(protocol, candidate, clock, signal);
+      signal?.throwIfAborted();
+      if (hasReachedLnd(response)) return candidate;
+      if (response.kind === "hang") break;
     }
     return undefined;
   };

@@ -14,7 +14,7 @@ export {
   validateScenarios,
 } from "./lab-scenarios.ts";
 export { isInstalled } from "./program.ts";
-export { detectTls, type ProxyEndpoint, type ProxyEndpoints } from "./proxy-endpoints.ts";
+export type { ProxyEndpoint, ProxyEndpoints } from "./proxy-endpoints.ts";
 export { ProxyError, RejectedConfigError } from "./proxy-error.ts";
 export { writeText } from "./proxy-lab.ts";
 export { rewriteForLab } from "./rewrite-for-lab.ts";

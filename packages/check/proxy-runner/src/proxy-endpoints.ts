@@ -39,7 +39,7 @@ export function isListening(host: string, port: number): Promise<boolean> {
 export async function detectTls(
   { host, port }: { host: string; port: number },
   clock: Clock,
-  limitMs: number,
+  limitMs = 10_000,
 ): Promise<boolean> {
   const attempt = async () => {
     const isTls = await tryTls(host, port, clock);

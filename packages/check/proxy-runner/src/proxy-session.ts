@@ -6,10 +6,11 @@ import { requirePosix } from "@leaderlab/files/system";
 import { createRunFolder } from "@leaderlab/lnd-node/run-folder";
 import pLimit from "p-limit";
 import { findOutsideAccess } from "./find-outside-access.ts";
+import { findRoute } from "./find-route.ts";
 import { measureStalls, type Stalls } from "./lab-health.ts";
 import { defaultRestartMs, type LabScenario } from "./lab-scenarios.ts";
 import { playScenario, waitForLeaderRouting } from "./play-scenario.ts";
-import type { ProxyEndpoints } from "./proxy-endpoints.ts";
+import { detectTls, type ProxyEndpoints } from "./proxy-endpoints.ts";
 import { ProxyError } from "./proxy-error.ts";
 import { type ProxyLab, type ProxyLabOptions, startProxyLab } from "./proxy-lab.ts";
 import { listAssumptions, placeholderProxy } from "./run-assumptions.ts";
@@ -29,6 +30,8 @@ export type ProxyUnderTest =
       readonly kind: "running";
       readonly endpoints: ProxyEndpoints;
       readonly backends: readonly NodeAddresses[];
+      /** @internal A gRPC address that may or may not use TLS, in place of `endpoints.grpc`. */
+      readonly grpcAddress?: { readonly host: string; readonly port: number } | undefined;
     }
   /** `leaderlab proxy`. */
   | { readonly kind: "leader-proxy" };
@@ -61,6 +64,8 @@ export interface PlayedScenario {
   readonly wasRouted: boolean;
 }
 
+/** How long a proxy has to find the leader before a scenario, unless `recoveryMs` is longer. */
+export const warmUpTimeoutMs = 10_000;
 /** HAProxy treats every server as up until its first health check, so a new proxy gets this long. */
 const firstChecksMs = 3500;
 /** Consecutive responses from the leader that show that a new proxy has found it. */
@@ -167,7 +172,16 @@ async function startProxy(
   { idleScale = 1, signal }: SessionOptions,
   cleanups: (() => Promise<void>)[],
 ): Promise<Omit<StartedProxy, "stop">> {
-  if (proxy.kind === "running") return { endpoints: proxy.endpoints };
+  if (proxy.kind === "running") {
+    const { endpoints, grpcAddress } = proxy;
+    if (grpcAddress === undefined) return { endpoints };
+    // A proxy that passes TLS through completes no handshake until it has found the leader.
+    const { clock } = lab;
+    await waitForLeaderRouting(endpoints, clock, { count: 1, timeoutMs: warmUpTimeoutMs, signal });
+    const guess = { ...grpcAddress, isTls: await detectTls(grpcAddress, clock) };
+    const { endpoint } = await findRoute("grpc", [guess], "", { clock, signal });
+    return { endpoints: { ...endpoints, grpc: endpoint } };
+  }
   let leaderProxy = placeholderProxy;
   if (proxy.kind === "leader-proxy" || isLeaderProxy(proxy.source.text)) {
     const process = await startLeaderProxyProcess(lab);

@@ -32,7 +32,6 @@ interface StartOptions extends Pick<RewriteTargets, "leaderProxy" | "idleScale">
 
 /** How long a proxy may take to open its ports. Generous, to allow for a busy machine. */
 const listenTimeoutMs = 20_000;
-const tlsDetectionTimeoutMs = 10_000;
 /** More listeners for one protocol are not tried. */
 const maxListeners = 4;
 const loopback = "127.0.0.1";
@@ -159,6 +158,6 @@ async function waitForListener(
       `${file} cannot be run here, because the proxy did not open its port (${summarizeRefusal(runningProgram.output)}); pass --lint-only to check its rules`,
     );
   }
-  const isTls = await detectTls({ host: loopback, port }, clock, tlsDetectionTimeoutMs);
+  const isTls = await detectTls({ host: loopback, port }, clock);
   return { host: loopback, port, isTls };
 }

@@ -31,7 +31,6 @@ import {
 import {
   type CheckProxyOptions,
   checkProxy,
-  detectTls,
   explainOnlyRead,
   findLabFailure,
   findOutsideAccess,
@@ -217,8 +216,6 @@ const stoppedEarlyNotice: Notice = {
   message: "the other scenarios, because the steady state failed; correct that, and check again",
 };
 
-const tlsDetectionTimeoutMs = 2000;
-
 /** Checks an already running proxy, by starting simulated nodes on its backend addresses. */
 export async function checkRunningProxy(url: URL, settings: CheckSettings): Promise<CheckReport> {
   const { contract = "serving", runningProxy = {} } = settings;
@@ -227,12 +224,12 @@ export async function checkRunningProxy(url: URL, settings: CheckSettings): Prom
   const isTls = url.protocol === "https:";
   const port = getUrlPort(url);
   const rest: ProxyEndpoint = { host: url.hostname, port, isTls };
-  const grpcEndpoint = grpc && {
-    ...grpc,
-    isTls: await detectTls(grpc, settings.clock, tlsDetectionTimeoutMs),
-  };
-  const endpoints = { rest, ...(grpcEndpoint !== undefined && { grpc: grpcEndpoint }) };
-  const proxy = { kind: "running", endpoints, backends: nodes } as const;
+  const proxy = {
+    kind: "running",
+    endpoints: { rest },
+    grpcAddress: grpc,
+    backends: nodes,
+  } as const;
   const { ignore = [] } = settings;
   const endsCheck = ({ holds }: ScenarioVerdict) => !holds && ignore.length === 0;
   const { error: _error, ...run } = await runScenarios(proxy, target, settings, {
