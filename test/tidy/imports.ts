@@ -51,7 +51,7 @@ export const npmHomes: { readonly [name: string]: RegExp } = {
   yaml: /\/(read-yaml|read-document|worst-run-file|yaml-document|judge-probe|scenario-schema\.test)\.ts$|^test\//,
   "@exodus/bytes": /\/(files\/src\/text|files\/source-of|worker\/simulation)\.ts$/,
   "fast-string-width": /\/wrap-text\.ts$/,
-  picomatch: /\/(includes\/find-files|common\/known-settings)\.ts$/,
+  picomatch: /\/includes\/find-files\.ts$/,
   jose: /\/jwt-tokens\.ts$/,
   bcryptjs: /\/bcrypt-passwords\.ts$/,
   etcd3: /\/etcd3-connection\.ts$|^test\//,

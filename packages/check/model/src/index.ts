@@ -183,7 +183,6 @@ export {
   peerPort,
   type Transport,
   type UnevaluatedDirective,
-  type UnknownSetting,
 } from "./deployment/proxied-pool.ts";
 export type { RbacBinding, RbacRole } from "./deployment/rbac.ts";
 export type { ServiceUnit, Supervision } from "./deployment/service-unit.ts";

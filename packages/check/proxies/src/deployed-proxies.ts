@@ -168,7 +168,6 @@ function readConfigs(
   const listeners = configs.flatMap((config) => config.listeners ?? []);
   return {
     ...identity,
-    mainFiles: expanded.map(({ name, main }) => ({ name, position: getFilePosition(main) })),
     pools: configs.flatMap(({ pools }) => pools),
     listeners: listeners.length === 0 ? undefined : listeners,
     files,

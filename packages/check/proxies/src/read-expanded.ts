@@ -76,7 +76,6 @@ function relocateConfig(
         settingKeys.flatMap((key) => (pool[key] ? [[key, relocateSetting(pool[key])]] : [])),
       ),
       unevaluated: (pool.unevaluated ?? []).map(relocate),
-      unknownSettings: (pool.unknownSettings ?? []).map(relocate),
       ...(leak && { leak: relocate(leak) }),
       ...(transportPosition && { transportPosition: locate(transportPosition) }),
       ...(detectPosition && { detectPosition: locate(detectPosition) }),

@@ -16,7 +16,7 @@ import { listSilenced } from "./silenced.ts";
 import type { Style } from "./style.ts";
 import { describeTraffic } from "./traffic.ts";
 import { describeUnchecked, summarizeUnchecked } from "./unchecked.ts";
-import { describeUnrunProxies } from "./unrun-proxies.ts";
+import { describeUnrunProxies, nameUnrunProxies } from "./unrun-proxies.ts";
 
 /** The exit code for each outcome. */
 export const exitCodes: { readonly [Outcome in CheckOutcome]: 0 | 1 | 2 } = {
@@ -67,7 +67,7 @@ export function summarizePass(report: CheckReport): string {
   return `${describePass([report])}: ${describeEvidence(report)}.`;
 }
 
-/** Lists what is wrong in reports that pass: warnings, missed limits, and disruptions that a cluster does not survive. */
+/** Lists what qualifies a pass: warnings, missed limits, disruptions that a cluster does not survive, and proxies that were not run. */
 function listConcerns(
   reports: readonly CheckReport[],
   findings: readonly Finding[] = reports.flatMap((report) => report.findings),
@@ -79,14 +79,16 @@ function listConcerns(
   const missed = reports
     .flatMap(({ scenarios }) => scenarios)
     .filter(({ tolerated = [] }) => tolerated.some(({ id }) => isTimed(id))).length;
+  const unrun = nameUnrunProxies(reports);
   return [
     ...(warnings === 0 ? [] : [pluralize(warnings, "warning")]),
     ...(missed === 0 ? [] : [`a missed limit in ${pluralize(missed, "scenario")}`]),
     ...(failed === undefined ? [] : [`a ${failed.question} that can fail`]),
+    ...(unrun === "" ? [] : [`no run of ${unrun}`]),
   ];
 }
 
-/** Returns whether reports have a warning, a missed limit or a failed disruption, which rule out a check mark. */
+/** Returns whether reports have any concern, which rules out a check mark. */
 export const hasConcerns = (reports: readonly CheckReport[]) => listConcerns(reports).length > 0;
 
 /** The columns that the last line of a pass may take, without its symbol. */

@@ -1,16 +1,26 @@
-import type { CheckReport } from "@leaderlab/check-model";
+import { type CheckReport, formatList } from "@leaderlab/check-model";
 import { shortText } from "./short-text.ts";
+
+const maxNames = 10;
+
+/** Names the proxies that were not run. Returns "" if there are none. */
+export function nameUnrunProxies(reports: readonly CheckReport[]): string {
+  const proxies = reports.flatMap(({ unrunProxies = [] }) => unrunProxies);
+  const names = [...new Set(proxies.map(({ name }) => shortText(name, 80)))];
+  const more = names.length > maxNames ? [`${names.length - maxNames} more`] : [];
+  return names.length === 0 ? "" : formatList([...names.slice(0, maxNames), ...more]);
+}
 
 /** Says in one line which proxies were only read, and how to run them. Returns no line if there are none. */
 export function describeUnrunProxies(reports: readonly CheckReport[]): readonly string[] {
   const proxies = reports.flatMap(({ unrunProxies = [] }) => unrunProxies);
-  const [first, ...others] = new Set(proxies.map(({ name }) => name));
-  if (first === undefined) return [];
-  const names = `${shortText(first, 80)}${others.length > 0 ? ` and ${others.length} more` : ""}`;
-  const pronoun = others.length > 0 ? "them" : "it";
+  if (proxies.length === 0) return [];
+  const pronoun = proxies.length > 1 ? "them" : "it";
   const steps = [
-    ...(proxies.some(({ needsUrl }) => !needsUrl) ? ["omit --lint-only"] : []),
+    ...(proxies.some(({ needsUrl }) => !needsUrl) ? ["omit --lint-only and --no-scenarios"] : []),
     ...(proxies.some(({ needsUrl }) => needsUrl) ? [`start ${pronoun} and pass --url`] : []),
   ];
-  return [`Only read, not run: ${names}. To test ${pronoun}, ${steps.join(", or ")}.`];
+  return [
+    `Only read, not run: ${nameUnrunProxies(reports)}. To test ${pronoun}, ${steps.join(", or ")}.`,
+  ];
 }

@@ -6,6 +6,8 @@ import {
 } from "@leaderlab/check-lint";
 import type { Finding, SourceText } from "@leaderlab/check-model";
 
+export const errorReason = "it has an error; correct that, and check again";
+
 /** Returns whether a proxy configuration has an error that is not silenced, so that running it is pointless. */
 export function hasCertainError(
   findings: readonly Finding[],

@@ -7,8 +7,8 @@ import {
   type DraftReport,
   explainRuns,
   getContract,
+  getProxyId,
   listSkippedProbes,
-  listUnrunProxies,
   type NamedMatch,
   readIgnoreComments,
   runRules,
@@ -32,13 +32,13 @@ import {
 import { proxyFormats } from "@leaderlab/check-proxies";
 import { abortable } from "@leaderlab/clock";
 import { checkOptions } from "@leaderlab/options";
-import { hasCertainError } from "./certain-error.ts";
+import { errorReason, hasCertainError } from "./certain-error.ts";
 import { planProbes, type TargetKind } from "./plan-probes.ts";
 import { tracePositions } from "./project/trace-positions.ts";
 import { redactReport } from "./redact-report.ts";
 import { mayForwardTo } from "./rest-api.ts";
 import { isDefaultRole, roleNotice } from "./role-notice.ts";
-import { emptyResult, type RunResults } from "./run-results.ts";
+import { emptyResult, type RunResults, skipProxy } from "./run-results.ts";
 import { withFixes } from "./with-fixes.ts";
 
 /** Checks the text of a file. This is `checkFile` without the file system. */
@@ -152,7 +152,6 @@ async function createReport(
   const hasNoFixes =
     settings.hasNoFixes || asCluster !== undefined || source.renderedFrom !== undefined;
   const fixSettings = { ...lintSettings, ignore: settings.ignore };
-  const unrunProxies = listUnrunProxies(analyzed.proxies, run.scenarios, settings.isLintOnly);
   const report: CheckReport = {
     ...emptyReport,
     ...run,
@@ -165,9 +164,14 @@ async function createReport(
     scenarios: explained.scenarios,
     ...(survivals.length > 0 && { survivals }),
     ...(routes.length > 0 && { routes }),
-    ...(unrunProxies.length > 0 && { unrunProxies }),
   };
-  return { ...withEvidence(report, analyzed, isAboutLnd), subjects: analyzed.facts.subjects };
+  const isProxyRun = analyzed.kind in proxyFormats && run.scenarios.length > 0;
+  return {
+    ...withEvidence(report, analyzed, isAboutLnd),
+    subjects: analyzed.facts.subjects,
+    proxies: analyzed.proxies,
+    runProxies: isProxyRun ? [getProxyId(source)] : [],
+  };
 }
 
 function toLintSettings(settings: CheckSettings, target: TargetKind) {
@@ -202,20 +206,13 @@ async function runFile(
   if (analyzed.kind in proxyFormats) {
     if (analyzed.judged === 0) return emptyResult;
     // For a mounted file, `checkTogether` has already looked for errors among its deployment's findings.
-    if (
-      target !== "mounted-proxy" &&
-      hasCertainError(analyzed.violations.map(toFinding), source, settings)
-    ) {
-      const message = `${analyzed.kind} in front of a cluster, because the file has an error; correct that, and check again`;
-      return { ...emptyResult, notices: [{ message }] };
-    }
-    const { runProxyFile } = await import("./run-proxy.ts");
-    // A deployment has a verdict without running these proxies, so they need not be installed.
-    const isOptional =
-      target === "mounted-proxy" && (source.isEmbedded === true || analyzed.nodes === 1);
+    const findings = target === "mounted-proxy" ? [] : analyzed.violations.map(toFinding);
+    if (hasCertainError(findings, source, settings)) return skipProxy(source, errorReason);
     // The lab has none of the deployment's other programs, such as a sidecar that answers health checks.
-    if (source.isEmbedded === true && analyzed.unjudged?.length) return emptyResult;
-    return runProxyFile(source, analyzed, settings, isOptional);
+    if (source.isEmbedded === true && analyzed.unjudged?.length)
+      return skipProxy(source, "it depends on other files or programs; check it with --url");
+    const { runProxyFile } = await import("./run-proxy.ts");
+    return runProxyFile(source, analyzed, settings);
   }
   const { runContainers } = await import("./run-containers.ts");
   const { timeoutMs, isOnMachine } = settings;

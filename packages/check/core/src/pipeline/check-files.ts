@@ -12,7 +12,7 @@ import {
   tryParse,
 } from "@leaderlab/check-model";
 import { abortable } from "@leaderlab/clock";
-import { hasCertainError } from "./certain-error.ts";
+import { errorReason, hasCertainError } from "./certain-error.ts";
 import { checkText } from "./check-file.ts";
 import { withoutConfirmedFindings } from "./confirmed-findings.ts";
 import {
@@ -22,9 +22,10 @@ import {
   readProxyUnit,
 } from "./hosts/host-files.ts";
 import { joinHosts } from "./hosts/join-hosts.ts";
-import { addSkipNotices, findMountedSources, runMountedSource } from "./mounted-sources.ts";
+import { findMountedSources, runMountedSource, withUnrunMount } from "./mounted-sources.ts";
 import { readNodeApis } from "./rest-api.ts";
 import { runEmbeddedProxies } from "./run-embedded-proxies.ts";
+import { skipProxy } from "./run-results.ts";
 
 /** Computing fixes is much slower than linting, so only this many files get them. */
 const maxFilesWithFixes = 10;
@@ -87,21 +88,28 @@ export async function checkTogether(
   for (const source of [...unmounted, ...mounted.keys()]) {
     settings.signal?.throwIfAborted();
     const mount = mounted.get(source);
-    const { skipNotice, expanded, jointFacts, isIncluded = included.has(source) } = mount ?? {};
-    if (skipNotice !== undefined || isIncluded) continue;
+    const { skipReason, expanded, jointFacts, isIncluded = included.has(source) } = mount ?? {};
+    if (isIncluded) continue;
     const earlierFindings = findings.filter(({ position }) => position?.file === source.file);
-    if (mount && hasCertainError(earlierFindings, source, getSettings(source))) continue;
+    const hasError = mount && hasCertainError(earlierFindings, source, getSettings(source));
+    const reason = hasError ? errorReason : skipReason;
     const hasNoFixes = filesWithFixes >= maxFilesWithFixes || settings.hasNoFixes === true;
     const check = mount ? runMountedSource : checkText;
     const together = hosts.get(source) ?? jointFacts;
-    const report = await check(
-      { ...source, ...(expanded && { expanded }) },
-      { ...getSettings(source), ...(together && { together }), ...nodeApis, hasNoFixes },
-    );
-    if (report === undefined) continue;
+    const report = reason
+      ? skipProxy(source, reason)
+      : await check(
+          { ...source, ...(expanded && { expanded }) },
+          { ...getSettings(source), ...(together && { together }), ...nodeApis, hasNoFixes },
+        );
+    if (!("target" in report)) {
+      const index = checked.indexOf(mount?.project ?? source);
+      if (reports[index]) reports[index] = withUnrunMount(reports[index], report);
+      continue;
+    }
     checked.push(source);
     if (hasFixes(report)) filesWithFixes++;
-    reports.push(addSkipNotices(withoutRepeatedFindings(report, findings), source, mounted));
+    reports.push(withoutRepeatedFindings(report, findings));
     findings.push(...report.findings);
   }
   await addEmbeddedRuns(reports, checked, getSettings);

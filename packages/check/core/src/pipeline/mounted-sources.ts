@@ -1,14 +1,12 @@
 import { locateMountedFiles, locatePeerChecks } from "@leaderlab/check-facts";
 import { composeKind, detectFileKind, mayConcernLnd } from "@leaderlab/check-formats";
 import { resolveDeployment } from "@leaderlab/check-launch";
-import type { CheckSettings } from "@leaderlab/check-lint";
+import type { CheckSettings, DraftReport } from "@leaderlab/check-lint";
 import {
-  type CheckReport,
   cleanPath,
   type ExpandedConfig,
   getFilePosition,
   type JointFacts,
-  type Notice,
   noObjects,
   SourceError,
   type SourceText,
@@ -22,7 +20,7 @@ import { isDefaultRole } from "./role-notice.ts";
 interface Mount {
   readonly project: SourceText;
   /** Explains why the file's proxy cannot be started here, if it cannot. */
-  readonly skipNotice?: Notice | undefined;
+  readonly skipReason?: string;
   /** For a proxy's main configuration, the result of resolving its includes inside the container. */
   readonly expanded?: ExpandedConfig | undefined;
   /** Describes a node behind the proxy. Passed on as the `together` setting. */
@@ -69,8 +67,9 @@ export async function findMountedSources(
           mountsByPath.set(path, { project, expanded, isIncluded, jointFacts });
       }
       for (const position of locatePeerChecks(deployment)) {
-        const message = `the proxy of ${position.file} is not started: it checks lnd's peer port, which the lab's nodes do not open, so only its rules are checked`;
-        mountsByPath.set(cleanPath(position.file), { project, skipNotice: { message, position } });
+        const skipReason =
+          "it checks lnd's peer port, which the lab's nodes do not open; check /v1/state instead";
+        mountsByPath.set(cleanPath(position.file), { project, skipReason });
       }
     } catch (error) {
       // The project's own report shows the error.
@@ -85,28 +84,27 @@ export async function findMountedSources(
   );
 }
 
-/** Adds a notice to a Compose project's report for each of its proxies that was not started. */
-export function addSkipNotices(
-  report: CheckReport,
-  source: SourceText,
-  mounted: ReadonlyMap<SourceText, Mount>,
-): CheckReport {
-  const skipNotices = [...mounted.values()].flatMap(({ project, skipNotice }) =>
-    project === source && skipNotice !== undefined ? [skipNotice] : [],
-  );
-  return { ...report, notices: [...report.notices, ...skipNotices] };
-}
-
-/** Runs the proxy that a mounted file configures. Returns undefined if nothing ran. */
+/** Runs the proxy that a mounted file configures. If nothing ran, returns only the proxy and the reason. */
 export async function runMountedSource(
   source: SourceText,
   settings: CheckSettings,
-): Promise<CheckReport | undefined> {
-  if (settings.isLintOnly === true || !(`${detectKind(source)}` in proxyFormats)) return undefined;
+): Promise<DraftReport | UnrunMount> {
+  if (!(`${detectKind(source)}` in proxyFormats)) return { notices: [] };
   const report = await checkSource(source, { ...settings, hasNoFixes: true }, "mounted-proxy");
   const hasFailedToRun = report.problems.length > 0 && report.isUnjudged !== true;
-  return report.scenarios.length > 0 || hasFailedToRun ? report : undefined;
+  if (report.scenarios.length > 0 || hasFailedToRun) return report;
+  const { notices, proxies = [] } = report;
+  return { notices: notices.filter(({ proxy }) => proxy !== undefined), proxies };
 }
+
+type UnrunMount = Pick<DraftReport, "notices" | "proxies">;
+
+/** Adds a mounted proxy that was not run to its project's report. */
+export const withUnrunMount = (report: DraftReport, { notices, proxies = [] }: UnrunMount) => ({
+  ...report,
+  notices: [...report.notices, ...notices],
+  proxies: [...(report.proxies ?? []), ...proxies],
+});
 
 function detectKind(source: SourceText): string | undefined {
   return tryParse(() => detectFileKind(source).name);

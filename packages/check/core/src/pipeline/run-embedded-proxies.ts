@@ -4,23 +4,29 @@ import {
   embeddedFiles,
   readsYaml,
 } from "@leaderlab/check-formats";
-import { type CheckSettings, findIncludedSources, toOuterFile } from "@leaderlab/check-lint";
+import {
+  type CheckSettings,
+  type DraftReport,
+  findIncludedSources,
+  getProxyId,
+  toOuterFile,
+} from "@leaderlab/check-lint";
 import {
   baseName,
   type CheckReport,
   type Finding,
   getFilePosition,
   isSkipped,
-  type Notice,
   type SourceText,
   startsWithin,
   tryParse,
 } from "@leaderlab/check-model";
 import { proxyEngines } from "@leaderlab/check-proxies";
-import { hasCertainError } from "./certain-error.ts";
+import { errorReason, hasCertainError } from "./certain-error.ts";
 import { checkSource } from "./check-file.ts";
 import { isSameMistake } from "./confirmed-findings.ts";
 import { tracePositions } from "./project/trace-positions.ts";
+import { skipProxy } from "./run-results.ts";
 
 /**
  * Runs the proxies whose configurations are part of a YAML file, as in a ConfigMap or a Compose config,
@@ -28,12 +34,12 @@ import { tracePositions } from "./project/trace-positions.ts";
  */
 export async function runEmbeddedProxies(
   source: SourceText,
-  report: CheckReport,
+  report: DraftReport,
   known: readonly Finding[],
   settings: CheckSettings,
-): Promise<CheckReport> {
-  if (settings.isLintOnly === true || settings.hasNoScenarios === true || isSkipped(report))
-    return report;
+): Promise<DraftReport> {
+  if (settings.isLintOnly === true || settings.hasNoScenarios === true) return report;
+  if (isSkipped(report) && !report.proxies?.length) return report;
   const kind = tryParse(() => detectFileKind(source, settings.kind));
   if (kind === undefined || !readsYaml(kind) || report.evidence === undefined) return report;
   // A run quotes the proxy, and no report may quote a Secret.
@@ -49,16 +55,23 @@ export async function runEmbeddedProxies(
   };
   const included = findIncludedSources([...sources.keys()], () => innerSettings);
   let result = report;
-  const unrun = new Set(files);
   for (const [inner, file] of sources) {
     const isEngine = `${tryParse(() => detectFileKind(inner).name)}` in proxyEngines;
     if (!isEngine || included.has(inner)) continue;
     const range = getFilePosition(file.text);
     const own = known.filter(({ position }) => position && startsWithin(position, range));
-    if (hasCertainError(own, source, settings)) continue;
+    if (hasCertainError(own, source, settings)) {
+      result = {
+        ...result,
+        notices: [...result.notices, ...skipProxy(range, errorReason).notices],
+      };
+      continue;
+    }
     const run = await checkSource(inner, innerSettings, "mounted-proxy");
-    if (run.scenarios.length > 0) unrun.delete(file);
-    const notices = run.notices.filter(({ position }) => position === undefined);
+    const id = getProxyId(range);
+    const notices = run.notices
+      .filter(({ position }) => position === undefined)
+      .map((notice) => ({ ...notice, ...(notice.proxy && { proxy: id }) }));
     const { findings } = toOuterFile(file, inner, {
       findings: run.findings,
       notices: [],
@@ -66,17 +79,10 @@ export async function runEmbeddedProxies(
     });
     const located = { ...run, target: report.target, findings, notices };
     result = merge(result, source.renderedFrom ? tracePositions(located, source) : located);
+    if (run.runProxies?.length)
+      result = { ...result, runProxies: [...(result.runProxies ?? []), id] };
   }
-  return { ...result, notices: result.notices.map((notice) => keepIfUnrun(notice, unrun)) };
-}
-
-/** A run clears the notices that name its proxy, but two ConfigMaps may have the same key. */
-function keepIfUnrun(notice: Notice, unrun: ReadonlySet<EmbeddedFile>): Notice {
-  const { proxy, ...kept } = notice;
-  const { position } = notice;
-  const isOwner = ({ name, text }: EmbeddedFile) =>
-    name === proxy && position !== undefined && startsWithin(position, getFilePosition(text));
-  return proxy !== undefined && [...unrun].some(isOwner) ? kept : notice;
+  return result;
 }
 
 /** Compose reads `$$` in a config as `$`. */

@@ -42,47 +42,43 @@ import {
   type RunAssumptions,
   trafficScenarioNames,
 } from "@leaderlab/check-proxy-runner";
-import { UnsupportedPlatformError } from "@leaderlab/files/system";
+import { getInstallHint, UnsupportedPlatformError } from "@leaderlab/files/system";
 import { NoFreePortError } from "@leaderlab/rpc/ports";
 import { hasCertainError } from "./certain-error.ts";
-import { emptyResult, type RunResults } from "./run-results.ts";
+import { emptyResult, type RunResults, skipProxy } from "./run-results.ts";
 
 /**
  * Runs a proxy configuration in front of a test cluster, or of one node if it has only one backend.
- * Returns a notice if it is only read. With `isOptional`, that includes a proxy that fails to start.
+ * Returns a notice with the reason if it cannot be run.
  */
 export async function runProxyFile(
   main: SourceText,
   { kind, nodes, facts, violations }: Pick<AnalyzedFile, "kind" | "nodes" | "facts" | "violations">,
   settings: CheckSettings,
-  isOptional = false,
 ): Promise<RunResults> {
   if (settings.hasNoScenarios) return emptyResult;
   const runnable = toRunnableSource(main, settings);
   if (runnable === undefined || nodes === 0) return emptyResult;
 
-  if (facts.pools.some(({ pool }) => pool.saysLeaderProxy) && !isLeaderProxy(runnable.text)) {
-    const message = `${kind} in front of \`leaderlab proxy\` is only read: put leaderlab in the backend's name to run both`;
-    return skip(message);
-  }
-  if (!isEngine(kind)) return skip(createNotRunMessage(kind));
+  const skip = (reason: string) => skipProxy(main, reason);
+  if (facts.pools.some(({ pool }) => pool.saysLeaderProxy) && !isLeaderProxy(runnable.text))
+    return skip(
+      "it forwards to `leaderlab proxy`; put leaderlab in the backend's name to run both",
+    );
+  if (!isEngine(kind)) return skip(`check cannot start ${kind}; ${testYourself}`);
   const source = nameKnownNodes(runnable, kind, facts.pools);
   const engine = proxyEngines[kind];
   const onlyReadReason = await explainOnlyRead(engine, source);
-  if (onlyReadReason !== undefined) return skip(`${source.file} ${onlyReadReason}`);
+  if (onlyReadReason !== undefined) return skip(`it ${onlyReadReason}`);
   const program = findProgramDirective(source, kind);
-  if (program !== undefined && settings.runsAnything !== true) {
-    const message = `${kind} in front of a cluster: ${program} runs a program, so the file is only read; --run-anything runs it`;
-    return skip(message);
-  }
+  if (program !== undefined && settings.runsAnything !== true)
+    return skip(`${program} runs a program; pass --run-anything to allow that`);
   const access = await findOutsideAccess(engine, source);
-  if (access) return skip(`a run of ${source.file}, because ${access}`);
+  if (access) return skip(access);
   if (facts.pools.some(({ pool }) => pool.transport === "public-tls"))
-    return skip(
-      `a run of ${source.file}, because the lab's nodes have no certificate from a public CA`,
-    );
-  if (isOptional && !isInstalled(engine.program.name))
-    return skip(`a run of ${source.file}, because ${kind} is not installed`);
+    return skip(`the lab's nodes have no certificate from a public CA; ${testYourself}`);
+  const { name } = engine.program;
+  if (!isInstalled(name)) return skip(`${name} is not installed: ${getInstallHint(name)}`);
   settings.onRun?.([`${kind}, with a copy of ${source.file} that uses the lab's nodes`]);
   const proxy = { kind: "config", engine: kind, source } as const;
   // A failure that may be silenced is no reason to skip the other scenarios.
@@ -97,23 +93,19 @@ export async function runProxyFile(
     recoveryMs: getRecoveryMs({ facts, violations, nodes }),
     endsCheck,
   });
-  if (error === undefined) {
-    const listed = listAssumptions(engine, source);
-    // If the files show no-rest-tls, that is no assumption.
-    const isShown = facts.pools.some((pool) => pool.hasRestTls === false);
-    const assumptions = { ...listed, hasPlainRest: listed.hasPlainRest && !isShown };
-    const notices = [...run.notices, ...describeAssumptions(assumptions, source.file)];
-    const guessed = nodes === 1 ? assumptions.guessedPools : [];
-    const { scenarios, doubt } = withdrawGuessedFailures(run.scenarios, guessed, facts);
-    if (doubt === undefined) return { ...run, notices };
-    const message = `${source.file}: ${doubt}`;
-    return isOptional
-      ? { ...run, scenarios, notices: [...notices, { message }] }
-      : { ...run, scenarios, notices, problems: [...run.problems, message] };
-  }
-  if (isOptional) return skip(`a run of ${source.file}: ${error.message}`);
-  return run;
+  if (error !== undefined) return skip(error.message);
+  const listed = listAssumptions(engine, source);
+  // If the files show no-rest-tls, that is no assumption.
+  const isShown = facts.pools.some((pool) => pool.hasRestTls === false);
+  const assumptions = { ...listed, hasPlainRest: listed.hasPlainRest && !isShown };
+  const notices = [...run.notices, ...describeAssumptions(assumptions, source.file)];
+  const guessed = nodes === 1 ? assumptions.guessedPools : [];
+  const { scenarios, doubt } = withdrawGuessedFailures(run.scenarios, guessed, facts);
+  if (doubt === undefined) return { ...run, notices };
+  return { ...run, scenarios, notices, problems: [...run.problems, `${source.file}: ${doubt}`] };
 }
+
+const testYourself = "start it yourself and check it with --url";
 
 /** The lab sees only this file, so give lnd's name and default port to the servers that other files identify. */
 function nameKnownNodes(
@@ -187,12 +179,6 @@ export function findProgramDirective(
   const { runsPrograms } = proxyEngines[engine];
   return text.split("\n").flatMap((line) => runsPrograms?.exec(line)?.[0].trim() ?? [])[0];
 }
-
-const skip = (message: string): RunResults => ({ ...emptyResult, notices: [{ message }] });
-
-const createNotRunMessage = (kind: string) =>
-  `${kind} is not started here, so only its rules are checked; ` +
-  "run it yourself and check it with --url";
 
 /** lnd's default ports and the next two, as in `leaderlab up`. */
 const defaultAddresses: readonly NodeAddresses[] = [0, 1, 2].map((index) => ({

@@ -1,5 +1,5 @@
-import type { RuleInputGroup } from "@leaderlab/check-lint";
-import type { CheckReport } from "@leaderlab/check-model";
+import { getProxyId, type RuleInputGroup } from "@leaderlab/check-lint";
+import type { CheckReport, Position } from "@leaderlab/check-model";
 
 /** The fields of a report that running probes or proxies contributes to. */
 export type RunResults = Pick<
@@ -18,3 +18,8 @@ export const emptyResult: RunResults = {
   scenarios: [],
   problems: [],
 };
+
+/** Says why the proxy whose configuration starts there was not run, and what to do about that. */
+export function skipProxy(start: Pick<Position, "file">, reason: string): RunResults {
+  return { ...emptyResult, notices: [{ message: reason, proxy: getProxyId(start) }] };
+}

@@ -20,7 +20,7 @@ import { toFinding } from "../rules/to-finding.ts";
 import { embedsScript, lintEmbeddedFiles } from "./lint-embedded.ts";
 import type { FileResults, LintedFile, LintFileSettings } from "./linted-file.ts";
 import { listHealthFlags, listSkippedProbes } from "./skipped-probes.ts";
-import { listReadProxies, listUnknownSettingNotices, type ReadProxy } from "./unrun-proxies.ts";
+import { listReadProxies, type ReadProxy } from "./unrun-proxies.ts";
 
 /** The results for a file, before its rule violations are formatted as findings. */
 export interface AnalyzedFile extends Analysis, FileResults {
@@ -51,10 +51,7 @@ export async function analyzeFile(
   const ownNotices = [...outer.notices, ...listHealthFlags(source)];
   const analyzed = { kind: kind.name, ...outer, notices: ownNotices, ...(hasRole && { hasRole }) };
   const ownProxies = listReadProxies(source, kind.name, outer.facts);
-  if (!readsYaml(kind)) {
-    const notices = [...ownNotices, ...listUnknownSettingNotices(ownProxies)];
-    return { ...analyzed, notices, embedded: [], proxies: ownProxies };
-  }
+  if (!readsYaml(kind)) return { ...analyzed, embedded: [], proxies: ownProxies };
   const { findings, notices, judged, proxies } = await lintEmbeddedFiles(source, outer);
   const hasProbes = !(kind.name in proxyFormats) && kind.name !== "kustomization";
   const reported = [...outer.notices.filter(({ rule }) => rule), ...(outer.unjudged ?? [])];
@@ -67,12 +64,7 @@ export async function analyzeFile(
     ...analyzed,
     embedded: findings,
     proxies: [...ownProxies, ...proxies],
-    notices: [
-      ...ownNotices,
-      ...notices,
-      ...skipped,
-      ...listUnknownSettingNotices([...ownProxies, ...proxies]),
-    ],
+    notices: [...ownNotices, ...notices, ...skipped],
     judged: outer.judged + judged,
   };
 }

@@ -25,7 +25,7 @@ import { proxyFormats } from "@leaderlab/check-proxies";
 import { type Analysis, analyzeDeployment } from "../results/analyze-deployment.ts";
 import { ruleTable } from "../rules/rule-table.ts";
 import { toFinding } from "../rules/to-finding.ts";
-import { listReadProxies, type ReadProxy } from "./unrun-proxies.ts";
+import { getProxyId, listReadProxies, type ReadProxy } from "./unrun-proxies.ts";
 
 /**
  * Lints the files embedded in a YAML file, such as those in a ConfigMap, and reports positions in
@@ -74,11 +74,12 @@ export async function lintEmbeddedFiles(
     findings.push(...found.findings);
     notices.push(...found.notices);
     judged += found.judged;
-    // A proxy in a Secret is never run, and a ConfigMap that is run may have the same key.
+    const positions = new SourcePositions(inner);
     for (const proxy of linted.proxies ?? []) {
-      const unknownSettings = locateUnknownSettings(proxy, file, inner);
-      const identity = file.isSecret ? { name: `${proxy.name} in a Secret` } : proxy;
-      proxies.push({ ...identity, unknownSettings });
+      const position = file.text.position(positions.offsetsOf(proxy.position));
+      // A run quotes the proxy, and no report may quote a Secret.
+      const secret = file.isSecret && { name: file.name, kind: "a proxy from a Secret" };
+      proxies.push({ ...proxy, id: getProxyId(range), position, ...secret });
     }
   }
   if (files.length > maxEmbeddedFiles && isInLndsFile) {
@@ -88,19 +89,6 @@ export async function lintEmbeddedFiles(
     });
   }
   return { findings, notices, judged, proxies };
-}
-
-/** Moves a proxy's unknown settings to the outer file. A Secret's are not named. */
-function locateUnknownSettings(
-  { unknownSettings }: ReadProxy,
-  { text, isSecret }: EmbeddedFile,
-  inner: SourceText,
-): ReadProxy["unknownSettings"] {
-  const positions = new SourcePositions(inner);
-  return unknownSettings.map(({ name, position }) => ({
-    name: isSecret ? "a setting in a Secret" : name,
-    position: text.position(positions.offsetsOf(position)),
-  }));
 }
 
 /** Matches the names that scripts for probes usually have. */

@@ -1,26 +1,40 @@
+/** Only a run passes a proxy, so every other proxy is reported as not judged. */
 import type { Facts } from "@leaderlab/check-facts";
 import { embeddedFiles } from "@leaderlab/check-formats";
 import {
   type CheckReport,
   cleanPath,
-  formatPosition,
+  type DeployedProxy,
   getFilePosition,
   type Notice,
   type Position,
-  type ScenarioVerdict,
+  type ProxiedPool,
   type SourceText,
   startsWithin,
-  type UnknownSetting,
-  type UnrunProxy,
 } from "@leaderlab/check-model";
 import { proxyEngines, proxyFormats } from "@leaderlab/check-proxies";
 
 /** A proxy that the rules were applied to. */
-export interface ReadProxy extends Pick<UnrunProxy, "name"> {
-  /** Its format, such as `haproxy`. Undefined if it has no configuration of its own, as for an Ingress. */
-  readonly kind?: string;
-  /** The settings on its path to lnd that only a run can judge. */
-  readonly unknownSettings: readonly UnknownSetting[];
+export interface ReadProxy {
+  /** The result of `getProxyId` for its main file or its object. */
+  readonly id: string;
+  readonly name: string;
+  /** Its format, such as `haproxy`, or `object` for an Ingress or a route. */
+  readonly kind: string;
+  /** Where an ignore comment accepts it. */
+  readonly position: Position;
+}
+
+/** A report in which a proxy may still be listed that another file's check has run. */
+export type ProxyReport = CheckReport & {
+  readonly proxies?: readonly ReadProxy[];
+  /** The IDs of the proxies that were run. */
+  readonly runProxies?: readonly string[];
+};
+
+/** Identifies a proxy by where its configuration starts, because two ConfigMaps may have the same key. */
+export function getProxyId(start: Pick<Position, "file"> & Partial<Position>): string {
+  return `${cleanPath(start.file)}:${start.line ?? 1}:${start.column ?? 1}`;
 }
 
 /** Lists the proxies of a file: itself, its Ingresses and labels, and those on its routes. */
@@ -29,86 +43,86 @@ export function listReadProxies(
   kind: string,
   facts: Facts,
 ): readonly ReadProxy[] {
-  const own = facts.pools.map(({ pool: { subject, unknownSettings = [] } }) => ({
-    ...(kind in proxyFormats ? { name: source.file, kind } : { name: subject }),
-    unknownSettings,
-  }));
+  const own = facts.pools.flatMap(({ pool: { object, position } }): readonly ReadProxy[] => {
+    if (object?.isPassthrough) return [];
+    if (object) return [{ ...object, id: getProxyId(object.position), kind: "object" }];
+    const proxy = { id: getProxyId(source), name: source.file, kind, position };
+    return [kind === "compose" ? { ...proxy, name: labelsName(source), kind: "traefik" } : proxy];
+  });
   const sources = [source, ...(facts.settings.manifests ?? [])];
   const routed = facts.routes
     .flatMap(({ links }) => links)
     .flatMap((link) => {
       if (link.kind !== "entry") return [];
       const onRoute = new Set(link.pools?.map(({ pool }) => pool.position));
-      return [...new Set(link.proxies)].flatMap(({ kind, mainFiles = [], pools }) => {
-        const unknownSettings = pools
+      return [...new Set(link.proxies)].flatMap((proxy) =>
+        proxy.pools
           .filter(({ position }) => onRoute.has(position))
-          .flatMap((pool) => pool.unknownSettings ?? []);
-        const names = mainFiles.map(({ name, position }) => findName(position, sources) ?? name);
-        // Of several main files, the one that was run has the backends for lnd.
-        const owner = names.find((name) => unknownSettings[0]?.position.file === name) ?? names[0];
-        return names.map((name) => ({
-          name,
-          kind,
-          unknownSettings: name === owner ? unknownSettings : [],
-        }));
-      });
+          .flatMap((pool) => toReadProxy(proxy, pool, sources)),
+      );
     });
   return [...own, ...routed];
 }
 
-/** Reports the unknown settings of proxies as not judged. `withoutRunProxies` removes those of a proxy that was run. */
-export function listUnknownSettingNotices(proxies: readonly ReadProxy[]): readonly Notice[] {
-  const notices = proxies.flatMap(({ name: proxy, kind = "", unknownSettings }) => {
-    const remedy =
-      kind in proxyEngines
-        ? `install ${kind} and omit --lint-only, or start it and check it with --url`
-        : "start it and check it with --url";
-    return unknownSettings.map(({ name, position }) => ({
-      message: `${name} is not known to be harmless, and the proxy was only read: ${remedy}`,
-      position,
-      rule: "PROXY008" as const,
-      isUnjudged: true,
-      proxy,
-    }));
-  });
-  return [...new Map(notices.map((item) => [formatPosition(item.position), item])).values()];
+const labelsName = ({ file }: SourceText) => `Traefik with the labels of ${file}`;
+
+/** Names a deployed proxy after the main file that has or includes a pool. */
+function toReadProxy(
+  { kind, expanded = [] }: DeployedProxy,
+  { position }: ProxiedPool,
+  sources: readonly SourceText[],
+): readonly ReadProxy[] {
+  const config =
+    expanded.find(({ main, included }) =>
+      [main, ...included].some((text) => startsWithin(position, getFilePosition(text))),
+    ) ?? expanded[0];
+  if (config === undefined) return [];
+  const start = getFilePosition(config.main);
+  const source = sources.find(({ file }) => file === start.file);
+  const embedded = (source && start.line > 1 ? embeddedFiles(source) : []).find(({ text }) =>
+    startsWithin(start, getFilePosition(text)),
+  );
+  const id = getProxyId(embedded ? getFilePosition(embedded.text) : start);
+  return [{ id, name: embedded?.name ?? start.file, kind, position }];
 }
 
-/** Returns the path of a file that is mounted as a whole, or the key of one that a source embeds. */
-function findName(position: Position, sources: readonly SourceText[]): string | undefined {
-  if (position.line === 1 && position.column === 1) return position.file;
-  const source = sources.find(({ file }) => file === position.file) ?? sources[0];
-  return (source ? embeddedFiles(source) : []).find(({ text }) =>
-    startsWithin(position, getFilePosition(text)),
-  )?.name;
+const testYourself = "start it yourself and check it with --url";
+
+function explainUnrun({ name, kind }: ReadProxy): string {
+  if (kind === "object")
+    return `${name} does more than pass TLS through, and check cannot run it: deploy it and check it with --url`;
+  return kind in proxyFormats
+    ? `${name} was not run: pass its file to check too, or ${testYourself}`
+    : `${name} was not run, because check cannot start ${kind}: ${testYourself}`;
 }
 
-/** A proxy's name is the subject of its scenarios. */
-const wasRun = (name: string, scenarios: readonly ScenarioVerdict[]) =>
-  scenarios.some(({ subject }) => cleanPath(subject) === cleanPath(name));
-
-/** Returns the proxies that none of these scenarios has run. */
-export function listUnrunProxies(
-  proxies: readonly ReadProxy[],
-  scenarios: readonly ScenarioVerdict[],
-  isLintOnly = false,
-): readonly UnrunProxy[] {
-  return [...new Map(proxies.map((proxy) => [proxy.name, proxy])).values()]
-    .filter(({ name }) => !wasRun(name, scenarios))
-    .map(({ name, kind = "" }) => ({ name, needsUrl: !(isLintOnly && kind in proxyEngines) }));
-}
-
-/** Removes the entries and notices of the proxies that were run, even later, as a file that Compose mounts is. */
-export function withoutRunProxies<Report extends CheckReport>(
+/**
+ * Reports each proxy that no check has run, once. A notice with a proxy's ID gives the reason. If the
+ * user has chosen to run no proxy, only the objects are unjudged, because no run could pass those.
+ */
+export function reportUnrunProxies<Report extends ProxyReport>(
   reports: readonly Report[],
-): readonly Report[] {
-  const scenarios = reports.flatMap((report) => report.scenarios);
-  return reports.map((report) => {
-    const { unrunProxies: all = [], ...rest } = report;
-    const unrunProxies = all.filter(({ name }) => !wasRun(name, scenarios));
-    const notices = report.notices.flatMap(({ proxy, ...notice }) =>
-      proxy !== undefined && wasRun(proxy, scenarios) ? [] : [notice],
-    );
-    return { ...(rest as Report), notices, ...(unrunProxies.length > 0 && { unrunProxies }) };
+  runsNoProxy: boolean,
+) {
+  const handled = new Set(reports.flatMap(({ runProxies = [] }) => runProxies));
+  const reasons = new Map(
+    reports.flatMap(({ notices }) => notices).map(({ proxy, message }) => [proxy, message]),
+  );
+  const toNotice = (proxy: ReadProxy): Notice => {
+    const reason = reasons.get(proxy.id);
+    const message = reason ? `${proxy.name} was not run: ${reason}` : explainUnrun(proxy);
+    return { message, position: proxy.position, rule: "PROXY011", isUnjudged: true };
+  };
+  return reports.map(({ proxies = [], runProxies: _run, ...report }) => {
+    const unrun = proxies.filter(({ id }) => !handled.has(id) && handled.add(id));
+    const notices = [
+      ...report.notices.filter(({ proxy }) => proxy === undefined),
+      ...unrun.filter(({ kind }) => !runsNoProxy || kind === "object").map(toNotice),
+    ];
+    const unrunProxies = unrun.map(({ name, kind }) => ({
+      name,
+      needsUrl: !(runsNoProxy && kind in proxyEngines),
+    }));
+    return { ...report, notices, ...(unrun.length > 0 && { unrunProxies }) };
   });
 }

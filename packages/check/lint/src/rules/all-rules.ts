@@ -33,6 +33,7 @@ import { openSessions } from "./proxy/open-sessions.ts";
 import { repeatedWrite } from "./proxy/repeated-write.ts";
 import { slowDetection } from "./proxy/slow-detection.ts";
 import { unknownPath } from "./proxy/unknown-path.ts";
+import { unrunProxy } from "./proxy/unrun-proxy.ts";
 import { unsupportedMethod } from "./proxy/unsupported-method.ts";
 import { wrongTransport } from "./proxy/wrong-transport.ts";
 import { blockedDrain } from "./rollout/blocked-drain.ts";
@@ -110,6 +111,7 @@ export const allRules: readonly CheckRule[] = [
   repeatedWrite,
   missingMacaroon,
   blockedTraffic,
+  unrunProxy,
   lateLeaderCheck,
   shortOutage,
   partitionOverlap,

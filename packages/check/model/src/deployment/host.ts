@@ -7,8 +7,6 @@ export interface DeployedProxy {
   /** The name of its file kind, such as `haproxy`, or `leaderlab proxy`. */
   readonly kind: string;
   readonly traits: ProxyTraits;
-  /** The configuration files that no other includes, by their names in the container. */
-  readonly mainFiles?: readonly { readonly name: string; readonly position: Position }[];
   readonly pools: readonly ProxiedPool[];
   readonly listeners?: readonly ProxyListener[] | undefined;
   readonly files: readonly Position[];

@@ -134,8 +134,14 @@ export interface UnevaluatedDirective {
   readonly isExternal?: boolean;
 }
 
-/** A setting on a proxy's path to a pool that is not known to be harmless, and that no rule judges. */
-export type UnknownSetting = Pick<UnevaluatedDirective, "name" | "position">;
+/** A Kubernetes object, such as an Ingress, that configures a controller's proxy. */
+export interface ProxyObject {
+  /** Its kind and name. */
+  readonly name: string;
+  readonly position: Position;
+  /** Whether it only passes TLS through to one Service, so that the proxy never sees a request. */
+  readonly isPassthrough: boolean;
+}
 
 /** A setting in a proxy's configuration, named as a message quotes it. */
 export interface ProxySetting {
@@ -209,7 +215,7 @@ export interface ProxiedPool {
   readonly fileText?: string;
   /** Any of these makes a pass inconclusive. Default: none. */
   readonly unevaluated?: readonly UnevaluatedDirective[];
-  /** Any of these makes a pass inconclusive, unless the proxy is run. Default: none. */
-  readonly unknownSettings?: readonly UnknownSetting[];
+  /** Undefined for a pool of a configuration file or of labels. */
+  readonly object?: ProxyObject;
   readonly fixes: { readonly [Id in RuleId]?: ProxyFix };
 }

@@ -55,7 +55,7 @@ export interface Notice {
   readonly position?: Position;
   /** Whether this part would have made the check inconclusive, had the check not failed. */
   readonly isUnjudged?: boolean;
-  /** The name of the proxy that has this setting. A run of that proxy removes the notice. */
+  /** @internal The ID of a proxy that was not run. A later run of that proxy removes the notice. */
   readonly proxy?: string;
   /**
    * The rule that could not be evaluated for this part. The check does not pass unless an ignore

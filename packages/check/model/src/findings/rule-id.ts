@@ -36,6 +36,7 @@ const ids = [
   "PROXY008",
   "PROXY009",
   "PROXY010",
+  "PROXY011",
   "TIME001",
   "TIME002",
   "TIME003",

@@ -161,7 +161,7 @@ export function collectEvidence(
 export interface UnrunProxy {
   /** Its configuration's path or key, or the object that defines it, such as an Ingress. */
   readonly name: string;
-  /** Whether you have to start it and check it by its URL. Otherwise, only `isLintOnly` kept it from running. */
+  /** Whether `check` cannot start it, so that you have to start it and check it by its URL. */
   readonly needsUrl: boolean;
 }
 

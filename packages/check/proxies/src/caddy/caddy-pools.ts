@@ -13,7 +13,6 @@ import { parseProxyDuration } from "../common/time-span.ts";
 import { type HostAddress, parseHostAddress } from "../text/address.ts";
 import { replaceAt, type Word, withComment } from "../text/config-text.ts";
 import { allDirectives, findDirective } from "../text/read-blocks.ts";
-import { listUnknownSettings } from "./caddy-known.ts";
 import { readRequestSettings } from "./caddy-requests.ts";
 import type { CaddySegment, CaddySite } from "./caddy-site.ts";
 import { findUnevaluated } from "./caddy-unevaluated.ts";
@@ -74,7 +73,6 @@ function readPool(site: CaddySite, segment: CaddySegment, file: Caddyfile): Cadd
       " ",
     ),
     fileText: file.text,
-    unknownSettings: listUnknownSettings(site, segment, file),
     unevaluated: findUnevaluated(site, segment, file),
     ...readRequestSettings(
       segment,

@@ -22,7 +22,7 @@ export const caddyEngine: ProxyEngine = {
   outsideAccess: /^\s*(health_upstream|forward_proxy_url|network_proxy)\s|^[^#]*(\{file\.)/,
   onlyRead: {
     pattern: /^\s*\{\s*"/,
-    reason: "is Caddy's JSON, so it is only read: check the Caddyfile",
+    reason: "is Caddy's JSON; check the Caddyfile",
   },
   // Caddy has one `health_port` for all upstreams. A REST pool can do without it, but a gRPC pool cannot.
   needsSharedPorts: (source) =>

@@ -22,7 +22,6 @@ import {
 } from "@leaderlab/check-model";
 import { type CheckSchedule, computeDetection } from "../common/detection.ts";
 import { parseProxyDuration, timeoutOrDefault } from "../common/time-span.ts";
-import { listUnknownSettings } from "./envoy-known.ts";
 import { readRequestSettings } from "./envoy-requests.ts";
 import { routesTo, tcpProxiesTo, terminatesTls } from "./envoy-traffic.ts";
 import { findUnevaluated } from "./envoy-unevaluated.ts";
@@ -32,7 +31,6 @@ export function envoyPools(root: YamlNode): readonly ProxiedPool[] {
   return itemsAt(root, "static_resources", "clusters").map((cluster) => ({
     ...readPool(cluster, root),
     unevaluated: findUnevaluated(cluster, root),
-    unknownSettings: listUnknownSettings(cluster, root),
   }));
 }
 

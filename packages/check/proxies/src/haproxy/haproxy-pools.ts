@@ -18,7 +18,6 @@ import {
   readHealthCheck,
 } from "./haproxy-check.ts";
 import { buildFixes } from "./haproxy-fixes.ts";
-import { listUnknownSettings } from "./haproxy-known.ts";
 import type { HaproxyPool } from "./haproxy-pool.ts";
 import { readRequestSettings } from "./haproxy-requests.ts";
 import { type HaproxyServer, readServers } from "./haproxy-server.ts";
@@ -120,7 +119,6 @@ function readPool(section: HaproxySection, file: HaproxyFile, isCheckOnly: boole
       .map((item) => withComment(file, item.head.from, item.lines.at(-1)?.nextFrom ?? head.to))
       .join("\n"),
     fileText: file.text,
-    unknownSettings: listUnknownSettings(section, [checkedSection, ...frontends], file),
     unevaluated: findUnevaluated(
       { sections: [section, checkedSection, ...frontends], checkLines, checkedServers },
       file,

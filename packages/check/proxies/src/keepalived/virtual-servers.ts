@@ -6,7 +6,6 @@ import {
   tryParse,
   type UnevaluatedDirective,
 } from "@leaderlab/check-model";
-import { anyOf } from "../common/known-settings.ts";
 import { type ConfigText, configText, withComment } from "../text/config-text.ts";
 import { allDirectives, type Directive, findDirective, readBlocks } from "../text/read-blocks.ts";
 
@@ -46,20 +45,10 @@ function readPool({ words, block = [], from, to }: Directive, file: ConfigText):
     idleLimits: [],
     ownText: withComment(file, from, to),
     fileText: file.text,
-    unknownSettings: allDirectives(block)
-      .filter(({ name }) => !knownSettings.test(name.text))
-      .map(({ name }) => ({ name: name.text, position: file.at(name.from, name.to) })),
     unevaluated: findUnevaluated(block, file),
     fixes: { PROXY001: { advice }, PROXY007: { advice } },
   };
 }
-
-/** The settings that are harmless, that a rule judges, or that `findUnevaluated` reports. */
-const knownSettings =
-  anyOf(`real_server sorry_server* include* *_check *_get url path regex* status_code
-  connect_* bindto bind_* *retry delay_* warmup lb_* lvs_* protocol ip_family nat_mask persistence_*
-  weight inhibit_on_failure alpha omega quorum* hysteresis notify_* smtp_alert virtualhost enable_sni
-  http_protocol ha_suspend misc_* user log_all_failures`);
 
 const isChecker = ({ name }: Directive) => /^[A-Z]+_(CHECK|GET)$/.test(name.text);
 

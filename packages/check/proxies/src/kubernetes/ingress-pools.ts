@@ -8,21 +8,22 @@ import {
   type ProxySetting,
   parseBoolean,
   textAt,
-  type UnknownSetting,
   type YamlNode,
 } from "@leaderlab/check-model";
 import { timeoutOrDefault } from "../common/time-span.ts";
 import { repeatsWrites } from "../nginx/nginx-requests.ts";
-import { anchorTo } from "../traefik/traefik-files.ts";
-import { listUnknownSettings } from "../traefik/traefik-known.ts";
 import { readRequestSettings } from "../traefik/traefik-requests.ts";
-import {
-  annotationPrefixes,
-  type Controller,
-  listUnknownAnnotations,
-} from "./ingress-annotations.ts";
-import { findInObjects } from "./ingress-routes.ts";
-import { getName, type ListObjects, toServicePool } from "./objects.ts";
+import { findMiddlewareObject } from "./ingress-routes.ts";
+import { getName, type ListObjects, toProxyObject, toServicePool } from "./objects.ts";
+
+/** The controllers whose annotations are read, with the prefix of those. `f5` is F5's NGINX Ingress Controller. */
+const annotationPrefixes = {
+  "ingress-nginx": "nginx.ingress.kubernetes.io/",
+  f5: "nginx.org/",
+  traefik: "traefik.ingress.kubernetes.io/",
+} as const;
+
+type Controller = keyof typeof annotationPrefixes;
 
 const { "ingress-nginx": communityPrefix, f5: f5Prefix } = annotationPrefixes;
 const defaultMs = 60_000;
@@ -38,12 +39,10 @@ export function ingressPools(root: YamlNode, listObjects: ListObjects): readonly
     findAnnotation(root, "kubernetes.io/ingress.class");
   const name = textAt(className?.value);
   const controllers = listControllers(root, name ?? findDefaultClass(listObjects), listObjects);
-  // Another controller has timeouts and retries of its own, even without annotations.
-  const classSetting: UnknownSetting = {
-    name: name === undefined ? "an Ingress without a class" : `the class ${name}`,
-    position: (className ?? findEntry(root, "spec"))?.keyPosition ?? root.position,
-  };
-  const unknownClass = controllers.length > 0 ? [] : [classSetting];
+  const passthrough = findAnnotation(root, `${communityPrefix}ssl-passthrough`);
+  const isPassthrough =
+    controllers.includes("ingress-nginx") && parseBoolean(textAt(passthrough?.value)) === true;
+  const object = toProxyObject(root, isPassthrough);
   const backends = [
     nodeAt(root, "spec", "defaultBackend"),
     ...itemsAt(root, "spec", "rules").flatMap((rule) =>
@@ -53,12 +52,12 @@ export function ingressPools(root: YamlNode, listObjects: ListObjects): readonly
   return backends.flatMap((backend): readonly ProxiedPool[] => {
     const service = nodeAt(backend, "service");
     if (service === undefined || textAt(service, "name") === undefined) return [];
-    const pool = toServicePool(root, service, numberAt(service, "port", "number"));
-    const { unknownSettings = [], ...settings } = controllers.includes("traefik")
+    const pool = { ...toServicePool(root, service, numberAt(service, "port", "number")), object };
+    if (isPassthrough || controllers.length === 0) return [pool];
+    const settings = controllers.includes("traefik")
       ? readTraefikSettings(root, pool, listObjects)
       : readNginxSettings(root, service, controllers);
-    const unknown = [...unknownClass, ...listUnknownAnnotations(root, controllers)];
-    return [{ ...pool, ...settings, unknownSettings: [...unknown, ...unknownSettings] }];
+    return [{ ...pool, ...settings }];
   });
 }
 
@@ -101,19 +100,10 @@ function readTraefikSettings(
   { servers, position }: ProxiedPool,
   listObjects: ListObjects,
 ): Partial<ProxiedPool> {
-  const entries = ["middlewares", "entrypoints"].flatMap((key) => {
-    const entry = findAnnotation(root, `${annotationPrefixes.traefik}router.${key}`);
-    return entry === undefined ? [] : { ...entry, key };
-  });
-  const routers = [
-    { kind: "map", entries, position: entries[0]?.keyPosition ?? position } as const,
-  ];
-  const lookups = findInObjects(listObjects);
-  const unknown = listUnknownSettings({ routers, services: [], ...lookups });
-  return {
-    ...readRequestSettings({ routers }, servers, lookups.findMiddleware),
-    unknownSettings: unknown.map(anchorTo(position)),
-  };
+  const entry = findAnnotation(root, `${annotationPrefixes.traefik}router.middlewares`);
+  const entries = entry === undefined ? [] : [{ ...entry, key: "middlewares" }];
+  const routers = [{ kind: "map", entries, position } as const];
+  return readRequestSettings({ routers }, servers, findMiddlewareObject(listObjects));
 }
 
 function readNginxSettings(
@@ -124,7 +114,6 @@ function readNginxSettings(
   const find = (name: string) =>
     controllers.map((item) => findAnnotation(root, annotationPrefixes[item] + name)).find(Boolean);
   const getText = (name: string) => textAt(find(name)?.value);
-  if (controllers.length === 0 || parseBoolean(getText("ssl-passthrough")) === true) return {};
   const host = textAt(service, "name") ?? "";
   const isTls =
     /^(HTTPS|GRPCS)$/i.test(getText("backend-protocol") ?? "") ||

@@ -1,4 +1,5 @@
 import {
+  booleanAt,
   entriesAt,
   findEntry,
   itemsAt,
@@ -8,11 +9,9 @@ import {
   textAt,
   type YamlNode,
 } from "@leaderlab/check-model";
-import { anchorTo, readTraefikRoots } from "../traefik/traefik-files.ts";
-import { listUnknownSettings } from "../traefik/traefik-known.ts";
 import { servicePool } from "../traefik/traefik-pools.ts";
 import { readRequestSettings } from "../traefik/traefik-requests.ts";
-import { getName, type ListObjects } from "./objects.ts";
+import { getName, type ListObjects, toProxyObject } from "./objects.ts";
 
 /**
  * Returns a pool for each route of an IngressRoute. A single Service selects pods by readiness. If
@@ -27,7 +26,9 @@ export function ingressRoutePools(
   const subject = `${kind} ${getName(root)}`;
   const protocol = kind === "IngressRouteTCP" ? "tcp" : "http";
   const advice = "Name one Service whose pods have a readiness probe that asks for the state.";
-  const lookups = findInObjects(listObjects);
+  const findMiddleware = findMiddlewareObject(listObjects);
+  const tls = nodeAt(root, "spec", "tls");
+  const keepsTls = protocol === "tcp" && (tls === undefined || booleanAt(tls, "passthrough"));
   return itemsAt(root, "spec", "routes").flatMap((route): readonly ProxiedPool[] => {
     const services = itemsAt(route, "services");
     const [first] = services;
@@ -47,35 +48,22 @@ export function ingressRoutePools(
     const requests = readRequestSettings(
       { routers: [route], service: first },
       servers,
-      lookups.findMiddleware,
+      findMiddleware,
     );
-    const entries = [
-      ...entriesAt(route),
-      ...entriesAt(root, "spec").filter(({ key }) => key === "entryPoints"),
-    ];
-    const routers = [{ kind: "map", entries, position: route.position } as const];
-    const roots = protocol === "http" ? lookups.roots : [];
-    const unknownSettings = listUnknownSettings({ routers, services, ...lookups, roots }).map(
-      anchorTo(position),
-    );
-    return [
-      { ...pool, ...requests, unknownSettings, choosesElsewhere: services.length === 1, fixes },
-    ];
+    const isPlain =
+      services.length === 1 &&
+      nodeAt(route, "middlewares") === undefined &&
+      entriesAt(first).every(({ key }) => /^(?:name|namespace|port)$/.test(key));
+    const object = toProxyObject(root, keepsTls === true && isPlain);
+    return [{ ...pool, ...requests, object, choosesElsewhere: services.length === 1, fixes }];
   });
 }
 
-/** Looks up Traefik's objects by their name, which an Ingress prefixes with their namespace. */
-export function findInObjects(listObjects: ListObjects) {
-  const find = (kind: RegExp) => (name: string) => {
-    const objects = listObjects(kind);
-    const object =
-      objects.find((item) => getName(item) === name) ??
-      objects.find((item) => name.endsWith(`-${getName(item)}`));
-    return nodeAt(object, "spec");
-  };
-  return {
-    findMiddleware: find(/^Middleware(?:TCP)?$/),
-    findTransport: find(/^ServersTransport(?:TCP)?$/),
-    roots: listObjects.sources.flatMap(readTraefikRoots),
-  };
-}
+/** Looks up a Middleware by its name, which an Ingress prefixes with its namespace. */
+export const findMiddlewareObject = (listObjects: ListObjects) => (name: string) => {
+  const objects = listObjects(/^Middleware(?:TCP)?$/);
+  const object =
+    objects.find((item) => getName(item) === name) ??
+    objects.find((item) => name.endsWith(`-${getName(item)}`));
+  return nodeAt(object, "spec");
+};

@@ -10,7 +10,7 @@ export function readKubernetesPools(
 ): readonly ProxiedPool[] {
   const byKind = new Map<string, ReturnType<typeof yamlRoots>>();
   const sources = [source, ...others.filter(({ file }) => file !== source.file)];
-  const list = (kind: RegExp) => {
+  const listObjects = (kind: RegExp) => {
     const objects =
       byKind.get(kind.source) ??
       sources
@@ -19,7 +19,6 @@ export function readKubernetesPools(
     byKind.set(kind.source, objects);
     return objects;
   };
-  const listObjects = Object.assign(list, { sources });
   return yamlRoots(source).flatMap((root) =>
     [ingressPools, ingressRoutePools, gatewayPools].flatMap((read) => read(root, listObjects)),
   );

@@ -1,13 +1,15 @@
-import { type ProxiedPool, type SourceText, textAt, type YamlNode } from "@leaderlab/check-model";
+import { findEntry, type ProxiedPool, textAt, type YamlNode } from "@leaderlab/check-model";
 
-export interface ListObjects {
-  /** Returns the Kubernetes objects whose kind matches, in all checked files. */
-  (kind: RegExp): readonly YamlNode[];
-  /** Those files. */
-  readonly sources: readonly SourceText[];
-}
+/** Returns the Kubernetes objects whose kind matches, in all checked files. */
+export type ListObjects = (kind: RegExp) => readonly YamlNode[];
 
 export const getName = (object: YamlNode) => textAt(object, "metadata", "name") ?? "without a name";
+
+export const toProxyObject = (root: YamlNode, isPassthrough: boolean) => ({
+  name: `${textAt(root, "kind")} ${getName(root)}`,
+  position: findEntry(root, "kind")?.keyPosition ?? root.position,
+  isPassthrough,
+});
 
 /** Returns the pool for an object's reference to a Service, which selects the pod itself. */
 export function toServicePool(root: YamlNode, reference: YamlNode, port = 0): ProxiedPool {

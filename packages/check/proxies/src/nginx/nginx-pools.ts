@@ -10,7 +10,6 @@ import { parseHostAddress } from "../text/address.ts";
 import { withComment } from "../text/config-text.ts";
 import { allDirectives, findDirective } from "../text/read-blocks.ts";
 import { readHealthCheck } from "./nginx-check.ts";
-import { listUnknownSettings } from "./nginx-known.ts";
 import type { NginxPass } from "./nginx-pass.ts";
 import { readRequestSettings } from "./nginx-requests.ts";
 import { readStreamSettings } from "./nginx-streams.ts";
@@ -147,7 +146,6 @@ export function nginxPools(file: NginxFile, _notices?: Notice[]): readonly Nginx
       {
         ...readPool(first, passes, file),
         unevaluated,
-        unknownSettings: listUnknownSettings(passes, file),
       },
     ];
   });

@@ -31,7 +31,7 @@ export const nginxEngine: ProxyEngine = {
   runsPrograms: /^[^#]*\b(\w+_by_lua(_\w+)?|perl(_\w+)?|js_import|js_include)\s/,
   onlyRead: {
     pattern: /\$\{[A-Z][A-Z0-9_]*\}/,
-    reason: "is a template, so it is only read: check the output of envsubst",
+    reason: "is a template; check the output of envsubst",
     appliesToCopy: true,
   },
   listArguments: (source) =>

@@ -6,12 +6,12 @@ import {
   memoize,
   nodeAt,
   type Position,
+  type ProxySetting,
   readToml,
   SourcePositions,
   type SourceText,
   textAt,
   tryParse,
-  type UnknownSetting,
   type YamlEntry,
   type YamlNode,
   yamlRoots,
@@ -109,7 +109,7 @@ export const findDefinition =
 /** Reports a setting of another file at `position`, where an ignore comment can accept it. */
 export const anchorTo =
   (position: Position) =>
-  <Setting extends UnknownSetting>(setting: Setting): Setting => {
+  <Setting extends ProxySetting>(setting: Setting): Setting => {
     const { file } = setting.position;
     const name = `${setting.name} in ${baseName(file)}`;
     return file === position.file ? setting : { ...setting, name, position };

@@ -9,14 +9,7 @@ import {
   textAt,
   type YamlNode,
 } from "@leaderlab/check-model";
-import {
-  anchorTo,
-  findDefinition,
-  listLabels,
-  nestLabels,
-  readTraefikRoots,
-} from "./traefik-files.ts";
-import { listUnknownSettings } from "./traefik-known.ts";
+import { findDefinition, listLabels, nestLabels, readTraefikRoots } from "./traefik-files.ts";
 import { servicePool } from "./traefik-pools.ts";
 import { readRequestSettings } from "./traefik-requests.ts";
 
@@ -79,20 +72,7 @@ function readRouterSettings(
     .filter((router) => textAt(router, "service") === `${serviceName}@docker`);
   const routers = [...inLabels, ...inFiles];
   const findMiddleware = findDefinition(roots, protocol, "middlewares");
-  const own = nestLabels(labels, `traefik.${protocol}.services.`).filter(
-    ({ key }) => key === serviceName.toLowerCase(),
-  );
-  const unknown = listUnknownSettings({
-    routers,
-    services: own.map(({ value }) => value),
-    findMiddleware,
-    findTransport: findDefinition(roots, protocol, "serversTransports"),
-    roots: protocol === "http" ? roots : [],
-  });
-  return {
-    ...(protocol === "http" && readRequestSettings({ routers }, servers, findMiddleware)),
-    unknownSettings: unknown.map(anchorTo(position)),
-  };
+  return protocol === "http" ? readRequestSettings({ routers }, servers, findMiddleware) : {};
 }
 
 /** The option of a label that stands for the service which Traefik creates for a router without one. */
@@ -176,9 +156,8 @@ function readPool(
   };
   if (first.option === implicitService) {
     // Traefik then takes the lowest port that the image exposes, which the files do not show.
-    const unknownSettings = [{ name: "a router without the label server.port", position }];
     const { transport: _unknown, ...rest } = pool;
-    return [{ ...rest, isKnownLnd: true, unknownSettings }];
+    return [{ ...rest, isKnownLnd: true }];
   }
   const hasHealthchecks = containers.every((name) => nodeAt(services, name, "healthcheck", "test"));
   if (!hasHealthchecks) return [pool];

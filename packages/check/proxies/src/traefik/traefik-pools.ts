@@ -3,7 +3,6 @@ import {
   entriesAt,
   findEntry,
   itemsAt,
-  joinScalars,
   nodeAt,
   numberAt,
   type PoolCheck,
@@ -20,7 +19,6 @@ import { type CheckSchedule, computeDetection } from "../common/detection.ts";
 import { parseProxyDuration } from "../common/time-span.ts";
 import { parseHostAddress } from "../text/address.ts";
 import { anchorTo, findDefinition } from "./traefik-files.ts";
-import { listUnknownSettings } from "./traefik-known.ts";
 import { readRequestSettings } from "./traefik-requests.ts";
 
 /** Returns a pool for each service of a dynamic configuration that has servers. `others` are Traefik's other files. */
@@ -39,7 +37,6 @@ export function traefikPools(root: YamlNode, others: readonly YamlNode[]): reado
       ),
       ({ value }) => toLocalName(nodeAt(value, "service")),
     );
-    const composed = services.entries.filter(({ value }) => !nodeAt(value, "loadBalancer"));
     return services.entries.flatMap(({ key, keyPosition, value }): readonly ProxiedPool[] => {
       const balancers = findBalancers(value, services);
       const [balancer] = balancers;
@@ -63,21 +60,11 @@ export function traefikPools(root: YamlNode, others: readonly YamlNode[]): reado
       const routers = serviceRouters.map((router) => router.value);
       const requests = readRequestSettings({ routers, service: value }, servers, findMiddleware);
       const anchor = anchorTo(keyPosition);
-      const users = listUsers(key, composed);
-      const unknownSettings = listUnknownSettings({
-        routers: [...users]
-          .flatMap((name) => routersByService.get(name) ?? [])
-          .map(({ value }) => value),
-        services: [...users].flatMap((name) => nodeAt(services, name) ?? []),
-        findMiddleware,
-        findTransport: findDefinition(roots, protocol, "serversTransports"),
-        roots: protocol === "http" ? roots : [],
-      }).map(anchor);
       const retry = requests.retry && anchor(requests.retry);
       const macaroonRemoval = requests.macaroonRemoval && anchor(requests.macaroonRemoval);
       const unevaluated = findUnresolvedMembers(value, services);
       const pool = servicePool({ ...service, ownText: ownText.join(" ") });
-      return [{ ...pool, retry, macaroonRemoval, verifiesServers, unevaluated, unknownSettings }];
+      return [{ ...pool, retry, macaroonRemoval, verifiesServers, unevaluated }];
     });
   });
 }
@@ -100,15 +87,6 @@ function listMembers(service: YamlNode): readonly YamlNode[] {
     ...itemsAt(service, "weighted", "services").map((item) => nodeAt(item, "name")),
     ...["service", "fallback"].map((key) => nodeAt(service, "failover", key)),
   ].filter((name) => name !== undefined);
-}
-
-/** Returns the name of a service, and those of the services that send requests or copies of them to it. */
-function listUsers(name: string, composed: readonly YamlEntry[]): ReadonlySet<string> {
-  const users = new Set([name]);
-  for (const used of users)
-    for (const { key, value } of composed)
-      if (joinScalars(value).split(/[\s@]/).includes(used)) users.add(key);
-  return users;
 }
 
 const toLocalName = (name: YamlNode | undefined) => textAt(name)?.replace(/@file$/, "") ?? "";

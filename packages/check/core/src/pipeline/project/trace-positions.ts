@@ -1,13 +1,9 @@
 import { type EmbeddedFile, embeddedFiles } from "@leaderlab/check-formats";
-import {
-  type CheckReport,
-  formatPosition,
-  type Position,
-  type SourceText,
-} from "@leaderlab/check-model";
+import type { DraftReport } from "@leaderlab/check-lint";
+import { formatPosition, type Position, type SourceText } from "@leaderlab/check-model";
 
 /** Maps a report's positions from rendered output back to the source files. Drops edits, which no longer apply. */
-export function tracePositions(report: CheckReport, rendered: SourceText): CheckReport {
+export function tracePositions(report: DraftReport, rendered: SourceText): DraftReport {
   const lines = rendered.text.split("\n");
   const inputs = rendered.renderedFrom ?? [];
   const embedded = embeddedFiles(rendered).filter(({ isSecret }) => !isSecret);
@@ -39,6 +35,7 @@ export function tracePositions(report: CheckReport, rendered: SourceText): Check
     })),
     ...(report.silenced && { silenced: report.silenced.map(relocate) }),
     notices: report.notices.map(relocate),
+    proxies: (report.proxies ?? []).map((proxy) => ({ ...proxy, ...relocate(proxy) })),
     ...(report.routes && {
       routes: report.routes.map((route) => ({ ...route, links: route.links.map(relocate) })),
     }),

@@ -9,7 +9,7 @@ import {
   SubjectTree,
 } from "@leaderlab/check-model";
 import { limitSurvivals, tolerateSurvivals } from "../limit-survivals.ts";
-import { withoutRunProxies } from "../unrun-proxies.ts";
+import { type ProxyReport, reportUnrunProxies } from "../unrun-proxies.ts";
 import {
   type CommentNotice,
   type IgnoreComment,
@@ -24,24 +24,28 @@ import { applyUnverified, listUnverified } from "./unverified-parts.ts";
 type ReadFile = (path: string) => string | undefined;
 
 /** A report before ignore comments are applied. `Silencer.apply` needs `subjects`, and then removes it. */
-export type DraftReport = CheckReport & { readonly subjects?: SubjectTree };
+export type DraftReport = ProxyReport & { readonly subjects?: SubjectTree };
 
 interface SilencerOptions {
   readonly ignore?: readonly RuleId[] | undefined;
   readonly isStrict?: boolean | undefined;
+  readonly isLintOnly?: boolean | undefined;
+  readonly hasNoScenarios?: boolean | undefined;
 }
 
 /** Collects the files that a check reads, and applies their `leaderlab-ignore` comments to its reports. */
 export class Silencer {
   readonly #ignore: readonly RuleId[] | undefined;
   readonly #isStrict: boolean;
+  readonly #runsNoProxy: boolean;
   /** Each file and the targets that read it. Malformed and unused comments go into the first target's report. */
   readonly #files = new Map<string, SourceText & { readonly targets: Set<string> }>();
   readonly #renderedTargets = new Set<string>();
 
-  constructor(sources: readonly SourceText[], { ignore, isStrict = false }: SilencerOptions) {
-    this.#ignore = ignore;
-    this.#isStrict = isStrict;
+  constructor(sources: readonly SourceText[], options: SilencerOptions) {
+    this.#ignore = options.ignore;
+    this.#isStrict = options.isStrict === true;
+    this.#runsNoProxy = options.isLintOnly === true || options.hasNoScenarios === true;
     for (const source of sources) {
       for (const input of source.renderedFrom ?? [source]) this.#add(input, source.file);
       if (source.renderedFrom !== undefined) this.#renderedTargets.add(source.file);
@@ -66,28 +70,27 @@ export class Silencer {
   }
 
   /** Silences findings and the failures that they explain. Reports malformed and unused comments. */
-  apply(reports: readonly DraftReport[]): readonly CheckReport[] {
+  apply(drafts: readonly DraftReport[]): readonly CheckReport[] {
     const { comments, errors } = this.readComments();
-    const results = withoutRunProxies(reports).map(
-      ({ subjects = new SubjectTree(), ...report }) => {
-        const updated = limitSurvivals(
-          withSilencedFailures(silenceFindings(report, comments, this.#ignore), subjects),
-          subjects,
-        );
-        // Treat unverified parts as notes, so that the same comments can vouch for them.
-        const { findings: unvouched, silenced } = silenceFindings(
-          { ...updated, findings: listUnverified(updated).map(({ note }) => note) },
-          comments,
-          this.#ignore,
-        );
-        const isVouched = (note: Finding) => !unvouched.some((other) => isSameFinding(note, other));
-        const strictness = this.#isStrict && { isStrict: true };
-        return applyUnverified(
-          { ...updated, ...(silenced && { silenced }), ...strictness },
-          isVouched,
-        );
-      },
-    );
+    const reports = reportUnrunProxies(drafts, this.#runsNoProxy);
+    const results = reports.map(({ subjects = new SubjectTree(), ...report }) => {
+      const updated = limitSurvivals(
+        withSilencedFailures(silenceFindings(report, comments, this.#ignore), subjects),
+        subjects,
+      );
+      // Treat unverified parts as notes, so that the same comments can vouch for them.
+      const { findings: unvouched, silenced } = silenceFindings(
+        { ...updated, findings: listUnverified(updated).map(({ note }) => note) },
+        comments,
+        this.#ignore,
+      );
+      const isVouched = (note: Finding) => !unvouched.some((other) => isSameFinding(note, other));
+      const strictness = this.#isStrict && { isStrict: true };
+      return applyUnverified(
+        { ...updated, ...(silenced && { silenced }), ...strictness },
+        isVouched,
+      );
+    });
     const unused = comments
       .filter((comment) => !results.some((report) => this.#isUsed(comment, report)))
       .map((comment) => describeUnused(comment, reports));
