@@ -32,6 +32,7 @@ export function listUnevaluated(pools: readonly ProxiedPool[]): readonly Unjudge
   return [...distinct.values()].map(({ name, remedy = "check a copy without it", ...rest }) => ({
     message: `${name} can change routing or health, and was not evaluated: ${remedy}`,
     ...rest,
+    isExternal: true,
   }));
 }
 

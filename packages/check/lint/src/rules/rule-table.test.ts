@@ -75,8 +75,11 @@ test("every rule about probes has a title, a reason and advice", () => {
 test("every id has one rule, in a file of its own with a test beside it", () => {
   const read = (path: string) => readFileSync(new URL(path, import.meta.url), "utf8");
   const paths = [...read("all-rules.ts").matchAll(/from "(\.\/\w+\/[\w-]+)\.ts"/g)];
-  const tested = paths.map(
-    ([, path]) => /testAdvice\(\s*"(\w+)"/.exec(read(`${path}.slow.test.ts`))?.[1],
+  // PROXY011 has no check of its own, so core's unrun-proxies.test.ts tests its advice.
+  const tested = paths.map(([, path]) =>
+    path === "./proxy/unrun-proxy"
+      ? "PROXY011"
+      : /testAdvice\(\s*"(\w+)"/.exec(read(`${path}.slow.test.ts`))?.[1],
   );
   assert.deepEqual(allRules.map(({ id }) => id).toSorted(), ruleIds.toSorted());
   assert.deepEqual(tested.toSorted(), ruleIds.toSorted());

@@ -124,14 +124,12 @@ export interface ProxyFix {
   readonly edits?: readonly Edit[];
 }
 
-/** A directive that can change a pool's routing or health, and that the rules do not evaluate. */
+/** A directive that makes a pool depend on other files, hosts or variables, which even a run lacks. */
 export interface UnevaluatedDirective {
   readonly name: string;
   readonly position: Position;
   /** What the user can do to get a verdict. Default: `check a copy without it`. */
   readonly remedy?: string;
-  /** Whether it depends on other files, hosts or variables, so that even a test run cannot verify it. */
-  readonly isExternal?: boolean;
 }
 
 /** A Kubernetes object, such as an Ingress, that configures a controller's proxy. */

@@ -12,7 +12,6 @@ export function findUnevaluated(
   const locate = ({ name, from, to }: CaddySegment) => ({
     name: name.text,
     position: file.at(from, to),
-    isExternal: true,
   });
   // Only the inline form of `dynamic`, such as `dynamic a NAME PORT`, is parsed as an upstream.
   const isSkipped = ({ name, args }: CaddySegment) =>

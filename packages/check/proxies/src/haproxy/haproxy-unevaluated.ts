@@ -16,17 +16,12 @@ interface PoolScope {
   readonly checkedServers: readonly HaproxyServer[];
 }
 
-/** Matches the directives that ignore a server's health or replace its address. */
-const overrides =
-  /^(?:force-persist|dispatch|option (?:persist|transparent)|(?:http|tcp)-request (?:\w+ )?set-dst(?:-port)?)(?= |$)/;
 /** Matches the first two words of `tcp-check connect port 80 addr 10.0.0.1`. */
 const connectToAddress = /^\S+ connect(?= (?:.* )?addr )/;
-/** Matches an `expect` that tests neither the status nor the body, such as `http-check expect hdr …`. */
-const unsupportedExpect = /^\S+ expect(?!.* r?(?:string|status|binary)(?:-lf)? )/;
 
 const joinWords = ({ words }: HaproxyLine) => words.map(({ text }) => text).join(" ");
 
-/** Lists the directives that can change a pool's routing or health, and that the rules do not evaluate. */
+/** Lists the directives that depend on other programs, hosts or variables, which even a run lacks. */
 export function findUnevaluated(
   scope: PoolScope,
   file: HaproxyFile,
@@ -36,32 +31,20 @@ export function findUnevaluated(
       const name = pattern.exec(joinWords(line))?.[0];
       return name === undefined ? [] : [{ name, position: file.at(line.from, line.to) }];
     });
-  const globals = listSections(file, "global").flatMap(({ lines }) => lines);
   const heads = listSections(file, "program").map(({ head }) => head);
-  const { expects, connects } = scope.checkLines;
+  const { connects } = scope.checkLines;
   const otherAddresses = scope.checkedServers.flatMap(({ host, options }) => {
     const addr = options.get("addr");
     if (addr === undefined || addr.value === host) return [];
     return [{ name: "addr", position: file.at(addr.option.from, addr.word.to) }];
   });
-  // These involve other programs or hosts, so even a test run of HAProxy has to leave them out.
-  const external = [
+  return [
     ...findMatches(heads, /^program(?= )/),
     ...findMatches(connects, connectToAddress).map((item) => ({
       ...item,
       name: "addr",
     })),
     ...otherAddresses,
-  ];
-  return [
-    // Lua can register a background task that changes any server, so it affects every pool.
-    ...findMatches(globals, /^lua-load(?:-per-thread)?(?= )/).map((item) => ({
-      ...item,
-      remedy: "check a copy without Lua",
-    })),
-    ...findMatches(scope.sections.flatMap(linesWithDefaults), overrides),
-    ...findMatches(expects, unsupportedExpect),
-    ...external.map((item) => ({ ...item, isExternal: true })),
     ...findConditions(scope.sections, file),
   ];
 }
@@ -98,6 +81,5 @@ function findConditions(
       name: ".if",
       position: file.at(from, from + ".if".length),
       remedy: "check a copy that has only the branch that you deploy",
-      isExternal: true,
     }));
 }

@@ -20,7 +20,7 @@ export function toUnevaluated(
   file: ConfigText,
 ): UnevaluatedDirective {
   const remedy = `check a copy with the included text in its place, or add ${args[0]?.text ?? "the file"} to the checked folder`;
-  return { name: name.text, position: file.at(from, to), remedy, isExternal: true };
+  return { name: name.text, position: file.at(from, to), remedy };
 }
 
 /** Removes unresolved includes, so that a test run of the proxy does not read local files. */

@@ -4,7 +4,6 @@ import {
   type ProxiedPool,
   type SourceText,
   tryParse,
-  type UnevaluatedDirective,
 } from "@leaderlab/check-model";
 import { type ConfigText, configText, withComment } from "../text/config-text.ts";
 import { allDirectives, type Directive, findDirective, readBlocks } from "../text/read-blocks.ts";
@@ -45,36 +44,11 @@ function readPool({ words, block = [], from, to }: Directive, file: ConfigText):
     idleLimits: [],
     ownText: withComment(file, from, to),
     fileText: file.text,
-    unevaluated: findUnevaluated(block, file),
     fixes: { PROXY001: { advice }, PROXY007: { advice } },
   };
 }
 
 const isChecker = ({ name }: Directive) => /^[A-Z]+_(CHECK|GET)$/.test(name.text);
-
-/** Lists the parts of a `virtual_server` that are not evaluated. Only the first server's first checker is. */
-function findUnevaluated(block: readonly Directive[], file: ConfigText): UnevaluatedDirective[] {
-  const locate = ({ name }: Directive) => ({
-    name: name.text,
-    position: file.at(name.from, name.to),
-  });
-  const servers = block.filter(({ name }) => name.text === "real_server");
-  // Each server may have its own port.
-  const describeCheck = (server: Directive | undefined) =>
-    JSON.stringify(readCheck(server, file), (key, value: unknown) =>
-      /position$|^port$/i.test(key) ? undefined : value,
-    );
-  const remedy = "check a copy in which all servers have the same checker";
-  return [
-    ...allDirectives(block)
-      .filter(({ name }) => /^(?:sorry_server|include\w?)$/.test(name.text))
-      .map(locate),
-    ...servers.flatMap((server) => (server.block ?? []).filter(isChecker).slice(1)).map(locate),
-    ...servers
-      .filter((server) => describeCheck(server) !== describeCheck(servers[0]))
-      .map((server) => ({ ...locate(server), name: "a real_server with another checker", remedy })),
-  ];
-}
 
 function readCheck(server: Directive | undefined, file: ConfigText): PoolCheck | undefined {
   const checker = server?.block?.find(isChecker);

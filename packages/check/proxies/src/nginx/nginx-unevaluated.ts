@@ -1,6 +1,6 @@
 import type { Notice, ProxiedPool, UnevaluatedDirective } from "@leaderlab/check-model";
 import { toUnevaluated } from "../includes/unread-includes.ts";
-import { findDirective, listDirectives } from "../text/read-blocks.ts";
+import { listDirectives } from "../text/read-blocks.ts";
 import type { NginxPass } from "./nginx-pass.ts";
 import { findInherited, type NginxDirective, type NginxFile } from "./read-nginx.ts";
 
@@ -10,10 +10,7 @@ const harmlessFiles =
 /** Matches LNDg and LNDhub, which often share a proxy with lnd and must not be mistaken for it. */
 const companionApps = /lnd(?:g(?![a-z])|[-_]?hub)/gi;
 
-/**
- * Lists the directives that can reroute these `proxy_pass` or `grpc_pass` directives, but are not
- * evaluated.
- */
+/** Lists the unread includes that can reroute these `proxy_pass` or `grpc_pass` directives. */
 export function findUnevaluated(
   passes: readonly NginxPass[],
   file: NginxFile,
@@ -25,24 +22,9 @@ export function findUnevaluated(
   }
   const scopes = [file.directives, ...[...blocks].map(({ block }) => block)];
   const listInScope = (name: string) => scopes.flatMap((block) => listDirectives(block, name));
-  const locate = ({ name }: NginxDirective) => ({
-    name: name.text,
-    position: file.at(name.from, name.to),
-  });
-  const matchNames = passes.flatMap(
-    ({ directive }) => findDirective(directive.parent?.block, "health_check")?.args ?? [],
-  );
-  const conditions = listInScope("match")
-    .filter(({ args }) => matchNames.some(({ text }) => text === `match=${args[0]?.text}`))
-    .flatMap(({ block = [] }) =>
-      block.filter(({ name }) => /^(?:header|require)$/.test(name.text)),
-    );
-  return [
-    ...listInScope("include")
-      .filter(isRelevantInclude)
-      .map((item) => toUnevaluated(item, file)),
-    ...conditions.map(locate),
-  ];
+  return listInScope("include")
+    .filter(isRelevantInclude)
+    .map((item) => toUnevaluated(item, file));
 }
 
 /** Points out each `proxy_pass` that sends HTTP/1 to lnd's gRPC port, which no rule judges. */
@@ -87,6 +69,5 @@ export function findUnresolvedPasses(
       name: `${name.text} to a variable`,
       position: file.at(from, to),
       remedy: "check a copy that names its target",
-      isExternal: true,
     }));
 }

@@ -36,7 +36,7 @@ test("a comment or a site that the copy leaves out does not prevent a run", asyn
 test("check only reads such a file, and checkProxy refuses it", async () => {
   const text = haproxy("socks4 127.0.0.1:1\n  timeout tunnel 24h");
   const { reports } = await checkFolder({ "haproxy.cfg": text }, { isLintOnly: false });
-  assert.match(JSON.stringify(reports[0]?.notices), /a run of haproxy.cfg, because `socks4` would/);
+  assert.match(reports[0]?.problems[0] ?? "", /haproxy.cfg was not run: `socks4` would/);
   const { clock, random } = readSettings("checkProxy", {});
   const proxy = { kind: "config", engine: "haproxy", source: { file: "f", text } } as const;
   await assert.rejects(checkProxy({ clock, random, proxy, subject: "f" }), /`socks4` would use/);
