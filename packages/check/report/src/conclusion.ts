@@ -16,7 +16,7 @@ import { listSilenced } from "./silenced.ts";
 import type { Style } from "./style.ts";
 import { describeTraffic } from "./traffic.ts";
 import { describeUnchecked, summarizeUnchecked } from "./unchecked.ts";
-import { describeUnrunProxies, nameUnrunProxies } from "./unrun-proxies.ts";
+import { describeUnrunProxies, listUnrunProxies } from "./unrun-proxies.ts";
 
 /** The exit code for each outcome. */
 export const exitCodes: { readonly [Outcome in CheckOutcome]: 0 | 1 | 2 } = {
@@ -67,7 +67,7 @@ export function summarizePass(report: CheckReport): string {
   return `${describePass([report])}: ${describeEvidence(report)}.`;
 }
 
-/** Lists what qualifies a pass: warnings, missed limits, disruptions that a cluster does not survive, and proxies that were not run. */
+/** Lists what is wrong in reports that pass: warnings, missed limits, and disruptions that a cluster does not survive. */
 function listConcerns(
   reports: readonly CheckReport[],
   findings: readonly Finding[] = reports.flatMap((report) => report.findings),
@@ -79,17 +79,16 @@ function listConcerns(
   const missed = reports
     .flatMap(({ scenarios }) => scenarios)
     .filter(({ tolerated = [] }) => tolerated.some(({ id }) => isTimed(id))).length;
-  const unrun = nameUnrunProxies(reports);
   return [
     ...(warnings === 0 ? [] : [pluralize(warnings, "warning")]),
     ...(missed === 0 ? [] : [`a missed limit in ${pluralize(missed, "scenario")}`]),
     ...(failed === undefined ? [] : [`a ${failed.question} that can fail`]),
-    ...(unrun === "" ? [] : [`no run of ${unrun}`]),
   ];
 }
 
-/** Returns whether reports have any concern, which rules out a check mark. */
-export const hasConcerns = (reports: readonly CheckReport[]) => listConcerns(reports).length > 0;
+/** Returns whether reports have a concern or a proxy that was not run, which rule out a check mark. */
+export const hasConcerns = (reports: readonly CheckReport[]) =>
+  listConcerns(reports).length + listUnrunProxies(reports).length > 0;
 
 /** The columns that the last line of a pass may take, without its symbol. */
 const maxVerdictWidth = 78;
@@ -130,9 +129,16 @@ export function describePass(
   const exception = length === 0 ? "" : ` except for ${pluralize(length, "silenced finding")}`;
   const scope = flag + exception;
   const concerns = listConcerns(reports, findings);
-  return concerns.length === 0
+  const unrun = listUnrunProxies(reports);
+  const clauses = [
+    ...(concerns.length === 0 ? [] : [formatList(concerns)]),
+    ...(unrun.length === 0
+      ? []
+      : [`${formatList(unrun)} ${unrun.length > 1 ? "were" : "was"} not run`]),
+  ];
+  return clauses.length === 0
     ? `No known mistake found${scope}`
-    : `No errors${scope}, but ${formatList(concerns)}`;
+    : `No errors${scope}, but ${clauses.join(", and ")}`;
 }
 
 function listFailures(report: CheckReport): readonly string[] {
@@ -185,7 +191,7 @@ export function describeEvidence(report: CheckReport): string {
   ];
   if (parts.length > 0) return parts.join(", ");
   const claim =
-    silenced === undefined && !hasConcerns([report])
+    silenced === undefined && listConcerns([report]).length === 0
       ? "no rule is broken"
       : "no other rule is broken";
   if (evidence === undefined) return claim;

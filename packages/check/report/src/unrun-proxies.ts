@@ -3,12 +3,12 @@ import { shortText } from "./short-text.ts";
 
 const maxNames = 10;
 
-/** Names the proxies that were not run. Returns "" if there are none. */
-export function nameUnrunProxies(reports: readonly CheckReport[]): string {
+/** Lists the names of the proxies that were not run. */
+export function listUnrunProxies(reports: readonly CheckReport[]): readonly string[] {
   const proxies = reports.flatMap(({ unrunProxies = [] }) => unrunProxies);
   const names = [...new Set(proxies.map(({ name }) => shortText(name, 80)))];
   const more = names.length > maxNames ? [`${names.length - maxNames} more`] : [];
-  return names.length === 0 ? "" : formatList([...names.slice(0, maxNames), ...more]);
+  return [...names.slice(0, maxNames), ...more];
 }
 
 /** Says in one line which proxies were only read, and how to run them. Returns no line if there are none. */
@@ -21,6 +21,6 @@ export function describeUnrunProxies(reports: readonly CheckReport[]): readonly 
     ...(proxies.some(({ needsUrl }) => needsUrl) ? [`start ${pronoun} and pass --url`] : []),
   ];
   return [
-    `Only read, not run: ${nameUnrunProxies(reports)}. To test ${pronoun}, ${steps.join(", or ")}.`,
+    `Only read, not run: ${formatList(listUnrunProxies(reports))}. To test ${pronoun}, ${steps.join(", or ")}.`,
   ];
 }

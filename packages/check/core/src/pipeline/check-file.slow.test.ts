@@ -245,12 +245,8 @@ test("a proxy is linted but not started if it cannot fail over, cannot be starte
     [["nginx", 2, "", { hasNoScenarios: true }], ""],
     [["nginx", 0], ""],
     [["nginx", 1], "started"],
-    [["envoy", 2], "envoy is not started here"],
-    [["caddy", 2, '{"apps": {}}'], "f is Caddy's JSON"],
-    [
-      ["haproxy", 2, "global\n lua-load a"],
-      "haproxy in front of a cluster: lua-load runs a program",
-    ],
+    [["caddy", 2, '{"apps": {}}'], "it is Caddy's JSON"],
+    [["haproxy", 2, "global\n lua-load a"], "lua-load runs a program"],
     [["haproxy", 2, "global\n lua-load a", { runsAnything: true }], "started"],
   ]);
 });

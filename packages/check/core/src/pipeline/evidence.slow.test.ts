@@ -111,7 +111,7 @@ test("a pass states what was exercised", async () => {
   assert.deepEqual(probe.evidence, { kind: "script", linted: 1, states: 13, scenarios: 0 });
   const text = haproxy("http-check expect string SERVER_ACTIVE");
   const proxy = await checkFile({ file: "haproxy.cfg", text }, settings);
-  assert.match(conclusionOf(proxy), /No known mistake found: no rule is broken in 1 backend/);
+  assert.match(conclusionOf(proxy), /haproxy.cfg was not run: no rule is broken in 1 backend/);
 });
 
 test("fix reports a wrong result that no rule explains", async () => {

@@ -68,7 +68,7 @@ export async function findMountedSources(
       }
       for (const position of locatePeerChecks(deployment)) {
         const skipReason =
-          "it checks lnd's peer port, which the lab's nodes do not open; check /v1/state instead";
+          "it checks lnd's peer port, which the lab's nodes do not open; check /v1/state instead, or drill the cluster";
         mountsByPath.set(cleanPath(position.file), { project, skipReason });
       }
     } catch (error) {

@@ -58,14 +58,14 @@ const withFlags = (flags: string) =>
 test("a TCP check of the nodes' own peer port finds the leader, and the proxy is not started", async () => {
   const peers = `listen lnd_gossip\n  bind :19735\n${servers((host) => `  server ${host} ${host}:19735 check\n`)}`;
   const config = haproxy("port 19735") + peers;
-  const { notices, ...rest } = await check(
+  const { findings, problems } = await check(
     "haproxy.cfg",
     config,
     withFlags("--listen=:19735"),
     false,
   );
-  assert.deepEqual(rest, { findings: [], problems: [] });
-  assert.match(notices.join("\n"), /haproxy\.cfg is not started: .* peer port/);
+  assert.deepEqual(findings, []);
+  assert.match(problems.join("\n"), /^.*haproxy\.cfg was not run: .* peer port.*$/);
 });
 
 test("each server is checked at the peer port of its own node", async () => {

@@ -20,7 +20,7 @@ const listProblems = async (...args: Parameters<typeof checkFolder>) =>
 test("with --lint-only, every format and the verdict name the proxies that were not run", async () => {
   const { reports, outcome, text } = await checkFolder({ "a.cfg": haproxy, "b.cfg": haproxy });
   assert.equal(outcome, "holds");
-  assert.match(text, /! No errors, but no run of a.cfg and b.cfg/);
+  assert.match(text, /! No errors, but a.cfg and b.cfg were not run/);
   assert.doesNotMatch(text, /✓/);
   for (const format of ["table", "json", "sarif", "junit", "github", "markdown", "tap"] as const)
     assert.match(
