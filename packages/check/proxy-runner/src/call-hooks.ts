@@ -31,6 +31,7 @@ const maxListedInvoices = 1024;
 const appMethods = new Set([
   "AddHoldInvoice",
   "AddInvoice",
+  "ChannelAcceptor",
   "DeleteAllPayments",
   "GetMissionControlConfig",
   "ListInvoices",

@@ -30,7 +30,7 @@ function evaluate({ calls = [{}], streams = [], executions = 0, ...seen }: Seen)
     {
       hasUnauthenticatedGetInfo,
       macaroonRefusals: new Map(seen.isRefused ? [["rest", ""]] : []),
-      arrivals: new Map(),
+      arrivals: new Map([["ChannelAcceptor", 1]]),
       subscriptions: new Set(["quiet"]),
       lostWrites: new Map(),
     },
@@ -77,8 +77,10 @@ test("a failed call is not blamed on its kind if the proxy misroutes or buffers 
   assert.deepEqual([missed, hasTimeout], ["|subscriptions", true]);
 });
 
-test("a subscription without a message was cut only if it had reached a node", () => {
+test("a stream without a message was cut only if it had reached a node", () => {
   const missed = (id: string) =>
     evaluate({ isIdle: true, streams: [{ kind: "subscriptions", id, ...refused }] }).missed;
   assert.deepEqual([missed("quiet"), missed("refused")], ["|other-idle-streams", "|"]);
+  const acceptor = { kind: "two-way-streams", name: "ChannelAcceptor", ...refused } as const;
+  assert.equal(evaluate({ isIdle: true, streams: [acceptor] }).missed, "|other-idle-streams");
 });

@@ -49,8 +49,10 @@ export function evaluateTraffic(
     lacksMacaroon(result) || (result.isTimeout && !required.every(({ holds }) => holds));
   const judged = results.filter((result) => !isExplained(result));
   const opened = streams.filter(
-    ({ id, kind, messageCount, isUpgradeRefused }) =>
-      kind !== undefined && !isUpgradeRefused && (messageCount > 0 || seen.subscriptions.has(id)),
+    ({ id, name, kind, messageCount, isUpgradeRefused }) =>
+      kind !== undefined &&
+      !isUpgradeRefused &&
+      (messageCount > 0 || seen.subscriptions.has(id) || seen.arrivals.has(name)),
   );
   const optional = [
     ...requireTrafficKinds(judged),

@@ -58,6 +58,11 @@ export const lndCalls = {
     define(lnd.invoices.methods.AddHoldInvoice, "POST /v2/invoices/hodl", { hash }),
   signMessage: (bytes: number) =>
     define(methods.SignMessage, "POST /v1/signmessage", { msg: Buffer.alloc(bytes) }),
+  /** Neither side sends a message, and the response does not begin, until a peer opens a channel. */
+  channelAcceptor: {
+    ...define(methods.ChannelAcceptor, "POST /v1/channels/acceptor"),
+    requests: [],
+  },
   /**
    * Stands in for every two-way stream, such as ChannelAcceptor, because lnd answers it without the
    * help of a peer. `name` must be unique. lnd reads the `fillers` and ignores them.

@@ -7,7 +7,7 @@ import { type LabScenario, waitForLeader } from "./lab-scenarios.ts";
 import type { ProxyEndpoints } from "./proxy-endpoints.ts";
 import { ProxyError } from "./proxy-error.ts";
 import { getRestEndpoint, type ProxyLab } from "./proxy-lab.ts";
-import { allStreams, stateStreams } from "./streams.ts";
+import { allStreams, idleStreams, stateStreams } from "./streams.ts";
 import { TrafficRecorder } from "./traffic-recorder.ts";
 
 interface PlayOptions {
@@ -38,7 +38,8 @@ export async function playScenario(
   let stalls: Stalls;
   try {
     if (scenario.idleScale === undefined) observation.start({ backsOff: true });
-    observation.openStreams(scenario.isSteady === true ? allStreams : stateStreams, () =>
+    const steadyStreams = scenario.idleScale === undefined ? allStreams : idleStreams;
+    observation.openStreams(scenario.isSteady === true ? steadyStreams : stateStreams, () =>
       addInvoices({ protocol: "rest", endpoint: getRestEndpoint(lab, leader), clock, signal }),
     );
     const haveStarted = () =>

@@ -94,6 +94,17 @@ export const allStreams: readonly StreamPlan[] = [
   },
 ];
 
+/** Some timeouts on a request stop once its response begins, so they cut only ChannelAcceptor here. */
+export const idleStreams: readonly StreamPlan[] = [
+  ...allStreams,
+  {
+    name: "ChannelAcceptor",
+    transport: "grpc",
+    kind: "two-way-streams",
+    createCall: () => lndCalls.channelAcceptor,
+  },
+];
+
 let streamCount = 0;
 
 /** Matches the errors of a proxy that has no node to forward to, as opposed to one that closes a route. */

@@ -44,6 +44,11 @@ const idleTimeout: ProxyCause = {
     "Look for a timeout on idle connections, on the time until a response begins, or on the whole request or response.",
 };
 
+const otherIdleTimeout: ProxyCause = {
+  ...idleTimeout,
+  advice: `${idleTimeout.advice} A two-way stream is a request that never ends, so set Traefik's \`respondingTimeouts.readTimeout\` or Envoy's \`request_timeout\` to 0s.`,
+};
+
 const trafficAdvice: { readonly [Kind in TrafficKind]: string } = {
   writes: "Look for a rule that restricts methods or paths, or that drops a request's body.",
   deletes: "lnd's REST API closes channels with DELETE. Look for a rule that restricts methods.",
@@ -74,7 +79,7 @@ const causes: { readonly [Id in RequirementId]?: ProxyCause } = {
       "Look at what the proxy does with open connections when a node stops responding. If it cannot close them, put `leaderlab proxy` between it and the nodes.",
   },
   "idle-streams": idleTimeout,
-  "other-idle-streams": idleTimeout,
+  "other-idle-streams": otherIdleTimeout,
   "streams-start": {
     rule: "PROXY004",
     impact: streamImpact,
