@@ -41,7 +41,7 @@ export function buildFixes(pool: FixContext): ProxiedPool["fixes"] {
     PROXY006: { edits: replaceAt(file, path, "/v1/state") },
     PROXY007: {
       advice:
-        "Let checks use TLS and lnd's REST port: `check check-ssl verify none port 8080`. In HTTP mode traffic needs `ssl` too, with lnd's tls.cert as its `ca-file`.",
+        "Let checks use TLS and lnd's REST port: `check check-ssl verify none port 8080`. In HTTP mode, or after `bind … ssl`, traffic needs `ssl` too, with lnd's tls.cert as its `ca-file`, and gRPC also needs `alpn h2 check-alpn http/1.1`.",
     },
   };
 }

@@ -209,7 +209,7 @@ function readPool(first: NginxPass, passes: readonly NginxPass[], file: NginxFil
         advice:
           plainPasses.length === 0
             ? forwardAdvice
-            : "Write `https://` in proxy_pass, `grpcs://` in grpc_pass, and `proxy_ssl on;` in a stream.",
+            : "Write `https://` in proxy_pass, and `grpcs://` in grpc_pass. In a stream, remove `ssl` from `listen` to pass TLS through: `proxy_ssl on;` serves only REST, because it does not offer HTTP/2.",
       },
     },
   };
