@@ -64,8 +64,10 @@ const checksWithMacaroon = haproxy("").replace(
   `option httpchk\n  http-check send meth GET uri /v1/getinfo hdr ${ownMacaroon}\n  http-check expect string alias`,
 );
 
+type Engine = ProxyEngineName & keyof typeof parts;
+
 /** Each row has the IDs of the requirements that fail, then `|`, then those that are tolerated. */
-const rows: readonly (readonly [ProxyEngineName, text: string, string, scenario?: "idle"])[] = [
+const rows: readonly (readonly [Engine, text: string, string, scenario?: "idle"])[] = [
   ["haproxy", haproxy(""), "|"],
   ["haproxy", checksWithMacaroon, "|"],
   ["haproxy", haproxy("retry-on all-retryable-errors"), "writes-once|"],

@@ -21,7 +21,7 @@ export type {
   StandIn,
 } from "./common/proxy-engine.ts";
 export type { ProxyFormat } from "./common/proxy-format.ts";
-export { parseProxyDuration } from "./common/time-span.ts";
+export { parseProxyDuration, scaleTimeout } from "./common/time-span.ts";
 export { readDeployedProxy } from "./deployed-proxies.ts";
 export { envoy } from "./envoy/envoy.ts";
 export { generateHaproxy } from "./haproxy/generate-haproxy.ts";

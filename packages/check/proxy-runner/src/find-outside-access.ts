@@ -9,13 +9,15 @@ export async function findOutsideAccess(engine: ProxyEngine, source: SourceText)
   const pattern = engine.outsideAccess;
   const findSetting = ({ text }: Pick<SourceText, "text">) =>
     text.split("\n").flatMap((line) => pattern?.exec(line)?.slice(1).find(Boolean) ?? [])[0];
-  if (findSetting(source) === undefined) return undefined;
+  if (engine.findOutsideAccess === undefined && findSetting(source) === undefined) return undefined;
   // The setting may be in a site that the copy leaves out.
   const copy = await rewriteForLab(engine, source, placeholderTargets).catch((error: unknown) => {
     if (error instanceof ProxyError) return source;
     throw error;
   });
-  const setting = findSetting(copy)?.replace("{file.", "{file.*}");
+  // Without a copy, nothing is run.
+  const found = copy === source ? undefined : engine.findOutsideAccess?.(source, copy.text);
+  const setting = found ?? findSetting(copy)?.replace("{file.", "{file.*}");
   return (
     setting &&
     `\`${setting}\` would use a real address or file of yours; check a copy without that setting`

@@ -15,11 +15,9 @@ import type {
   RewriteTargets,
   RewrittenConfig,
 } from "@leaderlab/check-proxies";
+import { scaleTimeout } from "@leaderlab/check-proxies";
 import { ProxyError } from "./proxy-error.ts";
 import { placeStandIns, planStandIns } from "./stand-ins.ts";
-
-/** A shorter timeout would also cut the calls that are not idle. */
-const minScaledMs = 2000;
 
 /** A closed port, for backends that are not lnd. */
 const closedPort = "127.0.0.1:1";
@@ -97,7 +95,7 @@ function scaleIdleTimeouts(
   return pools
     .flatMap(({ idleLimits }) => idleLimits)
     .flatMap((limit) => {
-      const scaledMs = Math.max(Math.round(limit.ms / idleScale), Math.min(limit.ms, minScaledMs));
+      const scaledMs = scaleTimeout(limit.ms, idleScale);
       const edit = isIdleTimeoutTooShort(limit) && limit.edit?.(scaledMs);
       if (edit === undefined || edit === false) return [];
       const [from, to] = positions.offsetsOf(edit.position);

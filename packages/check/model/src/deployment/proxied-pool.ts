@@ -189,6 +189,8 @@ export interface ProxiedPool {
   readonly idleLimits: readonly IdleLimit[];
   /** A way for traffic to reach a server despite its failed health check. */
   readonly leak?: { readonly message: string; readonly position: Position };
+  /** A setting that adds TLS to connections whose own TLS the proxy does not terminate. */
+  readonly secondTls?: ProxySetting | undefined;
   /** A setting that holds back the messages of REST streams. */
   readonly responseBuffer?: ProxySetting | undefined;
   /** A setting that limits how much a client can send on one two-way stream. */
@@ -200,7 +202,7 @@ export interface ProxiedPool {
   readonly failurePenalty?: FailurePenalty | undefined;
   /** A setting that removes the macaroon from requests. */
   readonly macaroonRemoval?: ProxySetting | undefined;
-  /** A route that refuses WebSockets. Set only for proxies that `check` cannot start. */
+  /** A route that refuses WebSockets. */
   readonly webSocketRefusal?: ProxySetting | undefined;
   /** Whether something behind the proxy selects the node, such as a Kubernetes Service. */
   readonly choosesElsewhere?: boolean;

@@ -21,6 +21,8 @@ export interface ProxyEngine {
    * Removing one would change what the proxy does, so such a configuration is not run.
    */
   readonly outsideAccess?: RegExp;
+  /** Replaces `outsideAccess` if lines mean nothing. In `copy`, the lab's paths are empty and its ports are 1. */
+  findOutsideAccess?(source: SourceText, copy: string): string | undefined;
   /** Matches configurations that can be linted but not run. `reason` follows the file's name. */
   readonly onlyRead?: {
     readonly pattern: RegExp;

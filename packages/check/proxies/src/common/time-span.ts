@@ -32,3 +32,10 @@ export function timeoutOrDefault(name: string, value: string | undefined, defaul
     ? { name: `${name}, which is ${formatSeconds(defaultMs)} when it is not set,`, ms: defaultMs }
     : { name, ms: parseProxyDuration(value, "s") ?? 0 };
 }
+
+/** A shorter timeout would also cut the calls that are not idle. */
+const minScaledMs = 2000;
+
+/** Divides an idle timeout, so that it fires within seconds. */
+export const scaleTimeout = (ms: number, scale: number) =>
+  Math.max(Math.round(ms / scale), Math.min(ms, minScaledMs));

@@ -22,6 +22,7 @@ import {
 } from "@leaderlab/check-model";
 import { type CheckSchedule, computeDetection } from "../common/detection.ts";
 import { parseProxyDuration, timeoutOrDefault } from "../common/time-span.ts";
+import { defaultTimeoutsMs } from "./envoy-copy.ts";
 import { readRequestSettings } from "./envoy-requests.ts";
 import { routesTo, tcpProxiesTo, terminatesTls } from "./envoy-traffic.ts";
 import { findUnevaluated } from "./envoy-unevaluated.ts";
@@ -37,6 +38,11 @@ export function envoyPools(root: YamlNode): readonly ProxiedPool[] {
 const bodyAdvice =
   'Match the body with `receive` (`"state":"SERVER_ACTIVE"` in hexadecimal: 227374617465223a225345525645525f41435449564522).';
 const panicAdvice = "Set `common_lb_config.healthy_panic_threshold` to 0.";
+const clusterTlsAdvice =
+  "Give the cluster a `transport_socket` with an UpstreamTlsContext that trusts lnd's tls.cert. For gRPC over tcp_proxy, it needs `alpn_protocols: [h2]`, and the health check `tls_options: { alpn_protocols: [http/1.1] }`.";
+const checkTlsAdvice =
+  "tcp_proxy passes the client's TLS through, so only the health check needs its own. In place of a `transport_socket` on the cluster, put an UpstreamTlsContext in `transport_socket_matches`, and select it with the check's `transport_socket_match_criteria`, as `leaderlab generate envoy` does.";
+const checkPortAdvice = "Give each endpoint `health_check_config: { port_value: 8080 }`.";
 
 function readPool(cluster: YamlNode, root: YamlNode): ProxiedPool {
   const name = textAt(cluster, "name") ?? "";
@@ -59,6 +65,8 @@ function readPool(cluster: YamlNode, root: YamlNode): ProxiedPool {
       "when fewer than half of the nodes are healthy, and one leads, Envoy sends traffic to all of them: " +
       "healthy_panic_threshold must be 0",
   };
+  const isPassthrough = passesBytesThrough(name, root);
+  const ownTls = isPassthrough && isTls(cluster) && tcpProxiesTo(name, root).length > 0;
   const lacksLbConfig = check !== undefined && findEntry(cluster, "common_lb_config") === undefined;
   const noPanicMode = "common_lb_config: { healthy_panic_threshold: { value: 0 } }";
   return {
@@ -67,6 +75,7 @@ function readPool(cluster: YamlNode, root: YamlNode): ProxiedPool {
     servers,
     check: readCheck(cluster, check),
     ...(transport !== undefined && { transport }),
+    ...(ownTls && { secondTls: { name: "the cluster's transport_socket", position } }),
     verifiesServers: verifiesServers(cluster),
     ...(schedule !== undefined && computeDetection(schedule)),
     cutsSessions,
@@ -100,8 +109,7 @@ function readPool(cluster: YamlNode, root: YamlNode): ProxiedPool {
       PROXY005: { edits: replaceRequestField(check, "method", "GET") },
       PROXY006: { edits: replaceRequestField(check, "path", "/v1/state") },
       PROXY007: {
-        advice:
-          "Give the cluster a `transport_socket` with an UpstreamTlsContext, and its endpoints `health_check_config: { port_value: 8080 }`.",
+        advice: `${isPassthrough ? checkTlsAdvice : clusterTlsAdvice} ${checkPortAdvice}`,
       },
     },
   };
@@ -129,10 +137,15 @@ function verifiesServers(cluster: YamlNode): boolean {
  * certificate.
  */
 function detectTransport(name: string, cluster: YamlNode, root: YamlNode): Transport | undefined {
-  if (isTls(cluster)) return "tls";
-  const isPassthrough = routesTo(name, root).length === 0 && !terminatesTls(name, root);
-  return isPassthrough ? undefined : "plain";
+  if (!isTls(cluster)) return passesBytesThrough(name, root) ? undefined : "plain";
+  const socket = joinScalars(nodeAt(cluster, "transport_socket") ?? cluster);
+  return systemCaFile.test(socket) && verifiesServers(cluster) ? "public-tls" : "tls";
 }
+
+const systemCaFile = /\/(?:ca-certificates|ca-bundle)\.crt\b/;
+
+const passesBytesThrough = (cluster: string, root: YamlNode) =>
+  routesTo(cluster, root).length === 0 && !terminatesTls(cluster, root);
 
 /** Inserts a line below the cluster's name. Returns no edit if the cluster is written on one line. */
 function insertAfterName(cluster: YamlNode, line: string): readonly Edit[] {
@@ -204,7 +217,7 @@ function readServers(cluster: YamlNode): readonly PooledServer[] {
   });
 }
 
-function readDiscoveryType(cluster: YamlNode): string {
+export function readDiscoveryType(cluster: YamlNode | undefined): string {
   const custom = nodeAt(cluster, "cluster_type");
   if (custom === undefined) return textAt(cluster, "type")?.toUpperCase() ?? "STATIC";
   const isLogical = booleanAt(custom, "typed_config", "all_addresses_in_single_endpoint") === true;
@@ -220,7 +233,10 @@ function readCheck(cluster: YamlNode, check: YamlNode | undefined): PoolCheck {
   const grpc = findEntry(check, "grpc_health_check");
   if (grpc !== undefined) return { kind: "grpc", position: grpc.keyPosition };
   const http = findEntry(check, "http_health_check");
-  if (http === undefined) return { kind: "tcp", position: check.position };
+  const [first] = readEndpoints(cluster);
+  const port = numberAt(first, "health_check_config", "port_value") ?? Number.NaN;
+  if (http === undefined)
+    return { kind: "tcp", position: check.position, ...(port > 0 && { port }) };
   const path = textAt(http.value, "path") ?? "/";
   const requestField = findEntry(http.value, "method") ?? findEntry(http.value, "path");
   const receive = findEntry(http.value, "receive");
@@ -228,8 +244,6 @@ function readCheck(cluster: YamlNode, check: YamlNode | undefined): PoolCheck {
     findEntry(cluster, "transport_socket_matches") !== undefined &&
     findEntry(check, "transport_socket_match_criteria") !== undefined;
   const speaksTls = hasOwnTls || isTls(cluster);
-  const [first] = readEndpoints(cluster);
-  const port = numberAt(first, "health_check_config", "port_value") ?? Number.NaN;
   return {
     kind: "http",
     position: (receive ?? http).keyPosition,
@@ -261,8 +275,6 @@ function readSchedule(check: YamlNode | undefined): CheckSchedule | undefined {
   const failures = (numberAt(check, "unhealthy_threshold") ?? 2) || 2;
   return { intervalMs, timeoutMs, failures, position: findEntry(check, "interval")?.keyPosition };
 }
-
-const defaultTimeoutsMs = { route: 15_000, stream: 300_000, tcp: 3_600_000 };
 
 function readIdleLimits(cluster: string, isGrpc: boolean, root: YamlNode): readonly IdleLimit[] {
   const tcp = tcpProxiesTo(cluster, root).map((config): IdleLimit => {

@@ -13,7 +13,7 @@ import {
 } from "@leaderlab/check-model";
 import type { EnvoyRoute } from "./envoy-traffic.ts";
 
-/** Reads what the routes to a cluster do to an app's requests. `check` cannot run Envoy to see that. */
+/** Reads what the routes to a cluster do to an app's requests. */
 export function readRequestSettings(
   routes: readonly EnvoyRoute[],
   isRest: boolean,

@@ -1,16 +1,10 @@
-import {
-  findEntry,
-  itemsAt,
-  readYaml,
-  textAt,
-  withKeys,
-  type YamlNode,
-  yamlRoots,
-} from "@leaderlab/check-model";
+import { findEntry, readYaml, yamlRoots } from "@leaderlab/check-model";
 import type { ProxyFormat } from "../common/proxy-format.ts";
 import { envoyListeners } from "./envoy-listeners.ts";
 import { envoyPools } from "./envoy-pools.ts";
 import { generateEnvoy } from "./generate-envoy.ts";
+import { toBootstrap } from "./read-envoy.ts";
+import { envoyEngine } from "./run-envoy.ts";
 
 /** The proxy format for Envoy's bootstrap files and xDS resource files, in YAML or JSON. */
 export const envoy = {
@@ -33,27 +27,5 @@ export const envoy = {
   generate: generateEnvoy,
   findsLeader: true,
   matchesOneState: true,
+  engine: envoyEngine,
 } as const satisfies ProxyFormat;
-
-/** Converts keys to snake_case, and moves a list of xDS resources under `static_resources`. */
-function toBootstrap(node: YamlNode): YamlNode {
-  const root = withKeys(node, (key) =>
-    key.replace(/(?<=[a-z0-9])[A-Z]/g, (letter) => `_${letter.toLowerCase()}`),
-  );
-  const { position } = root;
-  const collectResources = (key: string, type: string) => {
-    const items = itemsAt(root, "resources").filter((item) =>
-      textAt(item, "@type")?.endsWith(type),
-    );
-    const value = { kind: "list", items, position } as const;
-    return items.length === 0 ? [] : [{ key, keyPosition: position, value }];
-  };
-  const entries = [
-    ...collectResources("clusters", ".Cluster"),
-    ...collectResources("listeners", ".Listener"),
-  ];
-  if (entries.length === 0) return root;
-  const value = { kind: "map", entries, position } as const;
-  const resources = { key: "static_resources", keyPosition: position, value };
-  return { kind: "map", entries: [resources], position };
-}

@@ -91,6 +91,7 @@ const aliases: Readonly<Record<string, string>> = { netcat: "nc", timeout: "core
 /** Says how to get a POSIX program on this system, such as `brew install jq`. */
 export function getInstallHint(program: string): string {
   if (isWindows()) return wslAdvice;
+  if (program === "envoy") return "download it from https://github.com/envoyproxy/envoy/releases";
   const manager =
     process.platform === "darwin"
       ? homebrew

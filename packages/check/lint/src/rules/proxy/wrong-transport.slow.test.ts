@@ -1,3 +1,4 @@
+import { generateDefaults, proxyFormats } from "@leaderlab/check-proxies";
 import { sampleFile } from "../../testing/advice/advice-case.ts";
 import {
   annotation,
@@ -7,7 +8,22 @@ import {
 } from "../../testing/advice/proxy-cases.ts";
 import { testAdvice } from "../../testing/advice/test-advice.ts";
 
+const passthrough = proxyFormats.envoy.generate(generateDefaults);
+const withoutCheckTls = passthrough.replaceAll(/^ +transport_socket_match_criteria.*\n/gm, "");
+
 testAdvice("PROXY007", [
+  ...Object.entries({
+    "Envoy that passes TLS through": withoutCheckTls,
+    "Envoy with TLS inside TLS": withoutCheckTls.replaceAll(
+      "    load_assignment:",
+      `${envoyTls}$&`,
+    ),
+  }).map(([variant, text]) => ({
+    variant,
+    file: "envoy.yaml",
+    text,
+    follow: { says: ["transport_socket_match_criteria"], edit: passthrough },
+  })),
   {
     ...sampleFile("haproxy-plain-check.cfg"),
     follow: { says: ["check-ssl verify none"], edit: [[" port", " check-ssl verify none port"]] },

@@ -17,6 +17,14 @@ export const wrongTransport: CheckRule = {
   },
   check: {
     *pool({ pool, transportFailures, hasRestTls }) {
+      if (pool.secondTls !== undefined) {
+        const uncertainty = { condition: "clients connect with TLS, as they do to lnd" };
+        yield {
+          message: `${pool.secondTls.name} wraps a client's TLS in a second one, which lnd cannot read`,
+          position: pool.secondTls.position,
+          impact: { consequence: "no-recovery", uncertainty },
+        };
+      }
       for (const failure of transportFailures) {
         const { purpose, transport, port, position, server } = failure;
         const isRest = !isGrpcPort(port);

@@ -143,8 +143,8 @@ test("an Envoy cluster has its checks, and the timeouts of what leads to it", as
         "none|plain||timeout 15000, stream_idle_timeout 1000",
       ],
       [["health_checks: [{grpc_health_check: {}, interval: 1s}]"], "grpc|||"],
-      [["health_checks: [{interval: 1s, timeout: 2s}]"], "tcp||6000|"],
-      [["health_checks: [{interval: 1s, timeout: 2s, unhealthy_threshold: 0}]"], "tcp||6000|"],
+      [["health_checks: [{interval: 1s, timeout: 2s}]"], "tcp :1||6000|"],
+      [["health_checks: [{interval: 1s, timeout: 2s, unhealthy_threshold: 0}]"], "tcp :1||6000|"],
       [
         [`health_checks: [{http_health_check: {path: "/a?b", ${macaroon}}}]`],
         "GET /a plain :1 macaroon|||",
