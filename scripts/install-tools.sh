@@ -196,6 +196,7 @@ for tool in "$@"; do
     jest-29 | manual | package-checks | package-managers | test-environments | test-runners) scripts/install-beside.sh "$tool" ;;
     prometheus) install_prometheus ;;
     python) install_python_packages python test/interop/python/requirements.txt ;;
+    traefik) install_conda traefik traefik=3.7.1 ;;
     wine)
       install_current_wine
       install_windows_node

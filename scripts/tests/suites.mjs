@@ -315,7 +315,7 @@ function listCheckArea() {
   // On a busy machine a leader can miss a proxy's health checks, and is then marked down.
   const timed = quietSuite(
     "",
-    named("test/proxies", "proxies traffic one-backend read-and-run lesson-model"),
+    named("test/proxies", "proxies traffic one-backend read-and-run lesson-model traefik"),
   );
   const folders = [".cache/current-haproxy/bin", ".cache/current-proxies/bin"].map(fromRoot);
   const current = quietSuite(
@@ -328,6 +328,7 @@ function listCheckArea() {
   return listArea(
     [...interop, ...checkCommand, "test/proxies", "packages/check"],
     [timed, current],
+    { PATH: [fromRoot(".cache/traefik/bin"), process.env["PATH"]].join(delimiter) },
   );
 }
 
@@ -365,7 +366,7 @@ export const suiteLists = {
   "cluster-soak": { tools: clusterTools, listSuites: listClusterSoakArea },
   "cluster-quiet": { tools: clusterTools, listSuites: listClusterQuietArea },
   check: {
-    tools: "haproxy nginx caddy current-proxies shells loaders etcd kubernetes go",
+    tools: "haproxy nginx caddy current-proxies traefik shells loaders etcd kubernetes go",
     listSuites: listCheckArea,
   },
   race: { tools: "postgres redis go", listSuites: listRaceArea },

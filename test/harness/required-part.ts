@@ -96,6 +96,7 @@ export const parts = {
   haproxy: { program: debianServer("haproxy"), install: "apt-get install haproxy" },
   nginx: { program: debianServer("nginx"), install: "apt-get install nginx libnginx-mod-stream" },
   caddy: { program: "caddy", install: "apt-get install caddy" },
+  traefik: { program: "traefik", install: "micromamba install -c conda-forge traefik" },
   helm: { program: "helm", install: "micromamba install -c conda-forge kubernetes-helm" },
   kustomize: { program: "kustomize", install: "micromamba install -c conda-forge kustomize" },
   compose: {

@@ -4,8 +4,10 @@ import { ProxyError } from "./proxy-error.ts";
 import { rewriteForLab } from "./rewrite-for-lab.ts";
 import { placeholderTargets } from "./run-assumptions.ts";
 
-/** Returns why running a configuration would reach outside the lab, or undefined if it would not. */
+/** Returns why running a configuration would reach outside the lab or mislead, or undefined if it would not. */
 export async function findOutsideAccess(engine: ProxyEngine, source: SourceText) {
+  const { obstacle } = engine.forLab(source, placeholderTargets);
+  if (obstacle !== undefined) return obstacle;
   const pattern = engine.outsideAccess;
   const findSetting = ({ text }: Pick<SourceText, "text">) =>
     text.split("\n").flatMap((line) => pattern?.exec(line)?.slice(1).find(Boolean) ?? [])[0];

@@ -21,7 +21,8 @@ export function listPrefixes(text: string): readonly string[] {
 
 /** Lists the host names that a configuration may route by. A beginning or an ending is completed. */
 export function listServerNames(text: string): readonly string[] {
-  const pattern = /(?<=[\s"'(*])\.?(?:[a-z\d-]+\.)+(?:[a-z][a-z\d-]*)?(?=[\s"');:,]|$)/gi;
+  const pattern =
+    /(?<=Host(?:SNI)?\(`)[\w.-]+|(?<=[\s"'`(*])\.?(?:[a-z\d-]+\.)+(?:[a-z][a-z\d-]*)?(?=[\s"'`);:,]|$)/gi;
   const names = (text.replace(/#.*/g, "").match(pattern) ?? []).map((name) =>
     name.replace(/^\./, "lnd.").replace(/\.$/, ".test"),
   );
@@ -76,7 +77,8 @@ export async function findRoute(
     return undefined;
   };
   const found = await poll(clock, tryAll, { timeoutMs, intervalMs: 250, signal });
-  return found === undefined
-    ? { endpoint: listeners[0], failures }
-    : { endpoint: found, failures: [] };
+  if (found !== undefined) return { endpoint: found, failures: [] };
+  // An error other than 404 shows that a route has matched.
+  const matched = candidates[failures.findIndex((detail) => !/\b404\b/.test(detail))];
+  return { endpoint: matched ?? listeners[0], failures };
 }

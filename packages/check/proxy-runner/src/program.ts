@@ -1,4 +1,4 @@
-import type { Program } from "@leaderlab/check-proxies";
+import type { Program, ProxyEngine } from "@leaderlab/check-proxies";
 import { type Clock, formatSeconds } from "@leaderlab/clock";
 import { createMinimalEnv, findProgram, getInstallHint } from "@leaderlab/files/system";
 import { ProcessGroup } from "@leaderlab/processes";
@@ -8,6 +8,8 @@ export interface ProgramOptions {
   readonly args: readonly string[];
   readonly folder: string;
   readonly env?: { readonly [name: string]: string };
+  /** Called after each line of output. */
+  onOutput?(): void;
 }
 
 /** Adds the sbin directories, where Debian installs servers and which are not on every user's PATH. */
@@ -24,7 +26,7 @@ export class RunningProgram {
   #output = "";
   #hasExited = false;
 
-  constructor({ name }: Program, { args, folder, env = {} }: ProgramOptions) {
+  constructor({ name }: Program, { args, folder, env = {}, onOutput }: ProgramOptions) {
     let onEnd: (code: number | null) => void;
     const ended = new Promise<number | null>((resolve) => {
       onEnd = resolve;
@@ -35,6 +37,7 @@ export class RunningProgram {
       env: { ...createEnv(), ...env, HOME: folder },
       onLine: (line) => {
         this.#output = `${this.#output}${line}\n`.slice(-maxOutputChars);
+        onOutput?.();
       },
       onEnd: ({ code }) => onEnd(code),
     });
@@ -75,13 +78,25 @@ export class RunningProgram {
   }
 }
 
+interface ValidationContext {
+  readonly file: string;
+  readonly clock: Clock;
+  readonly readValidation?: ProxyEngine["readValidation"];
+}
+
 /** Runs a proxy's own configuration check, and returns its output. Throws a ProxyError if it fails. */
 export async function validate(
   program: Program,
   options: ProgramOptions,
-  { file, clock }: { readonly file: string; readonly clock: Clock },
+  { file, clock, readValidation }: ValidationContext,
 ): Promise<string> {
-  const runningProgram = new RunningProgram(program, options);
+  let logged: { readonly refusal: string | undefined } | undefined;
+  const onOutput = () => {
+    if (logged !== undefined) return;
+    logged = readValidation?.(runningProgram.output);
+    if (logged !== undefined) void runningProgram.stop(clock);
+  };
+  const runningProgram = new RunningProgram(program, { ...options, onOutput });
   let hasTimedOut = false;
   const timer = clock.setTimer(validateTimeoutMs, () => {
     hasTimedOut = true;
@@ -94,8 +109,9 @@ export async function validate(
       `${program.name} did not finish validating ${file} within ${formatSeconds(validateTimeoutMs)}; check its host names and included files`,
     );
   }
-  if (code === 0) return runningProgram.output;
-  const reason = summarizeRefusal(runningProgram.output);
+  const isAccepted = readValidation ? logged && logged.refusal === undefined : code === 0;
+  if (isAccepted) return runningProgram.output;
+  const reason = summarizeRefusal(logged?.refusal ?? runningProgram.output);
   const directive = /^unknown directive "(\w+)"/.exec(reason)?.[1];
   if (directive === "stream" || /^(?:dlopen\(\)|module) "/.test(reason)) {
     const module = directive ?? /(\w+)\.so\b/.exec(reason)?.[1] ?? "that it lists";

@@ -26,6 +26,8 @@ export interface RunAssumptions {
   readonly accessRules: readonly string[];
   /** Whether a list, map or other file with content is replaced by an empty one. */
   readonly hasEmptyFiles: boolean;
+  /** What the files do not show, so that the run used the proxy's defaults. */
+  readonly defaults: string | undefined;
   /** The backends that got the lab's nodes, although they may be other programs. */
   readonly guessedPools: readonly LabPool[];
 }
@@ -48,12 +50,13 @@ export async function explainOnlyRead(engine: ProxyEngine, source: SourceText) {
 }
 
 export function listAssumptions(engine: ProxyEngine, source: SourceText): RunAssumptions {
-  const { pools, changes, admissions = [] } = engine.forLab(source, placeholderTargets);
+  const { pools, changes, admissions = [], assumption } = engine.forLab(source, placeholderTargets);
   const transports = lndPools(pools).flatMap(listRestTransports);
   const isKept = ({ from }: { readonly from: number }) =>
     !changes.some((change) => change.from < from && from < change.to);
   return {
     hasPlainRest: transports.length > 0 && transports.every((item) => item === "plain"),
+    defaults: assumption,
     guessedPools: listGuessedPools(pools),
     accessRules: [...new Set(admissions.filter(isKept).map(({ name }) => name))],
     hasEmptyFiles: planStandIns(engine.listArguments?.(source) ?? [])

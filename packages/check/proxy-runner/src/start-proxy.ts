@@ -87,6 +87,12 @@ async function launch(
     env,
   });
   try {
+    // Traefik opens its ports before it has its routers, and until then they do not speak TLS.
+    const isLoaded = () =>
+      !engine.readValidation ||
+      runningProgram.hasExited ||
+      !!engine.readValidation(runningProgram.output);
+    await poll(lab.clock, isLoaded, { timeoutMs: listenTimeoutMs, signal });
     // The run's own paths are not prefixes of lnd's.
     const config = { ...rewritten, text: rewritten.text.replaceAll(lab.folder, "lab") };
     const waitForPort = (port: number) => waitForListener(port, runningProgram, source, lab.clock);
@@ -116,7 +122,8 @@ export async function writeValidatedCopy(
     const version = await validate(program, { args: ["-V"], folder, env }, context);
     writeText(join(folder, modulesFile.name), await modulesFile.createText(version));
   }
-  await validate(program, { args: engine.validateArgs(path, folder), folder, env }, context);
+  const options = { args: engine.validateArgs(path, folder), folder, env };
+  await validate(program, options, { ...context, readValidation: engine.readValidation });
   return { rewritten, path, env };
 }
 

@@ -1,4 +1,5 @@
 import {
+  composeKind,
   detectFileKind,
   type EmbeddedFile,
   embeddedFiles,
@@ -17,6 +18,7 @@ import {
   type Finding,
   getFilePosition,
   isSkipped,
+  lndPools,
   type SourceText,
   startsWithin,
   tryParse,
@@ -68,21 +70,58 @@ export async function runEmbeddedProxies(
       continue;
     }
     const run = await checkSource(inner, innerSettings, "mounted-proxy");
-    const id = getProxyId(range);
-    const notices = run.notices
-      .filter(({ position }) => position === undefined)
-      .map((notice) => ({ ...notice, ...(notice.proxy && { proxy: id }) }));
-    const { findings } = toOuterFile(file, inner, {
-      findings: run.findings,
-      notices: [],
-      judged: 0,
-    });
-    const located = { ...run, target: report.target, findings, notices };
-    result = merge(result, source.renderedFrom ? tracePositions(located, source) : located);
-    if (run.runProxies?.length)
-      result = { ...result, runProxies: [...(result.runProxies ?? []), id] };
+    const { findings } = toOuterFile(file, inner, { ...run, notices: [], judged: 0 });
+    result = addRun(result, { ...run, findings }, getProxyId(range), source);
   }
-  return result;
+  const hasLabels = report.proxies?.some(({ id }) => id === getProxyId(source));
+  return hasLabels ? runLabels(source, result, { ...shared, hasNoFixes: true }) : result;
+}
+
+/** Runs Traefik with the dynamic configuration that the labels of a Compose file amount to. */
+async function runLabels(source: SourceText, report: DraftReport, settings: CheckSettings) {
+  const pools = lndPools(composeKind.read(source, settings).pools ?? []);
+  const text = pools[0]?.labelConfig;
+  if (text === undefined) return report;
+  const skip = (reason: string) => merge(report, { ...report, ...skipProxy(source, reason) });
+  if (hasCertainError(report.findings, source, settings)) return skip(errorReason);
+  if (pools.some(({ servers }) => servers.some(({ port }) => port === undefined)))
+    return skip("the files do not show lnd's port; add the label loadbalancer.server.port");
+  if (pools.some(({ servers, check }) => servers.length > 1 && check.kind === "unknown"))
+    return skip("it follows Docker's health checks; start it yourself and check it with --url");
+  // Traefik's own files may be mounted without being among the checked ones.
+  const mounted = [...source.text.matchAll(/\.\/[\w./-]+\.(?:ya?ml|toml)\b/g)].flatMap(([file]) => {
+    const content = settings.readFile?.(file);
+    return content === undefined ? [] : [{ file, text: content }];
+  });
+  const manifests = [source, ...mounted, ...(settings.manifests ?? [])];
+  const inner = { file: `the labels of ${baseName(source.file)}`, text, isEmbedded: true };
+  const run = await checkSource(
+    inner,
+    { ...settings, kind: "traefik", manifests },
+    "mounted-proxy",
+  );
+  const findings = run.findings.map((finding) => {
+    const pool = pools.find(({ subject }) => finding.subject.startsWith(`${subject}--`));
+    const { position } = pool ?? pools[0] ?? finding;
+    return { ...finding, subject: pool?.subject ?? finding.subject, ...(position && { position }) };
+  });
+  return addRun(report, { ...run, findings }, getProxyId(source), source);
+}
+
+/** Adds the run of the proxy with this ID, whose findings have positions in `source`. */
+function addRun(
+  report: DraftReport,
+  run: DraftReport,
+  id: string,
+  source: SourceText,
+): DraftReport {
+  const notices = run.notices
+    .filter(({ position }) => position === undefined)
+    .map((notice) => ({ ...notice, ...(notice.proxy && { proxy: id }) }));
+  const located = { ...run, target: report.target, notices };
+  const result = merge(report, source.renderedFrom ? tracePositions(located, source) : located);
+  if (!run.runProxies?.length) return result;
+  return { ...result, runProxies: [...(report.runProxies ?? []), id] };
 }
 
 /** Compose reads `$$` in a config as `$`. */

@@ -66,8 +66,10 @@ export async function runProxyFile(
       "it forwards to `leaderlab proxy`; put leaderlab in the backend's name to run both",
     );
   if (!isEngine(kind)) return skip(`check cannot start ${kind}; ${testYourself}`);
-  const source = nameKnownNodes(runnable, kind, facts.pools);
   const engine = proxyEngines[kind];
+  const named = nameKnownNodes(runnable, kind, facts.pools);
+  const others = (settings.manifests ?? []).filter(({ text }) => text !== main.text);
+  const source = engine.combineFiles?.(named, others) ?? named;
   const onlyReadReason = await explainOnlyRead(engine, source);
   if (onlyReadReason !== undefined) return skip(`it ${onlyReadReason}`);
   const program = findProgramDirective(source, kind);
@@ -84,8 +86,8 @@ export async function runProxyFile(
   // A failure that may be silenced is no reason to skip the other scenarios.
   const endsCheck = (verdict: ScenarioVerdict) => {
     const { matches } = explainProxyScenarios(violations, [verdict], facts);
-    const hasComments = source.text.includes("leaderlab-ignore");
-    return !hasComments && hasCertainError(matches.map(toFinding), source, settings);
+    const hasComments = named.text.includes("leaderlab-ignore");
+    return !hasComments && hasCertainError(matches.map(toFinding), named, settings);
   };
   const { error, ...run } = await runScenarios(proxy, source.file, settings, {
     nodes,
@@ -134,7 +136,7 @@ function nameKnownNodes(
 }
 
 function describeAssumptions(
-  { hasPlainRest, accessRules, hasEmptyFiles }: RunAssumptions,
+  { hasPlainRest, accessRules, hasEmptyFiles, defaults }: RunAssumptions,
   file: string,
 ): readonly Notice[] {
   return [
@@ -142,6 +144,7 @@ function describeAssumptions(
       `TLS on lnd's REST port: ${file} sends plain HTTP there, so the run assumed that lnd has no-rest-tls`,
     accessRules.length > 0 &&
       `who may connect, and how often: the run of ${file} turned off ${formatList(accessRules)}`,
+    defaults !== undefined && `${defaults}: the run of ${file} used the defaults`,
     hasEmptyFiles && `the lists and other files that ${file} names: the run used empty ones`,
   ].flatMap((message) => (message === false ? [] : [{ message }]));
 }

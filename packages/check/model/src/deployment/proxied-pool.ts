@@ -187,6 +187,8 @@ export interface ProxiedPool {
   /** Whether the proxy has no option to close open connections. Default: false. */
   readonly cannotCloseConnections?: boolean;
   readonly idleLimits: readonly IdleLimit[];
+  /** If Traefik's labels define it, the dynamic configuration that stands for all of them in a run. */
+  readonly labelConfig?: string;
   /** A way for traffic to reach a server despite its failed health check. */
   readonly leak?: { readonly message: string; readonly position: Position };
   /** A setting that adds TLS to connections whose own TLS the proxy does not terminate. */

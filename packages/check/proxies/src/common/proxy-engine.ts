@@ -34,9 +34,16 @@ export interface ProxyEngine {
   needsSharedPorts?(source: SourceText): boolean;
   /** Lists the arguments that may be files, which are all but those that hold a URL's path. Default: none. */
   listArguments?(source: SourceText): readonly ConfigArgument[];
+  /** Adds what the proxy's other files say to a configuration, for a proxy that has no includes. */
+  combineFiles?(source: SourceText, others: readonly SourceText[]): SourceText;
   /** Finds what must change for a configuration to use the test cluster. Throws a SourceError. */
   forLab(source: SourceText, targets: RewriteTargets): ConfigAdaptation;
   validateArgs(path: string, folder: string): readonly string[];
+  /**
+   * For a proxy without a command that validates: reads the log of a start. Returns undefined until
+   * that shows whether the proxy has accepted every part.
+   */
+  readValidation?(output: string): { readonly refusal: string | undefined } | undefined;
   runArgs(path: string, folder: string): readonly string[];
   env?(folder: string): { readonly [name: string]: string };
 }
@@ -49,6 +56,10 @@ export interface ConfigAdaptation {
   readonly changes: readonly Replacement[];
   /** The edits that admit the lab's clients, which have no login or known address. Default: none. */
   readonly admissions?: readonly Admission[];
+  /** Why the copy would not behave like the original, and what to do. It is then not run. */
+  readonly obstacle?: string | undefined;
+  /** What the files do not show, so that the copy has the proxy's defaults for it. */
+  readonly assumption?: string;
   /** The explanation to show if no frontend leads to lnd. */
   readonly hint: string;
   finish?(text: string): string;

@@ -9,9 +9,18 @@ import {
   textAt,
   type YamlNode,
 } from "@leaderlab/check-model";
-import { findDefinition, listLabels, nestLabels, readTraefikRoots } from "./traefik-files.ts";
+import { convertLabels } from "./convert-labels.ts";
+import { readStaticConfig } from "./traefik-config.ts";
+import {
+  findDefinition,
+  labelsToRoot,
+  listLabels,
+  nestLabels,
+  readTraefikRoots,
+} from "./traefik-files.ts";
 import { servicePool } from "./traefik-pools.ts";
 import { readRequestSettings } from "./traefik-requests.ts";
+import { readTimeouts } from "./traefik-timeouts.ts";
 
 interface Label {
   /** The name in reports, such as `tcp service lnd`. */
@@ -37,19 +46,22 @@ export function readLabelPools(
 ): readonly ProxiedPool[] {
   const labels = entriesAt(services).flatMap(({ key, value }) => readLabels(key, value));
   const subjects = new Set(labels.map(({ subject }) => subject));
-  return [...subjects].flatMap((subject) =>
+  const pools = [...subjects].flatMap((subject) =>
     readPool(
       labels.filter((label) => label.subject === subject),
       services,
       others,
     ),
   );
+  if (pools.length === 0) return [];
+  const labelConfig = convertLabels(services, others);
+  return pools.map((pool) => ({ ...pool, labelConfig }));
 }
 
 /** Reads the middlewares of a service's routers. A router without `service` uses its container's. */
 function readRouterSettings(
   { serviceName, container, protocol, value }: Label,
-  servers: readonly PooledServer[],
+  pool: ProxiedPool,
   services: YamlNode | undefined,
   others: readonly SourceText[],
 ) {
@@ -62,9 +74,8 @@ function readRouterSettings(
       }),
   );
   const labels = entriesAt(services).flatMap(({ value }) => listLabels(value));
-  const entries = nestLabels(labels, "traefik.");
   const { position } = value;
-  const roots = [{ kind: "map", entries, position } as const, ...others.flatMap(readTraefikRoots)];
+  const roots = [...labelsToRoot(labels), ...others.flatMap(readTraefikRoots)];
   const inFiles = roots
     .flatMap((root) => entriesAt(root, protocol, "routers"))
     .map((router) => router.value)
@@ -72,7 +83,9 @@ function readRouterSettings(
     .filter((router) => textAt(router, "service") === `${serviceName}@docker`);
   const routers = [...inLabels, ...inFiles];
   const findMiddleware = findDefinition(roots, protocol, "middlewares");
-  return protocol === "http" ? readRequestSettings({ routers }, servers, findMiddleware) : {};
+  if (protocol !== "http") return {};
+  const idleLimits = readTimeouts(pool, routers, readStaticConfig(others), undefined);
+  return { ...readRequestSettings({ routers }, pool.servers, findMiddleware), idleLimits };
 }
 
 /** The option of a label that stands for the service which Traefik creates for a router without one. */
@@ -152,7 +165,7 @@ function readPool(
   });
   const pool = {
     ...balancing,
-    ...readRouterSettings(first, servers, services, others),
+    ...readRouterSettings(first, balancing, services, others),
   };
   if (first.option === implicitService) {
     // Traefik then takes the lowest port that the image exposes, which the files do not show.

@@ -18,11 +18,20 @@ import {
 import { type CheckSchedule, computeDetection } from "../common/detection.ts";
 import { parseProxyDuration } from "../common/time-span.ts";
 import { parseHostAddress } from "../text/address.ts";
+import type { Section } from "./traefik-config.ts";
 import { anchorTo, findDefinition } from "./traefik-files.ts";
 import { readRequestSettings } from "./traefik-requests.ts";
+import { readTimeouts } from "./traefik-timeouts.ts";
 
-/** Returns a pool for each service of a dynamic configuration that has servers. `others` are Traefik's other files. */
-export function traefikPools(root: YamlNode, others: readonly YamlNode[]): readonly ProxiedPool[] {
+/**
+ * Returns a pool for each service of a dynamic configuration that has servers. `others` are Traefik's
+ * other files, and `options` is its static configuration.
+ */
+export function traefikPools(
+  root: YamlNode,
+  others: readonly YamlNode[],
+  options: Section,
+): readonly ProxiedPool[] {
   const roots = [root, ...others];
   return (["http", "tcp"] as const).flatMap((protocol) => {
     const findMiddleware = findDefinition(roots, protocol, "middlewares");
@@ -64,7 +73,8 @@ export function traefikPools(root: YamlNode, others: readonly YamlNode[]): reado
       const macaroonRemoval = requests.macaroonRemoval && anchor(requests.macaroonRemoval);
       const unevaluated = findUnresolvedMembers(value, services);
       const pool = servicePool({ ...service, ownText: ownText.join(" ") });
-      return [{ ...pool, retry, macaroonRemoval, verifiesServers, unevaluated }];
+      const idleLimits = readTimeouts(pool, routers, options, serversTransport);
+      return [{ ...pool, retry, macaroonRemoval, verifiesServers, unevaluated, idleLimits }];
     });
   });
 }

@@ -2,16 +2,15 @@ import {
   findEntry,
   hasLine,
   nodeAt,
-  readToml,
-  readYaml,
   SourceError,
-  withKeys,
   type YamlNode,
   yamlRoots,
 } from "@leaderlab/check-model";
 import type { ProxyFormat } from "../common/proxy-format.ts";
 import { generateTraefik } from "./generate-traefik.ts";
-import { isToml, readTraefikRoots } from "./traefik-files.ts";
+import { traefikEngine } from "./run-traefik.ts";
+import { readStaticConfig } from "./traefik-config.ts";
+import { isToml, normalizeKeys, readDocuments, readTraefikRoots } from "./traefik-files.ts";
 import { traefikPools } from "./traefik-pools.ts";
 
 /** The proxy format for Traefik's dynamic configuration, in YAML or TOML. */
@@ -27,29 +26,20 @@ export const traefik = {
       : /^(http|tcp):/m.test(source.text) &&
         yamlRoots(source).some((root) => isDynamicConfig(normalizeKeys(root))),
   read(source, others = []) {
-    const roots = isToml(source)
-      ? [normalizeKeys(readToml(source))]
-      : readYaml(source).map(({ root }) => normalizeKeys(root));
+    const roots = readDocuments(source);
     if (roots.some((root) => findEntry(root, "entryPoints")) && !roots.some(isDynamicConfig)) {
       throw new SourceError(
         "this is Traefik's static configuration; services are in the dynamic one: check that",
       );
     }
     const otherRoots = others.filter(({ text }) => text !== source.text).flatMap(readTraefikRoots);
-    return { pools: roots.flatMap((root) => traefikPools(root, otherRoots)) };
+    const options = readStaticConfig([source, ...others]);
+    return { pools: roots.flatMap((root) => traefikPools(root, otherRoots, options)) };
   },
   generate: generateTraefik,
   findsLeader: false,
+  engine: traefikEngine,
 } as const satisfies ProxyFormat;
-
-const canonicalKeys = new Map(
-  "loadBalancer healthCheck serversTransport serversTransports insecureSkipVerify rootCAs"
-    .split(" ")
-    .map((name) => [name.toLowerCase(), name]),
-);
-
-const normalizeKeys = (root: YamlNode) =>
-  withKeys(root, (key) => canonicalKeys.get(key.toLowerCase()) ?? key);
 
 function isDynamicConfig(root: YamlNode): boolean {
   return ["http", "tcp"].some(

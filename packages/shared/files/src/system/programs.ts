@@ -92,6 +92,9 @@ const aliases: Readonly<Record<string, string>> = { netcat: "nc", timeout: "core
 export function getInstallHint(program: string): string {
   if (isWindows()) return wslAdvice;
   if (program === "envoy") return "download it from https://github.com/envoyproxy/envoy/releases";
+  // Few Linux distributions have Traefik.
+  if (program === "traefik" && process.platform !== "darwin")
+    return "micromamba install -c conda-forge traefik";
   const manager =
     process.platform === "darwin"
       ? homebrew
