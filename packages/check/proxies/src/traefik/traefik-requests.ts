@@ -98,7 +98,7 @@ function findRetry(middleware: YamlNode | undefined): ProxySetting | undefined {
   const retriesErrors = /IsNetworkError\(|ResponseCode\(\) *(?:>|== *50[024])/.test(text);
   const sparesPost = excludesPost(text, /RequestMethod\(\) *==/) || /!= *["`]POST/.test(text);
   if (expression !== undefined && retriesErrors && !sparesPost) {
-    const fix = { advice: "Remove `retryExpression`." };
+    const fix = { advice: "Remove the `buffering` middleware, which also holds back streams." };
     return { name: "retryExpression", position: expression.keyPosition, fix };
   }
   const retry = nodeAt(middleware, "retry");
