@@ -10,7 +10,7 @@ import { root } from "../tidy/source-files.ts";
 const page = readFileSync(join(root, "docs/guides/check.md"), "utf8");
 
 for (const [command, expected] of [
-  ["check chart", 1],
+  ["check chart", 2],
   ["check chart --set updateStrategy=OnDelete", 0],
 ] as const) {
   test(`${command} prints the report that its guide shows`, needs(parts.helm), async () => {

@@ -14,7 +14,8 @@ export async function checkManifest(text: string): Promise<CheckReport> {
   using folder = temporaryFolder();
   const file = join(folder.path, "lnd.yaml");
   writeFileSync(file, text);
-  return await checkFile(file);
+  // The recordings are of this version.
+  return await checkFile(file, { kubernetes: "1.34" });
 }
 
 /** Reads from a report what a run on Kubernetes would show. */

@@ -134,7 +134,7 @@ const flags = {
   }),
   kubernetes: flag({
     placeholder: "VERSION",
-    help: "The simulated version, which affects rolling updates. Default: 1.34.",
+    help: "The simulated version, which affects rolling updates. Default: 1.38.",
     read: readKubernetes,
   }),
   timeout: flag({

@@ -34,7 +34,7 @@ export interface LintSettings {
   readonly role?: ProbeRole | undefined;
   /** The timeout of a script that is a probe, in milliseconds. Default: 1000, as in Kubernetes. */
   readonly timeoutMs?: number | undefined;
-  /** The Kubernetes version to simulate, such as `1.35`. Default: `1.34`. */
+  /** The Kubernetes version to simulate, such as `1.35`. Default: `1.38`. */
   readonly kubernetes?: string | undefined;
   /** lnd's release, such as `0.22`, for nodes whose image names none that leaderlab knows. Default: unknown. */
   readonly lndVersion?: string | undefined;

@@ -80,7 +80,7 @@ test("the advice for a rollout waits for no TTL if the nodes hand over", async (
       ["podManagementPolicy: Parallel", "strategy: {rollingUpdate: {maxUnavailable: 2}}"],
     ]);
   for (const [rule, edit] of [
-    ["ROLLOUT002", toRolling],
+    ["ROLLOUT003", toRolling],
     ["ROLLOUT003", toDeployment],
   ] as const)
     for (const manifest of [guardedManifest, handoverManifest]) {

@@ -143,7 +143,7 @@ test("an lnd.conf in a Secret is decoded and checked", async () => {
   const text = `${workload}---\n${secret(`data: {lnd.conf: ${base64(conf)}}`)}`;
   const { findings } = await checkFile({ file: "a.yaml", text }, settings);
   const rules = findings.map(({ rule }) => rule);
-  assert.ok(rules.includes("ROLLOUT002") && rules.includes("TIME001"), rules.join());
+  assert.ok(rules.includes("ROLLOUT003") && rules.includes("TIME001"), rules.join());
 });
 
 test("a patch still applies when a password is near the change, and is marked when it cannot", async () => {

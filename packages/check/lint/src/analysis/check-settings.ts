@@ -72,7 +72,7 @@ export interface CheckSettings extends RunSettings {
   readonly lndAddresses?: readonly LndAddress[] | undefined;
   /** The simulated clusters of all files that are checked together. `checkPaths` sets this. */
   readonly together?: JointFacts;
-  /** The Kubernetes version to simulate, such as `1.35`. Default: `1.34`. */
+  /** The Kubernetes version to simulate, such as `1.35`. Default: `1.38`. */
   readonly kubernetes?: string;
   /** lnd's release, such as `0.22`, for nodes whose image names none that leaderlab knows. Default: unknown. */
   readonly lndVersion?: string;

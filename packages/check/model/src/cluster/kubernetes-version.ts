@@ -7,8 +7,8 @@
  */
 export type KubernetesVersion = "one by one" | "within a budget" | "unready first";
 
-/** The version that is simulated by default. It behaves like the releases that most clusters run. */
-export const defaultKubernetesVersion = "1.34";
+/** The version that is simulated by default, which is the current release. */
+export const defaultKubernetesVersion = "1.38";
 
 /** Returns whether a string is a Kubernetes version that can be simulated. */
 export const isKubernetesVersion = (text: string) => kubernetesVersion(text) !== undefined;

@@ -1,4 +1,7 @@
-import { leavesLeader, toStatefulSet } from "../../testing/advice/cluster-cases.ts";
+import { cluster, leavesLeader, toStatefulSet } from "../../testing/advice/cluster-cases.ts";
 import { testAdvice } from "../../testing/advice/test-advice.ts";
 
-testAdvice("ROLLOUT003", [{ ...leavesLeader, follow: toStatefulSet }]);
+testAdvice("ROLLOUT003", [
+  { ...leavesLeader, follow: toStatefulSet },
+  { ...cluster("replicas: 3, podManagementPolicy: Parallel"), follow: "fix" },
+]);

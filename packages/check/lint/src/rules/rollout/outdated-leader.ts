@@ -1,5 +1,5 @@
 import type { CheckRule } from "../rule.ts";
-import { atObject } from "./objects.ts";
+import { atObject, parallelFields } from "./objects.ts";
 
 const remedy =
   "Use a StatefulSet with podManagementPolicy: Parallel and updateStrategy: {type: OnDelete}. Until then, delete the leader's pod";
@@ -32,6 +32,7 @@ export const outdatedLeader: CheckRule = {
           advice: cluster.plan.guard?.handover
             ? `${remedy} once all others are replaced.`
             : undefined,
+          edits: cluster.workloads.flatMap((item) => item.write(parallelFields(item))),
         };
       }
     },

@@ -107,9 +107,9 @@ test("a single node without an election is judged alike on Kubernetes and in com
 });
 
 test("the version of Kubernetes decides what a parallel set does", async () => {
-  assert.deepEqual(rulesIn(await judge(set(parallel))), ["ROLLOUT002 error"]);
+  assert.deepEqual(rulesIn(await judge(set(parallel), "1.34")), ["ROLLOUT002 error"]);
   assert.deepEqual(rulesIn(await judge(set(parallel), "1.35")), ["ROLLOUT002 error"]);
-  assert.deepEqual(rulesIn(await judge(set(parallel), "1.37")), ["ROLLOUT003 warning"]);
+  assert.deepEqual(rulesIn(await judge(set(parallel))), ["ROLLOUT003 warning"]);
 });
 
 test("objects of several files belong to one deployment", async () => {
