@@ -17,7 +17,7 @@ export {
 export { judgeFile } from "./analysis/judge-file.ts";
 export { toOuterFile } from "./analysis/lint-embedded.ts";
 export type { FileResults, LintedFile, LintFileSettings } from "./analysis/linted-file.ts";
-export { redactMessage } from "./analysis/redact-message.ts";
+export { getVocabulary, redactMessage } from "./analysis/redact-message.ts";
 export { readIgnoreComments } from "./analysis/silence/ignore-comments.ts";
 export { silenceFindings } from "./analysis/silence/silence-findings.ts";
 export { type DraftReport, Silencer } from "./analysis/silence/silencer.ts";

@@ -1,3 +1,4 @@
+import { getVocabulary } from "@leaderlab/check-lint";
 import { type CheckReport, Redactor } from "@leaderlab/check-model";
 import type { ReportContext } from "./report-format.ts";
 
@@ -11,7 +12,7 @@ export function maskSources(
   return (file) => {
     if (!cache.has(file)) {
       const text = sourceOf(file);
-      cache.set(file, text && new Redactor().mask({ file, text }, findings));
+      cache.set(file, text && new Redactor().mask({ file, text }, findings, getVocabulary()));
     }
     return cache.get(file);
   };

@@ -124,3 +124,11 @@ test("a long run of any pattern's beginning does not stall the search", () => {
     assert.match(maskSecrets(text, { isGreedy: true }), /\npassword=\*\*\*$/);
   }
 });
+
+test("a password that is an ordinary word stays where it is part of a name", () => {
+  const masker = new SecretMasker();
+  masker.add("postgres");
+  const words = new Set(["postgres", "db.backend=postgres"]);
+  const names = "db.backend=postgres db.postgres.timeout=0 postgres://lnd@postgres/lnd";
+  assert.equal(masker.mask(`${names} A=postgres postgres`, words), `${names} A=*** ***`);
+});

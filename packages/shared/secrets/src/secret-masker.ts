@@ -40,6 +40,19 @@ function getMode({ isGreedy, isProse }: MaskOptions) {
   return isProse ? "prose" : "careful";
 }
 
+/** Returns whether an ordinary word is part of a name, a path, an address or a setting in `ordinaryWords`. */
+function isInOrdinaryName(text: string, [start, end]: Range, ordinaryWords: ReadonlySet<string>) {
+  const word = text.slice(start, end).toLowerCase();
+  if (!ordinaryWords.has(word)) return false;
+  const before = text.slice(Math.max(0, start - 60), start);
+  const setting = /[a-z][\w.-]*=$/i.exec(before)?.[0].toLowerCase();
+  return (
+    /\w[./_-]$|[@[]$|--$/.test(before) ||
+    /^(?:[./_-]\w|:)/.test(text.slice(end, end + 2)) ||
+    (setting !== undefined && ordinaryWords.has(setting + word))
+  );
+}
+
 /** Masks secrets where they are defined, and those that it has learned wherever they appear. */
 export class SecretMasker {
   readonly #mode: ReturnType<typeof getMode>;
@@ -80,15 +93,20 @@ export class SecretMasker {
     });
   }
 
-  /** Finds the remembered secrets in a text. */
-  findKnown(text: string): readonly Range[] {
+  /**
+   * Finds the remembered secrets in a text. One of `ordinaryWords` does not count as part of a name:
+   * masking "bitcoin" in "bitcoin.node" would give the password away.
+   */
+  findKnown(text: string, ordinaryWords?: ReadonlySet<string>): readonly Range[] {
     const ranges: Range[] = [];
     for (const secret of this.#known) {
       let start = text.indexOf(secret);
       while (start >= 0) {
         const end = start + secret.length;
         const isInsideWord = /[a-z0-9]/i.test(text.charAt(start - 1) + text.charAt(end));
-        if (secret.length >= this.#minLength.substring || !isInsideWord) ranges.push([start, end]);
+        const isName = ordinaryWords && isInOrdinaryName(text, [start, end], ordinaryWords);
+        if (!isName && (secret.length >= this.#minLength.substring || !isInsideWord))
+          ranges.push([start, end]);
         start = text.indexOf(secret, end);
       }
     }
@@ -96,8 +114,8 @@ export class SecretMasker {
   }
 
   /** Replaces each secret in a text. */
-  mask(text: string): string {
-    return this.#replace(text, this.findKnown(text));
+  mask(text: string, ordinaryWords?: ReadonlySet<string>): string {
+    return this.#replace(text, this.findKnown(text, ordinaryWords));
   }
 
   /**
@@ -106,7 +124,7 @@ export class SecretMasker {
    * would garble the sentence and give the password away.
    */
   maskProse(text: string, ordinaryWords: ReadonlySet<string>): string {
-    const ranges = this.findKnown(text).filter(
+    const ranges = this.findKnown(text, ordinaryWords).filter(
       ([start, end]) =>
         !ordinaryWords.has(text.slice(start, end).toLowerCase()) ||
         /["'=:]/.test(text.charAt(start - 1)) ||

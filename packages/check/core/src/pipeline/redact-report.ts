@@ -1,4 +1,4 @@
-import { redactMessage } from "@leaderlab/check-lint";
+import { getVocabulary, redactMessage } from "@leaderlab/check-lint";
 import {
   type CheckReport,
   type Edit,
@@ -19,7 +19,7 @@ export function redactReport(
   redactor = new Redactor(),
 ): CheckReport {
   redactor.learn(source);
-  const redact = (text: string) => redactor.redact(text);
+  const redact = (text: string) => redactor.redact(text, getVocabulary());
   const redactProse = (text: string) => redactMessage(text, redactor);
   const exposesSecret = createEditFilter(source, redact);
   const redactFinding = ({ edits, ...finding }: Finding): Finding => ({

@@ -1,5 +1,6 @@
 import { type Finding, Redactor, restoreBom, type SourceText } from "@leaderlab/check-model";
 import { createTwoFilesPatch, FILE_HEADERS_ONLY } from "diff";
+import { getVocabulary } from "../analysis/redact-message.ts";
 
 /** A unified diff that is safe to print. */
 export interface Patch {
@@ -21,8 +22,11 @@ export function createPatch(
   if (fixedText === text) return { diff: "", isRedacted: false };
   const redactor = new Redactor();
   const masked = {
-    before: restoreBom(source, redactor.mask(source, findings.before)).split("\n"),
-    after: restoreBom(source, redactor.mask({ file, text: fixedText }, findings.after)).split("\n"),
+    before: restoreBom(source, redactor.mask(source, findings.before, getVocabulary())).split("\n"),
+    after: restoreBom(
+      source,
+      redactor.mask({ file, text: fixedText }, findings.after, getVocabulary()),
+    ).split("\n"),
   };
   // `git apply` refuses a path with a `.` segment.
   const path = file.replace(/(?<=^|\/)(?:\.\/+)+/g, "");

@@ -25,9 +25,12 @@ export class Redactor {
     return ranges;
   }
 
-  /** Replaces each secret in a message or a program's output with `***`. */
-  redact(text: string): string {
-    return this.#masker.mask(text);
+  /**
+   * Replaces each secret in a message or a program's output with `***`. One of `ordinaryWords` stays
+   * where it is part of a name.
+   */
+  redact(text: string, ordinaryWords?: ReadonlySet<string>): string {
+    return this.#masker.mask(text, ordinaryWords);
   }
 
   /** Like `redact`, but keeps a secret that is also one of `ordinaryWords`, such as "pass". */
@@ -36,10 +39,14 @@ export class Redactor {
   }
 
   /** Overwrites a file's secrets with asterisks, so that lines and columns stay the same. */
-  mask(source: SourceText, findings: readonly Finding[] = []): string {
+  mask(
+    source: SourceText,
+    findings: readonly Finding[] = [],
+    ordinaryWords?: ReadonlySet<string>,
+  ): string {
     const ranges = [
       ...this.learn(source),
-      ...this.#masker.findKnown(source.text),
+      ...this.#masker.findKnown(source.text, ordinaryWords),
       ...findUnknownOptionValues(source, findings),
     ];
     return replaceRanges(source.text, ranges, (secret) => secret.replace(/\S/g, "*"));
