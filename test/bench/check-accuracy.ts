@@ -48,7 +48,10 @@ function copyDeployment(deployments: string, deployment: string, target: string)
   }
 }
 
-/** Checks a copy of a deployment. Most of them accept the risk of having no safeguard. */
+/** The deployments are labelled by how they fail over, and most accept these risks to their funds. */
+const acceptedRisks = ["ROUTE011", "ROUTE014", "ROUTE015"].map((id) => `--ignore=${id}`);
+
+/** Checks a copy of a deployment. */
 function checkDeployment(deployments: string, deployment: string, defect?: Defect): Result {
   using folder = temporaryFolder();
   copyDeployment(deployments, deployment, folder.path);
@@ -58,7 +61,7 @@ function checkDeployment(deployments: string, deployment: string, defect?: Defec
     assert.equal(pieces.length, 2, `${defect.name} must match its file exactly once`);
     writeFileSync(path, pieces.join(defect.replace ?? ""));
   }
-  const { exitCode, reports } = runCheck(folder.path, "--ignore=ROUTE011");
+  const { exitCode, reports } = runCheck(folder.path, ...acceptedRisks);
   const findings = reports.flatMap((report) => report.findings);
   const result = {
     name: defect?.name ?? deployment,

@@ -171,21 +171,26 @@ function inheritGuard(node: DeclaredNode, starters: readonly DeclaredNode[]): De
 function withHostNode(deployment: Deployment, node: DeclaredNode | undefined): Deployment {
   const { unit, nodes = [], notices, unjudged = [] } = deployment;
   if (unit === undefined || node?.effective === undefined) return deployment;
-  const { election, flags, unverified } = node.effective;
+  const { election, flags, unverified, replicas } = node.effective;
   // The unit alone left these parts unverified, but its lnd.conf settles them.
   const resolved = (nodes[0]?.effective?.unverified ?? []).filter(
     (part) => !unverified.some(({ message }) => message === part.message),
   );
   const isUnresolved = (notice: Notice) =>
     !resolved.some(({ message }) => message === notice.message);
+  const completeNode = (unitNode: DeclaredNode): DeclaredNode => {
+    // With `asCluster`, the lnd.conf has no election of its own, so its options are checked here.
+    const entries = replicas.length === 0 ? node.entries : unitNode.entries;
+    // A host's EnvironmentFile may set a flag to a value that lnd rejects.
+    const effective =
+      unitNode.effective?.configErrors.length === 0
+        ? { ...unitNode.effective, configErrors: listFlagErrors(node) }
+        : unitNode.effective;
+    return { ...unitNode, entries, ...(effective && { effective }) };
+  };
   return {
     ...deployment,
-    // A host's EnvironmentFile may set a flag to a value that lnd rejects.
-    nodes: nodes.map((unitNode) =>
-      unitNode.effective?.configErrors.length === 0
-        ? { ...unitNode, effective: { ...unitNode.effective, configErrors: listFlagErrors(node) } }
-        : unitNode,
-    ),
+    nodes: nodes.map(completeNode),
     unit: { ...unit, election, lndFlags: flags },
     notices: notices.filter(isUnresolved),
     unjudged: unjudged.filter(isUnresolved),

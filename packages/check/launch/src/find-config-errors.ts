@@ -1,10 +1,15 @@
 import {
   type ConfEntry,
   type ConfigError,
+  type DeclaredNode,
+  enablesElection,
   findLastEntry,
   hasPlaceholder,
+  isEnabled,
   isIpAddress,
+  isNodeOption,
   isSamePosition,
+  networks,
   type Position,
 } from "@leaderlab/check-model";
 import {
@@ -14,6 +19,7 @@ import {
 } from "@leaderlab/check-model/release";
 import { createFakeEnvironment, type LndRelease, loadLndConfig } from "@leaderlab/lnd-node";
 import { blankLines, type ConfFile, type Flag, readConfEntries } from "./read-options.ts";
+import type { Replica } from "./start-replica.ts";
 
 /** A node's command line and configuration file. */
 interface NodeInput {
@@ -76,6 +82,34 @@ export function findReleaseErrors(
 }
 
 /**
+ * Returns lnd's error for a node that selects no network, if all of its options are known. The
+ * simulated loader does not raise it, because simulated nodes default to regtest.
+ */
+export function findMissingNetwork(
+  { entries, conf, unverified, isComplete, mayHaveHiddenConf, entrypoint }: Replica,
+  { hasWholeConf = false, launch }: DeclaredNode,
+  position: Position,
+): readonly ConfigError[] {
+  const isWholeUnit = hasWholeConf && conf && entrypoint.args && unverified.length === 0;
+  // If lnd runs as another user, its lnd.conf may be in that user's volume.
+  const hasLndFolder =
+    conf === undefined &&
+    launch
+      ?.processes(0)
+      .main.volumes.some(({ path }) => path.endsWith("/.lnd") && !path.startsWith("/root/"));
+  if (!(isComplete || isWholeUnit) || mayHaveHiddenConf || hasLndFolder) return [];
+  // Cluster settings without any chain are an excerpt, as in our guide.
+  const hasChain = entries.some(({ name }) => /^(?:bitcoind?|btcd|neutrino)\./.test(name));
+  const isExcerpt = !hasChain && (enablesElection(entries) || !entries.some(isNodeOption));
+  const maySelect = (name: string) =>
+    isEnabled({ entries }, name) || hasPlaceholder(findLastEntry(entries, name)?.value ?? "");
+  if (isExcerpt || hasPlaceholderName(conf) || [...networks, "litecoin.active"].some(maySelect))
+    return [];
+  const message = "no network is selected; set one, such as bitcoin.mainnet or bitcoin.signet";
+  return [{ message, position, isSecret: false }];
+}
+
+/**
  * Runs lnd's own loader on a node's options, and returns its errors. lnd stops at the first error,
  * so each invalid option is removed before the next attempt.
  */
@@ -134,14 +168,18 @@ function findInvalidValue({
   return { message, position: entry.position, isSecret: entry.isSecret === true };
 }
 
-/** Returns lnd's error for a missing etcd host. This is certain even if some values are placeholders. */
-function checkEtcdHost({ entries, conf }: NodeInput): string | undefined {
-  const hasPlaceholderName = conf?.text
+const hasPlaceholderName = (conf: ConfFile | undefined) =>
+  conf?.text
     .split("\n")
     .some((line) => /^[ \t]*[^#;\s]/.test(line) && hasPlaceholder(line.split("=")[0] ?? ""));
+
+/** Returns lnd's error for a missing etcd host. This is certain even if some values are placeholders. */
+function checkEtcdHost({ entries, conf }: NodeInput): string | undefined {
   const isSet = entries.some(({ name }) => /^db\.etcd\.(?:host|embedded)$/.test(name));
   const isEtcd = findLastEntry(entries, "db.backend")?.value === "etcd";
-  return isEtcd && !isSet && !hasPlaceholderName ? loadConfig(["--db.backend=etcd"]) : undefined;
+  return isEtcd && !isSet && !hasPlaceholderName(conf)
+    ? loadConfig(["--db.backend=etcd"])
+    : undefined;
 }
 
 const invalidValueError =

@@ -23,7 +23,12 @@ import {
 import { selectRelease } from "@leaderlab/check-model/release";
 import { leaderSettingFlags } from "@leaderlab/lnd-node";
 import { summarizeGuard } from "./describe-watchdog.ts";
-import { findReleaseErrors, loadConfig, toVersionFlags } from "./find-config-errors.ts";
+import {
+  findMissingNetwork,
+  findReleaseErrors,
+  loadConfig,
+  toVersionFlags,
+} from "./find-config-errors.ts";
 import { hasReaper } from "./has-reaper.ts";
 import { resolveShutdown } from "./resolve-shutdown.ts";
 import { type Replica, startReplica } from "./start-replica.ts";
@@ -96,7 +101,7 @@ export async function resolveNode(
     restApi: readRestApi(replica, node),
     flags: [...versionFlags, ...toTimingFlags(entries, versionFlags)],
     guard,
-    configErrors: configErrors ?? [],
+    configErrors: configErrors ?? findMissingNetwork(replica, node, launch.position),
     loopbackPorts: findLoopbackPorts(replica),
     shutdown,
     hasReaper: await hasReaper(launch, replica.entrypoint),

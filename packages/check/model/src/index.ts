@@ -135,6 +135,7 @@ export {
   isEnabled,
   isNodeOption,
   type LndSettings,
+  networks,
   type RestApi,
   type Shutdown,
   type StartedReplica,

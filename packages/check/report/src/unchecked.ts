@@ -14,14 +14,14 @@ const realParts = ["images", "secrets", "servers", "network"];
 
 /** What the cluster guides require and no rule covers. */
 const clusterRequirements = [
-  "Postgres's synchronous replicas and lock limit",
+  "Postgres's lock limit",
+  "its synchronous replicas outside CloudNativePG",
   "that the fence's SQL has been run in lnd's database",
   "that its logins have no other grants",
   "that etcd is private and has three members",
   "that the nodes have separate chain backends",
   "that they run one lnd release, 0.21 or later, if no image tag shows it",
   "that peers reach the leader",
-  "that no node has wallet-unlock-allow-create",
   "that the lease file survives a restart",
   "and channel backups",
 ];

@@ -2,6 +2,7 @@ import { simulateJointDeployment } from "@leaderlab/check-facts";
 import { detectFileKind, mayConcernLnd, mentionsElection } from "@leaderlab/check-formats";
 import { type CheckSettings, findIncludedSources, getContract } from "@leaderlab/check-lint";
 import {
+  baseName,
   type CheckReport,
   type Deployment,
   type Finding,
@@ -203,8 +204,11 @@ function skipEmptyFiles(
   const wasChecked = ({ isEmpty, isUnrelated }: CheckReport) => !(isEmpty || isUnrelated);
   const hasChecked = reports.some(wasChecked);
   return reports.map((report, index) => {
-    const isInFolder = sources[index]?.isInFolder === true;
+    const source = sources[index];
+    const isInFolder = source?.isInFolder === true;
     const isScript = report.evidence?.kind === "script";
+    if (isScript && isInFolder && !hasRole && outcomeOf(report) === "broken")
+      return looksLikeReadinessProbe(source) ? report : askForRole(report);
     // A file passed by name needs a verdict if no other file has one, or if it is a script with a role.
     const needsVerdict = !hasChecked || (isScript && hasRole);
     if (!isInFolder && needsVerdict) return report;
@@ -229,6 +233,23 @@ function skipEmptyFiles(
     ];
     return { ...rest, problems: [], notices, isEmpty: true };
   });
+}
+
+/** Returns whether a script is named for readiness, or tests for an ACTIVE state but not for a standby's. */
+const looksLikeReadinessProbe = ({ file, text }: SourceText) =>
+  /read[yi]/i.test(baseName(file)) ||
+  (/\blncli\b.*\bstate\b|\/v1\/state\b/.test(text) &&
+    text.includes("ACTIVE") &&
+    !text.includes("WAITING"));
+
+/** Leaves a script unjudged if it fails only under the guess that it is a readiness probe. */
+function askForRole(report: CheckReport): CheckReport {
+  const probe = report.probes.find(({ role }) => role === "readiness");
+  if (probe === undefined) return report;
+  const message = `this script fails if it is a readiness probe: check it by itself, with --role if it is something else`;
+  const { position } = report.findings.find(({ severity }) => severity === "error") ?? probe;
+  const notice = { message, ...(position && { position }), rule: "PROBE020" } as const;
+  return { ...report, findings: [], tables: [], scenarios: [], notices: [notice] };
 }
 
 const hasUnjudgedParts = (report: CheckReport) =>

@@ -52,12 +52,18 @@ test("a warning about traffic fails only a strict check, and is then a failed ca
 });
 
 test("a cluster with neither safeguard fails on mainnet, until one comment accepts the risk", async () => {
+  const options = { ignore: ["ROUTE015"] } as const;
   const toMainnet = (comment: string): TextEdit => [
     "- --bitcoin.signet",
     `- --bitcoin.mainnet ${comment}\n            - --fee.url=https://fees`,
   ];
-  assert.deepEqual((await checkFolder(edit(toMainnet("")))).mistakes, ["error ROUTE011 lnd.yaml"]);
-  const accepted = await checkFolder(edit(toMainnet("# leaderlab-ignore ROUTE011: no funds")));
+  assert.deepEqual((await checkFolder(edit(toMainnet("")), options)).mistakes, [
+    "error ROUTE011 lnd.yaml",
+  ]);
+  const accepted = await checkFolder(
+    edit(toMainnet("# leaderlab-ignore ROUTE011: no funds")),
+    options,
+  );
   assert.equal(accepted.outcome, "holds", accepted.text);
 });
 

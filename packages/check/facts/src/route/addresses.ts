@@ -25,6 +25,8 @@ export interface PostgresTarget extends Address {
   readonly database: string;
   readonly schema: string;
   readonly requiresTls: boolean;
+  /** Undefined if a placeholder may decide it. */
+  readonly verifiesServer: boolean | undefined;
 }
 
 /**
@@ -71,6 +73,13 @@ export function parseDsn(
   // A placeholder may expand to a host with a port.
   const defaultPort = hasPlaceholder(host) ? undefined : 5432;
   const database = getParameter("dbname") ?? (path || env.get("PGDATABASE"));
+  const sslMode = getParameter("sslmode") ?? env.get("PGSSLMODE");
+  const rootCert = getParameter("sslrootcert") ?? env.get("PGSSLROOTCERT");
+  // With a root certificate, pgx treats `require` as `verify-ca`.
+  const isVerified =
+    sslMode?.startsWith("verify") || rootCert === "system" || (sslMode === "require" && !!rootCert);
+  // A placeholder at the end of a DSN may add any parameter.
+  const isOpen = hasPlaceholder(sslMode ?? (url ? query || path || authority : pairs));
   return {
     host: host.toLowerCase(),
     port: port === undefined ? defaultPort : Number(port) || undefined,
@@ -78,5 +87,6 @@ export function parseDsn(
     database: database ?? getParameter("user") ?? user ?? "",
     schema: getParameter("search_path") ?? "public",
     requiresTls: /^(?:require|verify)/.test(getParameter("sslmode") ?? ""),
+    verifiesServer: isVerified || (isOpen ? undefined : false),
   };
 }

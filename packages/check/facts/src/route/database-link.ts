@@ -4,6 +4,7 @@ import {
   hasUnknownOutput,
   type Infrastructure,
   isEnabled,
+  networks,
   type ResolvedLink,
 } from "@leaderlab/check-model";
 import { parseDsn } from "./addresses.ts";
@@ -25,10 +26,6 @@ import {
 import { isFullyVisible } from "./servers.ts";
 
 const dsnOption = "db.postgres.dsn";
-/** The options that choose a Bitcoin network. */
-export const networks = ["mainnet", "testnet", "testnet4", "signet", "regtest", "simnet"].map(
-  (name) => `bitcoin.${name}`,
-);
 
 interface Database {
   /** The lnd option that selects this database. Defects are reported at its position. */
@@ -108,7 +105,9 @@ export function resolveDatabaseLink(
     findOutlier(members, (member) => identifyDatabase(databases.get(member))) !== undefined ||
     [...databases.values()].some((item) => item?.dialed?.isLocal);
   const advice = `The files do not show that the nodes' addresses lead to one ${name}.`;
-  if (!isAmbiguous) return soundLink("database", `shared ${name}`, position);
+  const asyncReplicasAt = databases.get(first)?.dialed?.asyncReplicasAt;
+  if (!isAmbiguous)
+    return { ...soundLink("database", `shared ${name}`, position), asyncReplicasAt };
   const needsEtcdCluster = !isPostgres && !hasComputedName;
   return { ...unknownLink("database", name, advice, position), needsEtcdCluster };
 }
@@ -152,10 +151,14 @@ function checkLocalBackend(member: Member, members: readonly Member[]): Defect |
 
 function checkAgreement(members: readonly Member[]): Defect | undefined {
   const getNetwork = (member: Member) => networks.find((name) => isEnabled(member, name));
-  const getSqlMode = (member: Member) =>
-    member.unreadOptions === "possible"
-      ? undefined
-      : `${isEnabled(member, "db.use-native-sql") ? "" : "no "}db.use-native-sql`;
+  const compareSwitch = (name: string) => ({
+    describe: (member: Member) =>
+      member.unreadOptions === "possible"
+        ? undefined
+        : `${isEnabled(member, name) ? "" : "no "}${name}`,
+    options: [name, "db.backend"],
+    noun: "schemas",
+  });
   const getKnownBackend = (member: Member) => {
     const backend = getBackend(member);
     return backend === undefined || hasPlaceholder(backend) ? undefined : `db.backend=${backend}`;
@@ -163,7 +166,7 @@ function checkAgreement(members: readonly Member[]): Defect | undefined {
   const checks = [
     { describe: getKnownBackend, options: ["db.backend"], noun: "backends" },
     { describe: getNetwork, options: networks, noun: "networks" },
-    { describe: getSqlMode, options: ["db.use-native-sql", "db.backend"], noun: "schemas" },
+    ...["db.use-native-sql", "db.use-native-sql-wallet"].map(compareSwitch),
   ];
   for (const { describe, options, noun } of checks) {
     const { outlier, majority } = findOutlier(members, describe) ?? {};
@@ -213,7 +216,7 @@ function checkPostgresSetup(member: Member, server: DeployedProgram): Dialed["pr
   if (target.requiresTls && !/ssl/.test(text))
     return warn(
       `its sslmode requires TLS, which ${owner} does not offer`,
-      "Use sslmode=disable, or give Postgres a certificate.",
+      "Give Postgres a certificate, or on a private network use sslmode=disable.",
     );
   return undefined;
 }

@@ -3,6 +3,7 @@ import {
   hasPlaceholder,
   type Infrastructure,
   type NamedService,
+  type Position,
   type Uncertainty,
 } from "@leaderlab/check-model";
 import { type Address, isLocalHost } from "./addresses.ts";
@@ -21,6 +22,7 @@ export interface Dialed {
   /** Identifies the server: two addresses that lead to the same data have the same key. */
   readonly key: string;
   readonly server?: DeployedProgram | undefined;
+  readonly asyncReplicasAt?: Position | undefined;
   /** Whether the address is local to the node, where a proxy or an etcd member may listen. */
   readonly isLocal?: boolean;
   /** Why the connection fails, or does not lead to shared data. */
@@ -151,6 +153,7 @@ function dialService(dial: DialRequest): DialResult {
     const message = `${name} has no port ${port}, only ${ports.join(" and ")}`;
     return { problem: { message, advice: `Use port ${ports[0]}, or add ${port} to ${name}.` } };
   }
+  if (service.asyncReplicasAt !== undefined) return { asyncReplicasAt: service.asyncReplicasAt };
   const pods = infrastructure.programs.filter((program) => isSelected(service, program));
   const unselected = infrastructure.programs.find((program) => detectServer(program) === kind);
   if (pods.length === 0 && service.selector.size > 0 && unselected !== undefined) {

@@ -321,8 +321,8 @@ function checkClientCertificate(member: Member, infrastructure: Infrastructure |
 }
 
 /** If the address has a scheme, etcd's client uses it to decide whether to use TLS. */
-function usesTls(member: Member): boolean {
-  const { scheme } = parseEtcdHost(getValue(member, hostOption) ?? "");
+export function usesTls(member: Pick<Member, "entries">): boolean {
+  const { scheme } = parseEtcdHost(getEntry(member, hostOption)?.value ?? "");
   return scheme === "https" || (scheme !== "http" && !isEnabled(member, "db.etcd.disabletls"));
 }
 

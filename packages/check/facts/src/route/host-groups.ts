@@ -4,11 +4,12 @@ import {
   getElectionPrefix,
   isEnabled,
   type LndSettings,
+  networks,
   type SharedId,
 } from "@leaderlab/check-model";
 import { findRepeatedIds } from "../nodes/shared-ids.ts";
 import { parseDsn } from "./addresses.ts";
-import { findDatabase, networks } from "./database-link.ts";
+import { findDatabase } from "./database-link.ts";
 import { type Dialed, dialServer } from "./dial-server.ts";
 import { dialEtcd } from "./election-link.ts";
 import { getEntry, getValue, listMembers, type Member } from "./members.ts";

@@ -48,7 +48,8 @@ export function listMembers(
 }
 
 /** Returns the option that takes effect on a member. */
-export const getEntry = ({ entries }: Member, name: string) => findLastEntry(entries, name);
+export const getEntry = ({ entries }: Pick<Member, "entries">, name: string) =>
+  findLastEntry(entries, name);
 
 /** Returns an option's value. An empty value counts as not set. */
 export const getValue = (member: Member, name: string) =>

@@ -32,5 +32,9 @@ export async function findAbandonment(plan: SupervisorPlan): Promise<Abandonment
   return staysDownBefore ? "before 0.22" : "no";
 }
 
+/** Returns whether a supervisor restarts lnd after a failure, but not after exit code 0. */
+export const ignoresCleanExit = (plan: Pick<SupervisorPlan, "restart" | "exitCodes">) =>
+  restartsAfterExit(plan, 1) && !restartsAfterExit(plan, 0);
+
 const hasExitCodes = ({ exitCodes }: SupervisorPlan) =>
   Object.values(exitCodes ?? {}).flat().length > 0;

@@ -46,7 +46,8 @@ export function readCompose(
   }: Pick<LintSettings, "readFile" | "listFiles" | "manifests"> = {},
 ): Deployment {
   const dotEnv = readEnvFile(readFile(".env") ?? "");
-  const interpolator = new ComposeInterpolator(dotEnv);
+  // The shell always sets PWD, and Compose is usually run in the project's folder.
+  const interpolator = new ComposeInterpolator(new Map([...dotEnv, ["PWD", "."]]));
   const files = new ProjectFiles(source, interpolator, readFile);
   const root = files.readMerged();
   const entries = entriesAt(root, "services");

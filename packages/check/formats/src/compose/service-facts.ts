@@ -84,7 +84,9 @@ export function readEnvFiles(
 ): readonly (string | undefined)[] {
   const field = nodeAt(service, "env_file");
   const items = field?.kind === "list" ? field.items : field ? [field] : [];
-  return items.map((item) => readFile(textAt(item, "path") ?? textAt(item) ?? ""));
+  return items.map((item) =>
+    readFile((textAt(item, "path") ?? textAt(item) ?? "").replace(/^\$(?:PWD|\{PWD\})\//, "")),
+  );
 }
 
 /** A volume or config of a service. `read` takes a path below the mount point. */
@@ -117,7 +119,8 @@ export function readServiceMounts(
           : undefined;
       return text && { text };
     };
-    const message = `${from} is mounted as lnd's configuration, and is not among the checked files: create it there`;
+    const remedy = from.includes("$") ? "set its variable in .env" : "create it there";
+    const message = `${from} is mounted as lnd's configuration, and is not among the checked files: ${remedy}`;
     return /\.conf$/.test(path) && read("") === undefined
       ? { path, missing: { message, position } }
       : { path, read, isPersistent: true };

@@ -167,7 +167,13 @@ function readCloudNativePgServices(root: YamlNode): readonly NamedService[] {
     (item) => textAt(item),
   );
   // `-r` leads to any instance, which is always the primary if there is only one.
-  const readOnly = Number(textAt(root, "spec", "instances")) > 1 ? ["ro", "r"] : ["ro"];
+  const hasReplicas = Number(textAt(root, "spec", "instances")) > 1;
+  const readOnly = hasReplicas ? ["ro", "r"] : ["ro"];
+  const isSynchronous =
+    nodeAt(root, "spec", "postgresql", "synchronous") !== undefined ||
+    Number(textAt(root, "spec", "maxSyncReplicas")) > 0;
+  const asyncReplicasAt =
+    hasReplicas && !isSynchronous ? nodeAt(root, "spec", "instances")?.position : undefined;
   return ["rw", "ro", "r"]
     .filter((suffix) => !disabled.includes(suffix))
     .map((suffix) => ({
@@ -176,6 +182,7 @@ function readCloudNativePgServices(root: YamlNode): readonly NamedService[] {
       selector: new Map(),
       isHeadless: false,
       ports: new Map([[5432, "5432"]]),
+      asyncReplicasAt,
       ...(readOnly.includes(suffix) && { primaryService: `${name}-rw` }),
     }));
 }

@@ -1,4 +1,5 @@
 import {
+  baseName,
   type Deployment,
   isWalletScript,
   kubernetesTimings,
@@ -30,7 +31,9 @@ export function readScriptFile(
   const program = /^#!\s*\S*?(?:env\s+)?\b(bash|dash|ash|sh)\b/.exec(text.text)?.[1] ?? "sh";
   const shell = program as ShellProgram;
   const usedFunctions = [...libraries.values()].flatMap((library) => library.usedFunctions);
-  const isWaiter = !mayBeProbe(source) || [source.text, ...usedFunctions].some(hasWait);
+  const isWaiter =
+    (source.isInFolder === true && !mayBeProbe(source)) ||
+    [source.text, ...usedFunctions].some(hasWait);
   const probe = {
     name: source.file,
     role: role ?? (isWaiter ? ("waiter" as const) : ("readiness" as const)),
@@ -53,15 +56,9 @@ export function readScriptFile(
   return { containers: [{ name: source.file, probes: [parsedProbe] }], notices };
 }
 
-/**
- * Returns whether a script may be a readiness probe. One that was found in a folder must test for
- * an ACTIVE state, and not for WAITING_TO_START, which suggests a liveness probe.
- */
-function mayBeProbe({ text, isInFolder, isEmbedded = false }: SourceText): boolean {
-  if (isInFolder !== true) return true;
-  const queriesState = /\blncli\b.*\bstate\b|\/v1\/state\b/.test(text);
-  return !isEmbedded && queriesState && text.includes("ACTIVE") && !text.includes("WAITING");
-}
+/** Returns whether a script that was found in a folder may be a readiness probe. */
+const mayBeProbe = ({ file, isEmbedded }: SourceText) =>
+  isEmbedded !== true && !/liveness|(?:^|[^a-z])a?live|startup/i.test(baseName(file));
 
 function hasWait(script: string): boolean {
   return (

@@ -46,6 +46,7 @@ import { unnamedStandbys } from "./rollout/unnamed-standbys.ts";
 import { updateOutage } from "./rollout/update-outage.ts";
 import { changingCertificate } from "./route/changing-certificate.ts";
 import { dataInEtcd } from "./route/data-in-etcd.ts";
+import { fundsAtRisk } from "./route/funds-at-risk.ts";
 import { lockedLeader } from "./route/locked-leader.ts";
 import { mixedReleases } from "./route/mixed-releases.ts";
 import { noSafeguard } from "./route/no-safeguard.ts";
@@ -57,6 +58,7 @@ import { sharedLogin } from "./route/shared-login.ts";
 import { unfencedHandover } from "./route/unfenced-handover.ts";
 import { unguardedFence } from "./route/unguarded-fence.ts";
 import { unreachedNodes } from "./route/unreached-nodes.ts";
+import { unverifiedConnection } from "./route/unverified-connection.ts";
 import type { CheckRule } from "./rule.ts";
 import { bypassedWatchdog } from "./start/bypassed-watchdog.ts";
 import { ignoredHandover } from "./start/ignored-handover.ts";
@@ -150,6 +152,8 @@ export const allRules: readonly CheckRule[] = [
   noSafeguard,
   dataInEtcd,
   outdatedFence,
+  fundsAtRisk,
+  unverifiedConnection,
   // This one is last, because it reports only what no other rule explains.
   neverPasses,
 ];

@@ -63,6 +63,8 @@ export interface NamedService {
   readonly ports: ReadonlyMap<number, string>;
   /** If it selects a database's read-only replicas, the name of the primary's Service. */
   readonly primaryService?: string;
+  /** If it leads to a Postgres whose asynchronous replicas can be promoted, where they are declared. */
+  readonly asyncReplicasAt?: Position | undefined;
 }
 
 /** A Secret that the files define, or that a controller such as cert-manager creates from them. */

@@ -134,6 +134,11 @@ export function isEnabled({ entries }: Pick<LndSettings, "entries">, name: strin
   return /^(?:1|t|true|)$/i.test(findLastEntry(entries, name)?.value ?? "false");
 }
 
+/** The options that choose a Bitcoin network. */
+export const networks = ["mainnet", "testnet", "testnet4", "signet", "regtest", "simnet"].map(
+  (name) => `bitcoin.${name}`,
+);
+
 /** Sums up the REST APIs of nodes. Returns undefined if none shows whether it speaks TLS, or if they differ. */
 export function findRestApi(nodes: readonly LndSettings[]): RestApi | undefined {
   const apis = nodes.flatMap(({ effective }) => effective?.restApi ?? []);

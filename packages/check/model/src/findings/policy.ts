@@ -11,6 +11,7 @@ const consequences = {
   },
   "no-recovery": { kind: "lasting", text: "a node, a rollout or a service never recovers" },
   "closed-channel": { kind: "lasting", text: "a channel is force closed" },
+  "lost-funds": { kind: "lasting", text: "a wallet is exposed to others, or loses its records" },
   "broken-calls": { kind: "lasting", text: "a proxy makes calls fail, or run twice" },
   breach: { kind: "breach", text: "A wrong result from a probe or proxy" },
   delay: { kind: "bounded", text: "a delay or an outage that ends by itself" },

@@ -73,6 +73,8 @@ const ids = [
   "ROUTE011",
   "ROUTE012",
   "ROUTE013",
+  "ROUTE014",
+  "ROUTE015",
 ] as const;
 
 /** The stable ID of a rule. IDs are never reused. */

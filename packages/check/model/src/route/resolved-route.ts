@@ -87,6 +87,8 @@ export interface EntryLink extends BaseLink<"entry"> {
 interface ServerLink<Kind extends LinkKind> extends BaseLink<Kind> {
   /** Whether the link would be sound if the nodes' etcd addresses were known to be one cluster. */
   readonly needsEtcdCluster?: boolean;
+  /** If the database has asynchronous replicas that can be promoted, where they are declared. */
+  readonly asyncReplicasAt?: Position | undefined;
 }
 
 interface ElectionLink extends ServerLink<"election"> {

@@ -120,7 +120,10 @@ export class SupervisedNode {
 }
 
 /** Returns whether a supervisor starts a node again that has exited by itself. */
-export function restartsAfterExit({ restart, exitCodes }: SupervisorPlan, code: number): boolean {
+export function restartsAfterExit(
+  { restart, exitCodes }: Pick<SupervisorPlan, "restart" | "exitCodes">,
+  code: number,
+): boolean {
   const { clean = [], restarted = [], notRestarted = [] } = exitCodes ?? {};
   if (notRestarted.includes(code)) return false;
   const reason = code === 0 || clean.includes(code) ? "clean" : "exit code";

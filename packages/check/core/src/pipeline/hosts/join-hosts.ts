@@ -73,8 +73,8 @@ export async function joinHosts(
   const createFacts = (hostNode: DeclaredNode) => ({ ...base, hostNode });
   for (const { node, conf, unit } of hosts) {
     for (const { source } of unit) joined.set(source, createFacts(node));
-    // Outside a cluster too, an lnd.conf is judged by the release in its unit's image.
-    if (unit[0]?.node.launch?.image) joined.set(conf.source, createFacts(node));
+    // Outside a cluster too, an lnd.conf is judged with its unit's flags and image.
+    if (unit.length > 0) joined.set(conf.source, createFacts(node));
   }
   for (const group of groups) {
     const members = hosts.filter(({ node }) => group.members.some((item) => item.node === node));
@@ -143,8 +143,11 @@ async function resolveHosts(files: readonly HostFile[]) {
       unit[0] === undefined ? conf.node : combineUnitAndConf(unit[0], conf, clustered);
     const workload = { kind: "file", name: conf.source.file.slice(root.length) };
     const subject = `file ${workload.name}`;
-    const { lndVersion } = conf.settings;
-    const resolved = await resolveNode({ ...declared, subject, workload }, { lndVersion });
+    const { lndVersion, asCluster } = conf.settings;
+    const resolved = await resolveNode(
+      { ...declared, subject, workload, hasWholeConf: showsAllOptions(unit) },
+      { lndVersion, asCluster },
+    );
     // An id with a specifier such as %H, a variable or a template may differ from host to host.
     const isLiteral = /^[a-z\d][\w.-]*$/i.test(
       findLastEntry(resolved.entries, "cluster.id")?.value ?? "",
@@ -159,17 +162,20 @@ async function resolveHosts(files: readonly HostFile[]) {
   return hosts;
 }
 
+/** An image's entrypoint, a command that prepares lnd.conf, or a unit outside the files may add options. */
+const showsAllOptions = (unit: readonly HostFile[]) =>
+  unit.length > 0 &&
+  unit[0]?.node.launch?.image === undefined &&
+  !unit.some(({ source }) => /^\s*ExecStartPre\s*=.*conf/m.test(source.text));
+
 /** Records whether a node may have options outside the files. If not, a missing option is a mistake. */
 function markUnreadOptions({ node, unit }: HostNode, members: readonly HostNode[]): DeclaredNode {
-  const { effective, launch } = node;
+  const { effective } = node;
   const isCluster = members.some((member) => member.node.effective?.election === "yes");
   const hasEvidence = unit.length > 0 || members.length > 1;
   const isFullyResolved = effective?.unverified.length === 0;
   if (!isFullyResolved || !isCluster || !hasEvidence) return node;
-  // An image's entrypoint, a command that prepares lnd.conf, or a unit outside the files may add options.
-  const generatesConf = unit.some(({ source }) => /^\s*ExecStartPre\s*=.*conf/m.test(source.text));
-  const isComplete = unit.length > 0 && launch?.image === undefined && !generatesConf;
-  const unreadOptions = isComplete ? "none" : "unlikely";
+  const unreadOptions = showsAllOptions(unit) ? "none" : "unlikely";
   const replicas = effective.replicas.map(
     (replica): StartedReplica => ({ ...replica, unreadOptions }),
   );

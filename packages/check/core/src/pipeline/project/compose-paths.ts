@@ -26,7 +26,7 @@ interface ComposeReferences {
 export function findComposeReferences(project: readonly SourceText[]): ComposeReferences {
   const paths = new Set<string>();
   const files = new Map<string, SourceText>();
-  const knownValues = new Map<string, string>();
+  const knownValues = new Map([["PWD", "."]]);
   const addEnvFile = (path: string) => {
     paths.add(path);
     for (const [name, value] of readEnvFile(readLocalFile(path)?.text ?? ""))

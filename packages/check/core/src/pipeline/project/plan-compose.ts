@@ -93,7 +93,7 @@ function createJob(
   return {
     target: source.file,
     inputs,
-    env: createSecretPlaceholders(inputs, dotEnv),
+    env: { ...createSecretPlaceholders(inputs, dotEnv), PWD: "." },
     adapt: (text) => withRelativePaths(text, dirname(source.file)),
     commands: [
       ["docker", "compose", ...args],

@@ -58,6 +58,9 @@ ${buildVariables(manifest)}        ports:
 ${buildSharedMounts(manifest)}${buildProbes(grpcPort, contract)}${buildInitContainers(manifest)}${buildVolumes(manifest)}`;
 }
 
+const plainEtcdComment =
+  "        # leaderlab-ignore ROUTE015: --no-etcd-tls is for a network that authenticates and encrypts\n";
+
 function buildFlags(manifest: Manifest): string {
   const { network, grpcPort, restPort, peerPort, isFenced, hasEtcdTls } = manifest;
   const database = isFenced
@@ -90,7 +93,7 @@ function buildFlags(manifest: Manifest): string {
         - --wallet-unlock-password-file=/secrets/wallet-password
         - --backupfilepath=/backup/channel.backup
 ${database}        - --db.etcd.host=etcd:2379
-${toLines(etcdTls)}        - --cluster.enable-leader-election
+${onlyIf(!hasEtcdTls && network === "mainnet", plainEtcdComment)}${toLines(etcdTls)}        - --cluster.enable-leader-election
         - --cluster.leader-elector=etcd
         - --cluster.etcd-election-prefix=${electionPrefix}
         # Two nodes with the same id would both believe that they lead; a pod's name is unique.

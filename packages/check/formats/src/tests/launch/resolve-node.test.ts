@@ -172,7 +172,12 @@ test("lnd's own loader decides what is refused, for the version of the image", a
     return configErrors.map(({ message }) => message);
   };
   await assertRows(refuse, [
-    [["--rpclisten=alice:10009 --externalip=alice --tor.active"], []],
+    [
+      [
+        "--bitcoin.signet --bitcoin.node=neutrino --rpclisten=alice:10009 --externalip=alice --tor.active",
+      ],
+      [],
+    ],
     [
       ["--nope --norest=true"],
       ["unknown flag `nope'", "bool flag `--norest' cannot have an argument"],
@@ -182,7 +187,7 @@ test("lnd's own loader decides what is refused, for the version of the image", a
       ["--norest", "[Nope]\na=1\n[Bitcoin]\nalias=a"],
       ["could not find option group `Nope'", "unknown option: alias"],
     ],
-    [["--healthcheck.leader.attempts=2"], []],
+    [["--bitcoin.signet --bitcoin.node=neutrino --healthcheck.leader.attempts=2"], []],
     [
       ["--healthcheck.leader.attempts=2", "", "v0.17.5-beta"],
       ["unknown flag `healthcheck.leader.attempts'"],

@@ -21,8 +21,10 @@ export const separateDatabases: CheckRule = {
     link: checkLink("database"),
     // With `asCluster`, a node is checked as if it had an election. It has no route, so check it
     // here.
-    *node({ node, election }, { facts: { settings, outer } }) {
+    *node({ node, election }, { facts: { settings, outer, joint } }) {
       const { entries, effective, launch, isFile } = node;
+      // The unit has this file's options too.
+      if (isFile && joint.hostNode !== undefined) return;
       const hasNoRoute = isFile ? election === undefined : effective?.replicas.length === 0;
       // A node next to an embedded lnd.conf has that file's options too.
       if (settings.asCluster === undefined || !hasNoRoute || outer?.nodes?.length) return;

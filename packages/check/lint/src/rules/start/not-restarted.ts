@@ -1,6 +1,6 @@
-import type { Abandonment } from "@leaderlab/check-facts";
-import type { DeclaredNode } from "@leaderlab/check-model";
-import { hasUnknownRelease } from "@leaderlab/check-model/release";
+import { type Abandonment, ignoresCleanExit } from "@leaderlab/check-facts";
+import { type DeclaredNode, findLastEntry } from "@leaderlab/check-model";
+import { hasUnknownRelease, previousRelease } from "@leaderlab/check-model/release";
 import type { CheckRule, RuleMatch } from "../rule.ts";
 import { onReleases } from "./on-releases.ts";
 
@@ -11,12 +11,32 @@ export const notRestarted: CheckRule = {
   id: "START005",
   family: "start",
   impact: { consequence: "no-recovery" },
-  title: "a node that loses leadership is not restarted",
+  title: "a node that stops by itself is not restarted",
   reason:
-    "A leader that cannot confirm that it still leads stops, with exit code 15, or 0 before lnd 0.22. Neither Restart=on-failure nor Docker's on-failure starts it again after code 0. An etcd outage can take down every node that is not restarted.",
+    "A leader that cannot confirm that it still leads stops, with exit code 15, or 0 before lnd 0.22. Neither Restart=on-failure nor Docker's on-failure starts it again after code 0. An etcd outage can take down every node that is not restarted. Before 0.22, a single node can also exit with code 0 when its Postgres restarts.",
   advice,
   example: { wrong: "Restart=on-failure", right: "Restart=always" },
   check: {
+    *node({ node }, { facts: { deployment, joint } }) {
+      const { entries, effective } = joint.hostNode ?? node;
+      const isOnPostgres = findLastEntry(entries, "db.backend")?.value === "postgres";
+      const isOldRelease =
+        ((effective?.release ?? effective?.version)?.minor ?? 0) <= previousRelease.minor;
+      if (effective?.election !== "no" || !isOnPostgres || !isOldRelease) return;
+      const { unit, project } = deployment;
+      const service = project?.services.find(({ name }) => node.subject === `service ${name}`);
+      const staysDown = unit
+        ? ignoresCleanExit(unit.supervision)
+        : service?.restart.startsWith("on-failure");
+      if (!staysDown) return;
+      const condition = "Postgres restarts while lnd reads from it";
+      yield {
+        message:
+          "lnd before 0.22 can exit with code 0 when it loses Postgres, and this restart policy then leaves it down",
+        position: unit?.positions.get("Restart") ?? service?.position,
+        impact: { consequence: "no-recovery", uncertainty: { condition, kind: "rare" } },
+      };
+    },
     *compose({ unrestartedNode }, { facts }) {
       if (unrestartedNode === undefined) return;
       const { restart, abandonment, position } = unrestartedNode;

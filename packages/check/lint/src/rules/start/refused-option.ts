@@ -32,7 +32,7 @@ export const refusedOption: CheckRule = {
   impact: { consequence: "no-recovery" },
   title: "an option that lnd refuses",
   reason:
-    "lnd refuses to start when its command line or lnd.conf has an option or a section that its version does not know, an option in the wrong section, or a value that it cannot use. It also exits if two listen addresses overlap, such as localhost and 0.0.0.0 on one port.",
+    "lnd refuses to start when its command line or lnd.conf has an option or a section that its version does not know, an option in the wrong section, or a value that it cannot use, and when neither selects a network. It also exits if two listen addresses overlap, such as localhost and 0.0.0.0 on one port.",
   advice,
   example: { wrong: "db.etcd.certfile=/etcd.pem", right: "db.etcd.cert_file=/etcd.pem" },
   survivalDetail: "lnd does not start",

@@ -1,0 +1,73 @@
+import type { Facts } from "@leaderlab/check-facts";
+import { type DeclaredNode, findLastEntry, isEnabled, peerPort } from "@leaderlab/check-model";
+import type { CheckRule, RuleMatch } from "../rule.ts";
+import { checkMainnetNodes, isOnMainnet } from "./mainnet-nodes.ts";
+
+const allowCreate = "wallet-unlock-allow-create";
+const skipMigration = "db.skip-native-sql-migration";
+
+/** ROUTE014: the settings that the operator's handbook forbids. */
+export const fundsAtRisk: CheckRule = {
+  id: "ROUTE014",
+  family: "route",
+  impact: { consequence: "lost-funds" },
+  title: "a setting that puts mainnet funds at risk",
+  reason: `With ${allowCreate}, anyone who reaches a node that finds no wallet can create one from their own seed. With ${skipMigration}, lnd forgets every payment, so an app can pay twice. Promoting an asynchronous replica of Postgres can lose commits, and lnd may then publish an old channel state.`,
+  advice: "Remove the option.",
+  example: { wrong: `${skipMigration}=true`, right: "db.use-native-sql=true" },
+  isUnsimulated: true,
+  check: {
+    *deployment(facts) {
+      yield* checkMainnetNodes(facts, (node) => checkWalletCreation(node, facts));
+      yield* checkMainnetNodes(facts, checkMigration);
+      for (const { group, links } of facts.routes) {
+        const position = links.find((link) => link.kind === "database")?.asyncReplicasAt;
+        if (position === undefined || !group.nodes.some(isOnMainnet)) continue;
+        yield {
+          about: { name: group.subject },
+          message:
+            "the replicas of its Postgres are asynchronous, so promoting one can lose a channel's funds",
+          advice: "Set spec.postgresql.synchronous, as docs/guides/kubernetes.md describes.",
+          position,
+        };
+      }
+    },
+  },
+};
+
+/** Matches loopback, a Unix socket, and a bare port, which lnd opens on localhost. */
+const localAddress = /^(?:tcp[46]?:\/\/)?(?:localhost\b|127\.|\[?::1\b|unix|\d+$)/;
+
+function* checkWalletCreation(node: DeclaredNode, { deployment }: Facts): Iterable<RuleMatch> {
+  const listeners = isEnabled(node, "norest") ? ["rpclisten"] : ["rpclisten", "restlisten"];
+  const open = listeners.find((option) => {
+    const entries = node.entries.filter(({ name }) => name === option);
+    const flags = entries.filter(({ isFlag }) => isFlag);
+    // A flag replaces the lines of lnd.conf.
+    return (flags.length > 0 ? flags : entries).some(({ value }) => !localAddress.test(value));
+  });
+  if (!isEnabled(node, allowCreate) || open === undefined) return;
+  const isClustered = node.effective?.election === "yes";
+  const compose = deployment.hosts?.find(({ name }) => name === node.subject)?.compose;
+  const isUnpublished =
+    !compose?.networkMode && compose?.ports.every(({ port }) => port === peerPort);
+  if (isUnpublished && !isClustered) return;
+  const uncertainty = isClustered ? undefined : { condition: "others can reach that address" };
+  yield {
+    message: `${allowCreate} lets anyone who reaches ${open} create a wallet from their own seed, if the node ever finds none`,
+    advice: "Remove the option, and create the wallet once, with lnd on loopback.",
+    impact: { consequence: "lost-funds", uncertainty },
+    position: findLastEntry(node.entries, allowCreate)?.position,
+  };
+}
+
+function* checkMigration(node: DeclaredNode): Iterable<RuleMatch> {
+  if (!isEnabled(node, skipMigration)) return;
+  const isIdle = node.effective?.database?.usesNativeSql === false;
+  const condition = "you turn on db.use-native-sql";
+  yield {
+    message: `${skipMigration} makes lnd forget every payment and invoice when it moves to native SQL`,
+    impact: { consequence: "lost-funds", uncertainty: isIdle ? { condition } : undefined },
+    position: findLastEntry(node.entries, skipMigration)?.position,
+  };
+}
