@@ -129,6 +129,6 @@ test("a password that is an ordinary word stays where it is part of a name", () 
   const masker = new SecretMasker();
   masker.add("postgres");
   const words = new Set(["postgres", "db.backend=postgres"]);
-  const names = "db.backend=postgres db.postgres.timeout=0 postgres://lnd@postgres/lnd";
+  const names = "postgres://lnd@postgres/lnd db.postgres.timeout=0 db.backend=postgres";
   assert.equal(masker.mask(`${names} A=postgres postgres`, words), `${names} A=*** ***`);
 });
