@@ -72,6 +72,19 @@ test("what Traefik only logs and skips is refused with its reason", withTraefik,
   await assert.rejects(run(traefik({ transport: "disableHTTP3: true" })), /field not found/);
 });
 
+test("a TOML file is run, and the report has Traefik's reason", withTraefik, async () => {
+  using folder = temporaryFolder();
+  const file = join(folder.path, "dynamic.toml");
+  const router = '[http.routers.lnd]\nrule = "Hots(`a`)"\nservice = "lnd"\n';
+  writeFileSync(
+    file,
+    `${router}[[http.services.lnd.loadBalancer.servers]]\nurl = "https://lnd:8080"\n`,
+  );
+  const report = await checkFile(file);
+  assert.equal(outcomeOf(report), "could-not-run");
+  assert.match(JSON.stringify(report), /unsupported function: Hots/);
+});
+
 const compose = (flag: string) => `services:
   traefik:
     image: traefik:v3.7

@@ -73,7 +73,8 @@ export async function runEmbeddedProxies(
     const { findings } = toOuterFile(file, inner, { ...run, notices: [], judged: 0 });
     result = addRun(result, { ...run, findings }, getProxyId(range), source);
   }
-  const hasLabels = report.proxies?.some(({ id }) => id === getProxyId(source));
+  const hasLabels =
+    kind.name === "compose" && report.proxies?.some(({ id }) => id === getProxyId(source));
   return hasLabels ? runLabels(source, result, { ...shared, hasNoFixes: true }) : result;
 }
 

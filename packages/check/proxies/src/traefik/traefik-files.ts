@@ -19,6 +19,8 @@ import {
 } from "@leaderlab/check-model";
 
 export function isToml({ file, text }: SourceText): boolean {
+  // The result of `combineFiles` is JSON, under the name of the user's file.
+  if (text.startsWith("{\n")) return false;
   return /\.toml$/.test(file) || hasLine(text, /^\s*\[+(http|tcp|udp|tls)\b[^:]*\]$/);
 }
 
