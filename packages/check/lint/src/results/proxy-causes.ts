@@ -76,7 +76,7 @@ const causes: { readonly [Id in RequirementId]?: ProxyCause } = {
   "closes-streams": {
     rule: "PROXY003",
     advice:
-      "Look at what the proxy does with open connections when a node stops responding. If it cannot close them, put `leaderlab proxy` between it and the nodes.",
+      "Look at what the proxy does with open connections when a node stops responding. Envoy's HTTP routes need `connection_keepalive: { interval: 6s, timeout: 2s }` in the cluster's `http2_protocol_options`. If the proxy cannot close them, put `leaderlab proxy` between it and the nodes.",
   },
   "idle-streams": idleTimeout,
   "other-idle-streams": otherIdleTimeout,

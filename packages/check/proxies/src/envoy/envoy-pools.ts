@@ -38,6 +38,9 @@ export function envoyPools(root: YamlNode): readonly ProxiedPool[] {
 const bodyAdvice =
   'Match the body with `receive` (`"state":"SERVER_ACTIVE"` in hexadecimal: 227374617465223a225345525645525f41435449564522).';
 const panicAdvice = "Set `common_lb_config.healthy_panic_threshold` to 0.";
+const closeAdvice = "Set `close_connections_on_host_health_failure: true` on the cluster.";
+const keepaliveAdvice =
+  "That closes only tcp_proxy's connections, so also put `connection_keepalive: { interval: 6s, timeout: 2s }` in its `http2_protocol_options`. lnd disconnects a client that pings more often than every 5 s. For HTTP/1.1, use tcp_proxy.";
 const clusterTlsAdvice =
   "Give the cluster a `transport_socket` with an UpstreamTlsContext that trusts lnd's tls.cert. For gRPC over tcp_proxy, it needs `alpn_protocols: [h2]`, and the health check `tls_options: { alpn_protocols: [http/1.1] }`.";
 const checkTlsAdvice =
@@ -95,7 +98,8 @@ function readPool(cluster: YamlNode, root: YamlNode): ProxiedPool {
         edits: lacksLbConfig ? insertAfterName(cluster, noPanicMode) : [],
       },
       PROXY003: {
-        advice: "Set `close_connections_on_host_health_failure: true` on the cluster.",
+        advice:
+          routesTo(name, root).length === 0 ? closeAdvice : `${closeAdvice} ${keepaliveAdvice}`,
         edits: closeConnectionsEdits(cluster),
       },
       PROXY004: {
