@@ -86,7 +86,15 @@ export function findReleaseErrors(
  * simulated loader does not raise it, because simulated nodes default to regtest.
  */
 export function findMissingNetwork(
-  { entries, conf, unverified, isComplete, mayHaveHiddenConf, entrypoint }: Replica,
+  {
+    entries,
+    conf,
+    unverified,
+    isComplete,
+    mayHaveHiddenConf,
+    hasUnfinishedConf,
+    entrypoint,
+  }: Replica,
   { hasWholeConf = false, launch }: DeclaredNode,
   position: Position,
 ): readonly ConfigError[] {
@@ -97,7 +105,8 @@ export function findMissingNetwork(
     launch
       ?.processes(0)
       .main.volumes.some(({ path }) => path.endsWith("/.lnd") && !path.startsWith("/root/"));
-  if (!(isComplete || isWholeUnit) || mayHaveHiddenConf || hasLndFolder) return [];
+  if (!(isComplete || isWholeUnit) || mayHaveHiddenConf || hasUnfinishedConf || hasLndFolder)
+    return [];
   // Cluster settings without any chain are an excerpt, as in our guide.
   const hasChain = entries.some(({ name }) => /^(?:bitcoind?|btcd|neutrino)\./.test(name));
   const isExcerpt = !hasChain && (enablesElection(entries) || !entries.some(isNodeOption));

@@ -57,7 +57,9 @@ test("check does not pass nodes that may form a cluster", async () => {
     const files = { "lnd.yaml": manifest.replace("volumeMounts", probe) };
     await assertUnverified(files, /whether StatefulSet lnd-\d is part of a cluster/);
   }
-  const known = { "lnd.yaml": withInit("echo alias=a > /lnd/lnd.conf") };
+  const known = {
+    "lnd.yaml": withInit("printf 'bitcoin.signet=1\\nbitcoin.node=neutrino\\n' > /lnd/lnd.conf"),
+  };
   assert.equal((await checkFolder(known)).outcome, "holds");
 });
 
