@@ -195,7 +195,7 @@ test("in a folder, a script that cannot be judged is counted, and a role applies
     "wait.sh": `until ${sound}; do sleep 1; done`,
     "backup.sh": "lncli exportchanbackup --all > a && prune-backups",
     "invalid.sh": `until ${sound}; do "`,
-    "ready.sh": "lncli state | grep -q SERVER_READY",
+    "liveness.sh": "lncli state | grep -q SERVER_READY",
   }).map(([file, text]) => ({ file, text, isInFolder: true }));
   const reports = await checkSources(sources, deps);
   const output = formatReports(reports, "table", { isBrief: true });
@@ -218,5 +218,8 @@ test("in a folder, a script that only tests whether lnd is active is a readiness
   assert.equal(await judgeInFolder(sound), "readiness holds");
   assert.equal(await judgeInFolder(sound.replace("|", "| jq -r .State |")), "readiness broken");
   assert.equal(await judgeInFolder(`${sound} && lncli exportchanbackup --all`), "");
-  assert.equal(await judgeInFolder("lncli state | grep -qE 'WAITING_TO_START|LOCKED|ACTIVE'"), "");
+  assert.equal(
+    await judgeInFolder("lncli state | grep -qE 'WAITING_TO_START|LOCKED|ACTIVE'"),
+    "readiness holds",
+  );
 });
