@@ -235,10 +235,10 @@ test("a proxy is linted but not started if it cannot fail over, cannot be starte
       notices: [],
       isUnjudged: false,
     }));
-    const text = [...problems, ...notices.map(({ message }) => message)].join();
+    const reason = [...problems, ...notices.map(({ message }) => message)].join();
     // Looking for the program is the last step before its start.
-    if (text.includes("is not installed")) return "started";
-    return text.split(/, |;/)[0] + (isUnjudged ? "!" : "");
+    if (reason.includes("is not installed")) return "started";
+    return reason.split(/, |;/)[0] + (isUnjudged ? "!" : "");
   };
   await assertRows(reasonOf, [
     [["nginx", 2], "started"],

@@ -31,6 +31,7 @@ import { skipProxy } from "./run-results.ts";
 /** Computing fixes is much slower than linting, so only this many files get them. */
 const maxFilesWithFixes = 10;
 
+const isReport = (result: object): result is CheckReport => "target" in result;
 const hasFixes = ({ findings }: CheckReport) => findings.some(({ edits }) => edits !== undefined);
 
 /**
@@ -103,7 +104,7 @@ export async function checkTogether(
           { ...source, ...(expanded && { expanded }) },
           { ...getSettings(source), ...(together && { together }), ...nodeApis, hasNoFixes },
         );
-    if (!("target" in report)) {
+    if (!isReport(report)) {
       const index = checked.indexOf(mount?.project ?? source);
       if (reports[index]) reports[index] = withUnrunMount(reports[index], report);
       continue;
