@@ -142,11 +142,13 @@ export function servicePool(service: TraefikService): ProxiedPool {
     const node = nodeAt(check?.value, key);
     return { edits: node === undefined ? [] : [{ position: node.position, text }] };
   };
+  const poolCheck = readCheck(service, check);
+  const hasMacaroon = poolCheck.kind === "http" && poolCheck.hasMacaroon;
   return {
     subject,
     position,
     servers,
-    check: readCheck(service, check),
+    check: poolCheck,
     ...(check !== undefined && computeDetection(readSchedule(check))),
     ...(transport !== undefined && { transport }),
     cutsSessions: false,
@@ -159,7 +161,8 @@ export function servicePool(service: TraefikService): ProxiedPool {
       PROXY003: { advice },
       PROBE011: { advice: checkAdvice },
       PROXY005: replaceField("method", '"GET"'),
-      PROXY006: replaceField("path", '"/v1/state"'),
+      // A standby answers /v1/state with 200 too, so only /v1/getinfo can find the leader.
+      PROXY006: { advice: checkAdvice, ...(hasMacaroon && replaceField("path", '"/v1/getinfo"')) },
       PROXY007: {
         advice:
           "Use https:// and a serversTransport with `insecureSkipVerify: true`, or with lnd's tls.cert in `rootCAs`.",

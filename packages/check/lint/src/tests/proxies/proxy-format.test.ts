@@ -220,8 +220,8 @@ test("a Traefik service connects as its URLs and its transport say", async () =>
     ],
   );
   assert.match(
-    service(["http", "healthCheck: {path: /a}"]).fixed("PROXY006"),
-    /path: "\/v1\/state"}/,
+    service(["http", "healthCheck: {headers: {macaroon: a}, path: /a}"]).fixed("PROXY006"),
+    /path: "\/v1\/getinfo"}/,
   );
   const read = (text: string) => traefik.read({ file: "f", text });
   assert.match(catchSourceError("entryPoints: {}", read) ?? "", /static configuration/);
