@@ -25,9 +25,7 @@ export interface FixOptions {
 const shells = ["dash", "bash", "busybox"] as const;
 
 const flags = {
-  write: toggle(
-    "Apply the patch, unless the installed HAProxy, nginx or Caddy refuses the result.",
-  ),
+  write: toggle("Apply the patch, unless the installed proxy refuses the result."),
   contract: checkContractFlag,
   ignore: ignoreFlag,
   kind: kindFlag(fileKinds),

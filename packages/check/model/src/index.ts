@@ -168,6 +168,7 @@ export {
 } from "./deployment/probe.ts";
 export {
   type BodyMatch,
+  checksLeaderProxy,
   type FailurePenalty,
   type HttpCheck,
   type IdleLimit,
@@ -359,7 +360,6 @@ export {
   severalReadyMeasure,
   splitBrainMeasure,
   type TruthTable,
-  type UnrunProxy,
 } from "./results/check-report.ts";
 export { getExpectedResult, getExpectedResults } from "./results/expectations.ts";
 export { proxyLimits } from "./results/proxy-limits.ts";

@@ -21,7 +21,7 @@ export interface CleanRun extends RunNotes {
   readonly isCutShort: boolean;
   /** Set if the steps have succeeded, but the books are wrong. */
   readonly wrongBooks?: Failure | undefined;
-  /** Set if a withdrawal afterwards was refused or booked wrongly. It counts only if a new user can. */
+  /** Set if a withdrawal afterwards was refused or booked wrongly. It counts only if a new user can withdraw. */
   readonly lock?: Failure | undefined;
 }
 

@@ -48,7 +48,7 @@ function isInOrdinaryName(text: string, [start, end]: Range, ordinaryWords: Read
   const setting = /[a-z][\w.-]*=$/i.exec(before)?.[0].toLowerCase();
   return (
     /\w[./_-]$|[@[]$|--$/.test(before) ||
-    /^(?:[./_-]\w|:)/.test(text.slice(end, end + 2)) ||
+    /^(?:[./_-]\w|:[\w/])/.test(text.slice(end, end + 2)) ||
     (setting !== undefined && ordinaryWords.has(setting + word))
   );
 }

@@ -36,7 +36,7 @@ import { type Contract, ContractError, inconclusive } from "./contract.ts";
 import { reportSetupOnce } from "./report-once.ts";
 
 /**
- * The proxy under test: a configuration for HAProxy, nginx or Caddy, or a proxy that is already
+ * The proxy under test: a configuration for HAProxy, nginx, Caddy, Traefik or Envoy, or a proxy that is already
  * running. `entrances` are the addresses that its clients dial, and `places` the local addresses at
  * which it expects nodes. Each case starts simulated nodes there.
  */

@@ -243,7 +243,7 @@ test("a proxy is linted but not started if it cannot fail over, cannot be starte
   await assertRows(reasonOf, [
     [["nginx", 2], "started"],
     [["nginx", 2, "", { hasNoScenarios: true }], ""],
-    [["nginx", 0], ""],
+    [["nginx", 0], "its backend for lnd has no servers"],
     [["nginx", 1], "started"],
     [["caddy", 2, '{"apps": {}}'], "it is Caddy's JSON"],
     [["haproxy", 2, "global\n lua-load a"], "lua-load runs a program"],

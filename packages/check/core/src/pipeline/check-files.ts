@@ -155,7 +155,7 @@ const infrastructurePattern =
 
 /** Matches the files with objects or Traefik settings on which other files depend. */
 const referencedPattern =
-  /\bkind"?:\s*"?(?:ConfigMap|Secret|IngressClass|Middleware|ServersTransport|(?!Network)\w+Policy\b)|^ +(?:middlewares|routers):|^\s*\[+(?:http|tcp)\.|traefik\.(?:http|tcp)\.|entry[pP]oints|servers[tT]ransport|TRAEFIK_/m;
+  /\bkind"?:\s*"?(?:ConfigMap|Secret|IngressClass|Gateway|Middleware|ServersTransport|(?!Network)\w+Policy\b)|^ +(?:middlewares|routers):|^\s*\[+(?:http|tcp)\.|traefik\.(?:http|tcp)\.|entry[pP]oints|servers[tT]ransport|TRAEFIK_/m;
 
 async function simulateTogether(
   sources: readonly SourceText[],
@@ -227,8 +227,8 @@ function skipEmptyFiles(
       ...report.notices.map(({ message, position, rule }) => ({
         message,
         ...(position && { position }),
-        // A probe that was skipped still keeps the check from passing.
-        ...(rule === "PROBE020" && !isScript && { rule }),
+        // A probe or a proxy that was skipped still keeps the check from passing.
+        ...((rule === "PROBE020" || rule === "PROXY011") && !isScript && { rule }),
       })),
       ...problems.map((message) => ({ message })),
     ];

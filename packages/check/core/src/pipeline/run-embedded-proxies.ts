@@ -10,6 +10,7 @@ import {
   type DraftReport,
   findIncludedSources,
   getProxyId,
+  testYourself,
   toOuterFile,
 } from "@leaderlab/check-lint";
 import {
@@ -88,7 +89,7 @@ async function runLabels(source: SourceText, report: DraftReport, settings: Chec
   if (pools.some(({ servers }) => servers.some(({ port }) => port === undefined)))
     return skip("the files do not show lnd's port; add the label loadbalancer.server.port");
   if (pools.some(({ servers, check }) => servers.length > 1 && check.kind === "unknown"))
-    return skip("it follows Docker's health checks; start it yourself and check it with --url");
+    return skip(`it follows Docker's health checks; ${testYourself}`);
   // Traefik's own files may be mounted without being among the checked ones.
   const mounted = [...source.text.matchAll(/\.\/[\w./-]+\.(?:ya?ml|toml)\b/g)].flatMap(([file]) => {
     const content = settings.readFile?.(file);

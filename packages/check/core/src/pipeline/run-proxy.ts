@@ -4,6 +4,7 @@ import {
   explainProxyScenarios,
   explainsRequirement,
   isError,
+  testYourself,
   toFinding,
   toRunnableSource,
   type Violation,
@@ -58,14 +59,14 @@ export async function runProxyFile(
 ): Promise<RunResults> {
   if (settings.hasNoScenarios) return emptyResult;
   const runnable = toRunnableSource(main, settings);
-  if (runnable === undefined || nodes === 0) return emptyResult;
-
   const skip = (reason: string) => skipProxy(main, reason);
+  if (runnable === undefined) return skip("it includes a file that is missing; pass that too");
+  if (nodes === 0) return skip("its backend for lnd has no servers; list them");
   if (facts.pools.some(({ pool }) => pool.saysLeaderProxy) && !isLeaderProxy(runnable.text))
     return skip(
       "it forwards to `leaderlab proxy`; put leaderlab in the backend's name to run both",
     );
-  if (!isEngine(kind)) return skip(`check cannot start ${kind}; ${testYourself}`);
+  if (!isEngine(kind)) return emptyResult;
   const engine = proxyEngines[kind];
   const named = nameKnownNodes(runnable, kind, facts.pools);
   const others = (settings.manifests ?? []).filter(({ text }) => text !== main.text);
@@ -106,8 +107,6 @@ export async function runProxyFile(
   if (doubt === undefined) return { ...run, notices };
   return { ...run, scenarios, notices, problems: [...run.problems, `${source.file}: ${doubt}`] };
 }
-
-const testYourself = "start it yourself and check it with --url";
 
 /** The lab sees only this file, so give lnd's name and default port to the servers that other files identify. */
 function nameKnownNodes(

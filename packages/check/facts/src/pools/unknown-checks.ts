@@ -1,4 +1,5 @@
 import {
+  checksLeaderProxy,
   formatPosition,
   type HttpCheck,
   isGrpcPort,
@@ -10,15 +11,13 @@ import {
 } from "@leaderlab/check-model";
 import { explainUnsupportedPattern } from "./health-check.ts";
 
-/** The health endpoints of `leaderlab proxy`, for which the status code alone is enough. */
-const leaderProxyPaths = /^\/(leader|ready)$/;
-
 /** Determines which program receives a health check: lnd, `leaderlab proxy` or something else. */
 export function findCheckTarget(
-  { path, port }: HttpCheck,
+  check: HttpCheck,
   { servers }: ProxiedPool,
 ): "lnd" | "leader-proxy" | "other" {
-  if (leaderProxyPaths.test(path)) return "leader-proxy";
+  if (checksLeaderProxy(check)) return "leader-proxy";
+  const { path, port } = check;
   const checkedPort = port ?? servers[0]?.port;
   return path.startsWith("/v1/") || isRestPort(checkedPort) || isGrpcPort(checkedPort)
     ? "lnd"

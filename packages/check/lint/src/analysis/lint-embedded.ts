@@ -78,7 +78,7 @@ export async function lintEmbeddedFiles(
     for (const proxy of linted.proxies ?? []) {
       const position = file.text.position(positions.offsetsOf(proxy.position));
       // A run quotes the proxy, and no report may quote a Secret.
-      const secret = file.isSecret && { name: file.name, kind: "a proxy from a Secret" };
+      const secret = file.isSecret && { kind: "secret" };
       proxies.push({ ...proxy, id: getProxyId(range), position, ...secret });
     }
   }
@@ -139,7 +139,11 @@ async function lintEmbedded(
     if (!(error instanceof SourceError)) throw error;
     if (kind === undefined || !mentionsLnd(`${inner.file} ${inner.text}`)) return undefined;
     const { message, position } = error;
-    const notice = { message: `${inner.file}: ${message}`, ...(position && { position }) };
+    const notice: Notice = {
+      message: `${inner.file}: ${message}`,
+      ...(position && { position }),
+      ...(kind.name in proxyFormats && { rule: "PROXY011" }),
+    };
     return { findings: [], notices: [notice], judged: 0 };
   }
 }
@@ -157,8 +161,9 @@ function hideSecretContent(
       const message = `${title} (${locate(finding.position)})`;
       return { ...finding, message, advice, subject: name };
     }),
-    notices: notices.map(({ position }) => ({
+    notices: notices.map(({ position, rule }) => ({
       message: locate(position),
+      ...(rule === "PROXY011" && { rule }),
       ...(position && { position }),
     })),
     judged,

@@ -6,6 +6,7 @@ import {
   cleanPath,
   type DeployedProxy,
   getFilePosition,
+  lndPools,
   type Notice,
   type Position,
   type ProxiedPool,
@@ -18,8 +19,10 @@ import { proxyEngines, proxyFormats } from "@leaderlab/check-proxies";
 export interface ReadProxy {
   /** The result of `getProxyId` for its main file or its object. */
   readonly id: string;
+  /** The ID of an included file with its backends, which may be run without the main file. */
+  readonly includedId?: string;
   readonly name: string;
-  /** Its format, such as `haproxy`, or `object` for an Ingress or a route. */
+  /** Its format, such as `haproxy`. An Ingress or a route has `object`, and a Secret's file `secret`. */
   readonly kind: string;
   /** Where an ignore comment accepts it. */
   readonly position: Position;
@@ -37,7 +40,7 @@ export function getProxyId(start: Pick<Position, "file"> & Partial<Position>): s
   return `${cleanPath(start.file)}:${start.line ?? 1}:${start.column ?? 1}`;
 }
 
-/** Lists the proxies of a file: itself, its Ingresses and labels, and those on its routes. */
+/** Lists the proxies of a file: itself, its Ingresses and labels, and those that it deploys or routes through. */
 export function listReadProxies(
   source: SourceText,
   kind: string,
@@ -47,7 +50,8 @@ export function listReadProxies(
     if (object?.isPassthrough) return [];
     if (object) return [{ ...object, id: getProxyId(object.position), kind: "object" }];
     const proxy = { id: getProxyId(source), name: source.file, kind, position };
-    return [kind === "compose" ? { ...proxy, name: labelsName(source), kind: "traefik" } : proxy];
+    const labels = { name: `Traefik with the labels of ${source.file}`, kind: "traefik" };
+    return [{ ...proxy, ...(kind === "compose" && labels) }];
   });
   const sources = [source, ...(facts.settings.manifests ?? [])];
   const routed = facts.routes
@@ -61,10 +65,12 @@ export function listReadProxies(
           .flatMap((pool) => toReadProxy(proxy, pool, sources)),
       );
     });
-  return [...own, ...routed];
+  // A single node has no route.
+  const hosted = (facts.routes.length > 0 ? [] : (facts.deployment.hosts ?? []))
+    .flatMap(({ proxies }) => proxies)
+    .flatMap((proxy) => lndPools(proxy.pools).flatMap((pool) => toReadProxy(proxy, pool, sources)));
+  return [...own, ...routed, ...hosted];
 }
-
-const labelsName = ({ file }: SourceText) => `Traefik with the labels of ${file}`;
 
 /** Names a deployed proxy after the main file that has or includes a pool. */
 function toReadProxy(
@@ -83,14 +89,19 @@ function toReadProxy(
     startsWithin(start, getFilePosition(text)),
   );
   const id = getProxyId(embedded ? getFilePosition(embedded.text) : start);
-  return [{ id, name: embedded?.name ?? start.file, kind, position }];
+  const included = position.file !== start.file && {
+    includedId: getProxyId({ file: position.file }),
+  };
+  return [{ id, name: embedded?.name ?? start.file, kind, position, ...included }];
 }
 
-const testYourself = "start it yourself and check it with --url";
+/** The advice for a proxy that `check` cannot run. */
+export const testYourself = "start it yourself and check it with --url";
 
 function explainUnrun({ name, kind }: ReadProxy): string {
   if (kind === "object")
     return `${name} does more than pass TLS through, and check cannot run it: deploy it and check it with --url`;
+  if (kind === "secret") return `${name} was not run, because it is in a Secret: ${testYourself}`;
   return kind in proxyFormats
     ? `${name} was not run: pass its file to check too, or ${testYourself}`
     : `${name} was not run, because check cannot start ${kind}: ${testYourself}`;
@@ -109,12 +120,14 @@ export function reportUnrunProxies<Report extends ProxyReport>(
     reports.flatMap(({ notices }) => notices).map(({ proxy, message }) => [proxy, message]),
   );
   const toNotice = (proxy: ReadProxy): Notice => {
-    const reason = reasons.get(proxy.id);
+    const reason = reasons.get(proxy.id) ?? reasons.get(proxy.includedId ?? proxy.id);
     const message = reason ? `${proxy.name} was not run: ${reason}` : explainUnrun(proxy);
     return { message, position: proxy.position, rule: "PROXY011", isUnjudged: true };
   };
   return reports.map(({ proxies = [], runProxies: _run, ...report }) => {
-    const unrun = proxies.filter(({ id }) => !handled.has(id) && handled.add(id));
+    const unrun = proxies.filter(
+      ({ id, includedId = id }) => !handled.has(id) && !handled.has(includedId) && handled.add(id),
+    );
     const notices = [
       ...report.notices.filter(({ proxy }) => proxy === undefined),
       ...unrun.filter(({ kind }) => !runsNoProxy || kind === "object").map(toNotice),

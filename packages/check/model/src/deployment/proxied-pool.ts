@@ -174,6 +174,8 @@ export interface ProxiedPool {
   readonly transport?: Transport;
   /** Whether the proxy verifies every server's certificate against one trusted file. Default: false. */
   readonly verifiesServers?: boolean;
+  /** Whether it accepts any server. Default: unless its text names a file that it trusts. */
+  readonly skipsVerification?: boolean;
   /** Where the transport is configured. Default: at the first server. */
   readonly transportPosition?: Position;
   /** How long a dead server may keep getting traffic. Undefined if there is no known check schedule. */
@@ -221,3 +223,7 @@ export interface ProxiedPool {
   readonly object?: ProxyObject;
   readonly fixes: { readonly [Id in RuleId]?: ProxyFix };
 }
+
+/** Returns whether a health check asks `leaderlab proxy`, for which the status code alone is enough. */
+export const checksLeaderProxy = (check: { readonly kind: string; readonly path?: string }) =>
+  check.kind === "http" && /^\/(?:leader|ready)$/.test(check.path ?? "");

@@ -1,4 +1,4 @@
-import { lndPools, type Replacement } from "@leaderlab/check-model";
+import { checksLeaderProxy, lndPools, type Replacement } from "@leaderlab/check-model";
 import { guessProtocol } from "../common/guess-protocol.ts";
 import type { Admission, ProxyEngine, RewriteTargets } from "../common/proxy-engine.ts";
 import { allDirectives, findDirective } from "../text/read-blocks.ts";
@@ -27,7 +27,8 @@ export const caddyEngine: ProxyEngine = {
   // Caddy has one `health_port` for all upstreams. A REST pool can do without it, but a gRPC pool cannot.
   needsSharedPorts: (source) =>
     lndPools(caddyPools(readCaddyfile(source))).some(
-      (pool) => hasHealthPort(pool) && !checksLeaderProxy(pool) && detectProtocol(pool) === "grpc",
+      (pool) =>
+        hasHealthPort(pool) && !checksLeaderProxy(pool.check) && detectProtocol(pool) === "grpc",
     ),
   listArguments: (source) =>
     allDirectives(caddyImports.parse(readCaddyfile(source)))
@@ -129,16 +130,13 @@ function rewriteGlobalOptions({ options }: Caddyfile): readonly Replacement[] {
 const hasHealthPort = ({ segment }: CaddyPool) =>
   findDirective(segment.block, "health_port") !== undefined;
 
-const checksLeaderProxy = ({ check }: CaddyPool) =>
-  check.kind === "http" && /^\/(leader|ready)$/.test(check.path);
-
 function rewriteReverseProxy(pool: CaddyPool, targets: RewriteTargets): Replacement[] {
   const { leaderProxy, nodes, nodeCertificates } = targets;
   const values: { readonly [name: string]: string } = {
-    health_port: String(checksLeaderProxy(pool) ? leaderProxy.adminPort : nodes[0]?.restPort),
+    health_port: String(checksLeaderProxy(pool.check) ? leaderProxy.adminPort : nodes[0]?.restPort),
     tls_server_name: "localhost",
   };
-  const checksOwnPort = !checksLeaderProxy(pool) && detectProtocol(pool) === "rest";
+  const checksOwnPort = !checksLeaderProxy(pool.check) && detectProtocol(pool) === "rest";
   // `health_port` alone turns the checks on.
   const hasPath = ["health_uri", "health_path"].some((name) =>
     findDirective(pool.segment.block, name),

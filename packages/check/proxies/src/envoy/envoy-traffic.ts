@@ -13,7 +13,7 @@ interface FilterConfig {
   readonly chain: YamlNode;
 }
 
-export const listChains = (listener: YamlNode) => [
+const listChains = (listener: YamlNode) => [
   ...itemsAt(listener, "filter_chains"),
   ...[nodeAt(listener, "default_filter_chain") ?? []].flat(),
 ];

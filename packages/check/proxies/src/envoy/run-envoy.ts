@@ -1,5 +1,7 @@
 import {
+  checksLeaderProxy,
   isGrpcPort,
+  isRestPort,
   itemsAt,
   lndPools,
   nodeAt,
@@ -107,9 +109,23 @@ function adapt(source: SourceText, targets: RewriteTargets) {
     fronts,
     changes: [],
     admissions: [...context.accessRules].map((name) => ({ name, from: 0, to: 0, text: "" })),
+    obstacle: findObstacle(source, nodePools),
     hint: "no static listener leads to a cluster that looks like lnd",
     finish,
   };
+}
+
+/** Returns why the copy would work although the user's Envoy may not, if it would. */
+function findObstacle({ text }: SourceText, pools: readonly LabPool[]): string | undefined {
+  const advice = "start Envoy yourself and check it with --url";
+  if (/with_?request_?body/i.test(text)) return `its ext_authz holds back the body; ${advice}`;
+  const asksOtherProgram = ({ check, servers }: LabPool) => {
+    const port = "port" in check ? check.port : undefined;
+    const isLnd = isRestPort(port) || isGrpcPort(port) || port === servers[0]?.port;
+    return port !== undefined && !isLnd && !checksLeaderProxy(check);
+  };
+  if (!pools.some(asksOtherProgram)) return undefined;
+  return `its health check uses a port that is not known to be lnd's; ${advice}`;
 }
 
 function adaptCluster(
@@ -159,6 +175,5 @@ function adaptCluster(
 
 function chooseCheckPort(port: number | undefined, { check }: ProxiedPool, target: BackendTarget) {
   if (isGrpcPort(port)) return target.grpcPort;
-  const checksLeaderProxy = check.kind === "http" && /^\/(?:leader|ready)$/.test(check.path);
-  return (checksLeaderProxy ? target.adminPort : undefined) ?? target.restPort;
+  return (checksLeaderProxy(check) ? target.adminPort : undefined) ?? target.restPort;
 }

@@ -1,4 +1,9 @@
-import { lndPools, type Replacement, replaceRanges } from "@leaderlab/check-model";
+import {
+  checksLeaderProxy,
+  lndPools,
+  type Replacement,
+  replaceRanges,
+} from "@leaderlab/check-model";
 import { guessProtocol } from "../common/guess-protocol.ts";
 import type {
   BackendTarget,
@@ -181,8 +186,7 @@ function redirectServer(
     const closedPort = { from: line.to, to: line.to, text: options.has("port") ? " port 1" : "" };
     return [{ ...word, text: address }, closedPort];
   }
-  const checksLeaderProxy = check.kind === "http" && /^\/(leader|ready)$/.test(check.path);
-  const adminPort = checksLeaderProxy ? backend.adminPort : undefined;
+  const adminPort = checksLeaderProxy(check) ? backend.adminPort : undefined;
   const hasMovedPort = targets.movesCheckPort && readCheckLines(section).connects.some(hasPort);
   // Adding `port` stops the check from inheriting the server's `ssl`, so it then needs `check-ssl`.
   const losesTls =

@@ -136,6 +136,7 @@ function readNginxSettings(
         responseBuffer: { name: buffering.key, position: buffering.keyPosition, fix },
       }),
     transport: isTls ? "tls" : "plain",
+    skipsVerification: !isTls || getText("proxy-ssl-verify") !== "on",
     idleLimits: [
       { ...timeoutOrDefault(timeout, getText(timeout), defaultMs), position, passesPings: false },
     ],

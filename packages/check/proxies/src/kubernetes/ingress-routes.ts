@@ -50,12 +50,31 @@ export function ingressRoutePools(
       servers,
       findMiddleware,
     );
+    // Without `tls`, Traefik refuses a rule that names a host.
+    const needsTls = /HostSNI\w*\((?![`"]\*[`"]\))/.test(textAt(route, "match") ?? "");
     const isPlain =
+      (tls !== undefined || !needsTls) &&
       services.length === 1 &&
       nodeAt(route, "middlewares") === undefined &&
       entriesAt(first).every(({ key }) => /^(?:name|namespace|port)$/.test(key));
     const object = toProxyObject(root, keepsTls === true && isPlain);
-    return [{ ...pool, ...requests, object, choosesElsewhere: services.length === 1, fixes }];
+    const skipsVerification =
+      transport === "plain" ||
+      listObjects(/^ServersTransport$/).some(
+        (item) =>
+          getName(item) === textAt(first, "serversTransport") &&
+          booleanAt(item, "spec", "insecureSkipVerify"),
+      );
+    return [
+      {
+        ...pool,
+        ...requests,
+        object,
+        skipsVerification,
+        choosesElsewhere: services.length === 1,
+        fixes,
+      },
+    ];
   });
 }
 

@@ -34,6 +34,8 @@ export function convertLabels(
       (_item, index) => `${host}-${index + 1}`,
     );
     for (const [protocol, part] of listSections({ http, tcp })) {
+      // Docker's provider cannot define a transport.
+      delete part["serverstransports"];
       const own = listSections(part, "services");
       for (const [, router] of listSections(part, "routers")) {
         if (own.length === 1) router["service"] ??= own[0]?.[0];

@@ -1,4 +1,9 @@
-import { isIdleTimeoutTooShort, isRestPort, lndPools } from "@leaderlab/check-model";
+import {
+  checksLeaderProxy,
+  isIdleTimeoutTooShort,
+  isRestPort,
+  lndPools,
+} from "@leaderlab/check-model";
 import type { LabPool, ProxyEngine, RewriteTargets } from "../common/proxy-engine.ts";
 import { parseProxyDuration, scaleTimeout } from "../common/time-span.ts";
 import {
@@ -32,7 +37,8 @@ export const traefikEngine: ProxyEngine = {
   combineFiles,
   needsSharedPorts: (source) =>
     lndPools(readPools(readConfig(source))).some(
-      (pool) => pool.traffic === "grpc" && pool.check.kind === "http" && !checksLeaderProxy(pool),
+      (pool) =>
+        pool.traffic === "grpc" && pool.check.kind === "http" && !checksLeaderProxy(pool.check),
     ),
   forLab(source, targets) {
     const config = readConfig(source);
@@ -92,9 +98,6 @@ const isTypeOf = (middleware: Section | undefined) => (type: string) =>
 const hasClientAuth = (config: Section) =>
   listSections(config, "tls", "options").some(([, item]) => "clientauth" in item);
 
-const checksLeaderProxy = ({ check }: LabPool) =>
-  check.kind === "http" && /^\/(leader|ready)$/.test(check.path);
-
 /** Reads the pools. `addresses` gets the lab's address for each of their servers. */
 function readPools(config: Section, addresses = new Map<string, string>()): readonly LabPool[] {
   const pools = readDocuments({ file: "", text: JSON.stringify(config) })
@@ -135,7 +138,7 @@ function writeCopy(config: Section, layout: Layout, targets: RewriteTargets): st
     const closed = { ...router, entrypoints, service: otherService, middlewares: undefined };
     sectionAt(config, protocol, "routers")[name] = entrypoints.length > 0 ? closed : undefined;
   }
-  for (const pool of lndPools(pools)) redirectCheck(config, pool, targets);
+  for (const pool of pools) redirectCheck(config, pool, lndPools(pools).includes(pool) && targets);
   const entrypoints = [...ports.keys()].map((name) => [
     name,
     { transport: { respondingtimeouts: { readtimeout: "60s" } } },
@@ -192,13 +195,15 @@ function writeCopy(config: Section, layout: Layout, targets: RewriteTargets): st
 
 const admitLoopback = { ipallowlist: { sourcerange: ["127.0.0.0/8"] } };
 
-/** Points a health check that has a port of its own at the same API in the lab. */
-function redirectCheck(config: Section, pool: LabPool, { leaderProxy, nodes }: RewriteTargets) {
+/** Points a health check that has a port of its own at the same API in the lab, or else at its server's port. */
+function redirectCheck(config: Section, pool: LabPool, targets: RewriteTargets | false) {
   const [protocol = "", name = ""] = pool.subject.split(" service ");
   const check = sectionAt(config, protocol, "services", name, "loadbalancer", "healthcheck");
   const [port] = toTexts(check["port"]).map(Number);
-  if (port === undefined) return;
+  check["port"] = undefined;
+  if (port === undefined || !targets) return;
+  const { leaderProxy, nodes } = targets;
   const checksRest = pool.traffic === "grpc" && pool.check.kind === "http" && isRestPort(port);
   const restPort = checksRest ? nodes[0]?.restPort : undefined;
-  check["port"] = checksLeaderProxy(pool) ? leaderProxy.adminPort : restPort;
+  check["port"] = checksLeaderProxy(pool.check) ? leaderProxy.adminPort : restPort;
 }

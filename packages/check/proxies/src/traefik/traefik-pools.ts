@@ -9,6 +9,7 @@ import {
   type PooledServer,
   type Position,
   type ProxiedPool,
+  parseBoolean,
   type Transport,
   textAt,
   type UnevaluatedDirective,
@@ -18,7 +19,7 @@ import {
 import { type CheckSchedule, computeDetection } from "../common/detection.ts";
 import { parseProxyDuration } from "../common/time-span.ts";
 import { parseHostAddress } from "../text/address.ts";
-import type { Section } from "./traefik-config.ts";
+import { type Section, sectionAt } from "./traefik-config.ts";
 import { anchorTo, findDefinition } from "./traefik-files.ts";
 import { readRequestSettings } from "./traefik-requests.ts";
 import { readTimeouts } from "./traefik-timeouts.ts";
@@ -66,6 +67,12 @@ export function traefikPools(
         transport === "tls" &&
         itemsAt(tls, "rootCAs").length === 1 &&
         !booleanAt(tls, "insecureSkipVerify");
+      const defaults = sectionAt(options, "serverstransport");
+      const skipsVerification =
+        transport === "plain" ||
+        (tls
+          ? booleanAt(tls, "insecureSkipVerify")
+          : parseBoolean(String(defaults["insecureskipverify"]))) === true;
       const routers = serviceRouters.map((router) => router.value);
       const requests = readRequestSettings({ routers, service: value }, servers, findMiddleware);
       const anchor = anchorTo(keyPosition);
@@ -74,7 +81,17 @@ export function traefikPools(
       const unevaluated = findUnresolvedMembers(value, services);
       const pool = servicePool({ ...service, ownText: ownText.join(" ") });
       const idleLimits = readTimeouts(pool, routers, options, serversTransport);
-      return [{ ...pool, retry, macaroonRemoval, verifiesServers, unevaluated, idleLimits }];
+      return [
+        {
+          ...pool,
+          retry,
+          macaroonRemoval,
+          verifiesServers,
+          skipsVerification,
+          unevaluated,
+          idleLimits,
+        },
+      ];
     });
   });
 }
@@ -164,8 +181,7 @@ export function servicePool(service: TraefikService): ProxiedPool {
       // A standby answers /v1/state with 200 too, so only /v1/getinfo can find the leader.
       PROXY006: { advice: checkAdvice, ...(hasMacaroon && replaceField("path", '"/v1/getinfo"')) },
       PROXY007: {
-        advice:
-          "Use https:// and a serversTransport with `insecureSkipVerify: true`, or with lnd's tls.cert in `rootCAs`.",
+        advice: "Use https:// and a serversTransport with lnd's tls.cert in `rootCAs`.",
       },
     },
   };

@@ -19,11 +19,11 @@ import {
 export type FindMiddleware = (name: string) => YamlNode | undefined;
 
 /** Traefik ignores the case of keys. */
-export const inLowerCase = (node: YamlNode | undefined) =>
+const inLowerCase = (node: YamlNode | undefined) =>
   node && withKeys(node, (key) => key.toLowerCase());
 
 /** Reads a list of texts. Labels separate them with commas, and Kubernetes objects put each in `name`. */
-export function listTexts(node: YamlNode | undefined): readonly string[] {
+function listTexts(node: YamlNode | undefined): readonly string[] {
   const items = node?.kind === "list" ? itemsAt(node) : [node];
   return items
     .flatMap((item) => (textAt(item) ?? textAt(item, "name"))?.split(",") ?? [])
@@ -32,7 +32,7 @@ export function listTexts(node: YamlNode | undefined): readonly string[] {
 }
 
 /** Returns the middlewares of a router or service by name, with those of its chains. */
-export function listMiddlewares(
+function listMiddlewares(
   owner: YamlNode,
   find: FindMiddleware,
 ): ReadonlyMap<string, YamlNode | undefined> {

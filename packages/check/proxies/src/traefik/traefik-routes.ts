@@ -1,5 +1,5 @@
 /** Follows Traefik's routers to lnd, and finds what the lab cannot run on the way. */
-import { isRestPort, lndPools, parseBoolean } from "@leaderlab/check-model";
+import { checksLeaderProxy, isRestPort, lndPools, parseBoolean } from "@leaderlab/check-model";
 import type { LabPool } from "../common/proxy-engine.ts";
 import {
   labelSuffix,
@@ -55,7 +55,7 @@ export function listRoutes(config: Section, allPools: readonly LabPool[]): reado
   );
 }
 
-const servicePath = /\/(?:service|fallback|services\/name)$/;
+const servicePath = /\/(?:service|fallback|(?:services|mirrors)\/name)$/;
 
 /** Returns the definitions to which a value refers at these paths, directly or through other definitions. */
 function follow(start: unknown, definitions: Section, path: RegExp) {
@@ -119,12 +119,14 @@ function explainMiddleware(name: string, middleware: Section | undefined): strin
 
 function explainCheck(balancer: Section): string | false {
   const { path = "", port } = sectionAt(balancer, "healthcheck");
-  const isOwnPort = JSON.stringify(balancer["servers"] ?? "").includes(`:${port}`);
+  const isOwnPort = new RegExp(`:${Number(port)}\\b`).test(
+    JSON.stringify(balancer["servers"] ?? ""),
+  );
   const isInLab =
     port === undefined ||
     isOwnPort ||
     isRestPort(Number(port)) ||
-    /^\/(?:leader|ready)$/.test(String(path));
+    checksLeaderProxy({ kind: "http", path: String(path) });
   return (
     (!isInLab || /^[^?]*(?:\/\/|:)/.test(String(path))) &&
     "its health check asks another program than lnd; start Traefik yourself and check it with --url"

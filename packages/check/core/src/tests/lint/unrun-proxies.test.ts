@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { generators } from "@leaderlab/check-formats";
+import { readSettings } from "@leaderlab/check-lint";
 import { generateDefaults } from "@leaderlab/check-proxies";
 import { formatReports } from "@leaderlab/check-report";
+import { checkFile } from "../../pipeline/project/check-paths.ts";
 import { checkFolder } from "../../testing/check-folder.ts";
 
 const haproxy = generators.haproxy(generateDefaults);
@@ -88,6 +90,10 @@ for (const [name, text] of Object.entries({
   "TCPRoute on a listener that terminates TLS": route("TCPRoute") + gateway("Terminate"),
   "TLSRoute that a policy may select":
     route("TLSRoute") + object("BackendTrafficPolicy", "targetSelectors: [{kind: TLSRoute}]"),
+  "IngressRouteTCP that names a host without TLS": object(
+    "IngressRouteTCP",
+    'routes: [{match: "HostSNI(`a.example`)", services: [{name: lnd, port: 10009}]}]',
+  ),
   "IngressRouteTCP that terminates TLS": tcpRoute("tls: {}"),
   "IngressRouteTCP with the PROXY protocol": tcpRoute("", "proxyProtocol: {version: 2}"),
 }))
@@ -97,6 +103,24 @@ for (const [name, text] of Object.entries({
     const accepted = text.replace("kind:", "# leaderlab-ignore PROXY011: tested\nkind:");
     assert.equal((await checkFolder({ "a.yaml": accepted })).outcome, "holds");
   });
+
+test("a Gateway in another file can terminate a route's TLS", async () => {
+  const files = { "a.yaml": route("TCPRoute"), "gateway.yaml": gateway("Terminate") };
+  assert.match((await listProblems(files)).join(), /TCPRoute lnd .*PROXY011/);
+});
+
+test("a single node's mounted proxy is not judged if only the project is checked", async () => {
+  const readFile = (path: string) => (path.endsWith("lb.cfg") ? oneBackend : undefined);
+  const settings = { ...readSettings("checkFile", {}), readFile };
+  const { problems } = await checkFile({ file: "compose.yml", text: compose }, settings);
+  assert.match(problems.join(), /lb.cfg was not run: pass its file/);
+});
+
+test("a proxy in a ConfigMap that cannot be parsed is not judged", async () => {
+  const text = embed("ConfigMap", "data", "server { location / { proxy_pass https://lnd:8080; }");
+  const files = { "a.yaml": text.replace("lb.cfg", "nginx.conf"), "b.yaml": route("TCPRoute") };
+  assert.match((await listProblems(files)).join(), /nginx.conf: .*PROXY011/);
+});
 
 for (const text of [
   ingress("nginx", passthrough),

@@ -56,6 +56,7 @@ export const unverifiedConnection: CheckRule = {
 function skipsVerification(pool: ProxiedPool): boolean {
   const { subject, transport, verifiesServers, ownText = "", fileText = "" } = pool;
   if (transport === undefined || transport === "public-tls" || verifiesServers) return false;
+  if (pool.skipsVerification !== undefined) return pool.skipsVerification;
   // `verifiesServers` is false if HAProxy or Caddy trusts a file for each node.
   const trustsFiles = /ca-file|tls_trust/.test(ownText) && !/verify none|skip_verify/.test(ownText);
   // A backend of HAProxy that others only track carries nothing but health checks.
