@@ -100,7 +100,10 @@ export async function runMountedSource(
 type UnrunMount = Pick<DraftReport, "notices" | "proxies">;
 
 /** Adds a mounted proxy that was not run to its project's report. */
-export const withUnrunMount = (report: DraftReport, { notices, proxies = [] }: UnrunMount) => ({
+export const withUnrunMount = (
+  report: DraftReport,
+  { notices, proxies = [] }: UnrunMount,
+): DraftReport => ({
   ...report,
   notices: [...report.notices, ...notices],
   proxies: [...(report.proxies ?? []), ...proxies],
