@@ -48,7 +48,7 @@ function judged(scenario: Partial<LabScenario>, seen: Seen): ScenarioVerdict {
     clock,
     cluster,
     backends: [{}, {}],
-    seenCalls: { subscriptions: new Set() },
+    seenCalls: { arrivals: new Map(), subscriptions: new Set() },
   } as unknown as ProxyLab;
   const observed = {
     startMs: 0,

@@ -136,7 +136,7 @@ test("an update that stalls or stops the cluster is explained, with the fields t
     [[[set], left(2, 1)], `${never} ${free}`],
     [[[deployment(1)], left(1, 0)], `${never} strategy: {type: Recreate}`],
     [[[deployment(3)], left(3, 2)], `${never} `],
-    [[[set], left(1, 0)], "ROLLOUT003 warning: a rolling update replaces every standby → "],
+    [[[set], left(1, 0)], `ROLLOUT003 warning: a rolling update replaces every standby → ${free}`],
     [
       [[set], { update: { ready: 1 } }],
       "ROLLOUT008 note: 2 of 3 pods are not ready after an update → ",
