@@ -24,7 +24,7 @@ spec:
   containers:
   - name: lnd
     image: {{ .Values.image }}
-    args: [--rpclisten=0.0.0.0:10009]
+    args: [--bitcoin.regtest, --bitcoin.node=nochainbackend, --rpclisten=0.0.0.0:10009]
     ports: [{name: grpc, containerPort: 10009}]
 ${probe}`,
   };

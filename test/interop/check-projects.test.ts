@@ -48,6 +48,7 @@ spec:
         - name: lnd
           image: lightninglabs/lnd:v0.20.1-beta
           args:
+            - --bitcoin.regtest
             - --db.etcd.host=etcd:2379
 ${extra}
           readinessProbe:
@@ -71,11 +72,11 @@ test(
   () => {
     const single = run(chart, "check .");
     assert.match(single.stderr, /helm template lnd \.\/lnd\n/);
-    assert.match(single.stdout, /^lnd\/templates\/set\.yaml:22:13: note PROBE022/);
+    assert.match(single.stdout, /^lnd\/templates\/set\.yaml:23:13: note PROBE022/);
     assert.equal(single.status, 0);
     for (const flags of ["--values cluster.yaml --set replicas=3", "--as-cluster 3"]) {
       const cluster = run(chart, `check --no-scenarios ${flags} lnd`);
-      assert.match(cluster.stdout, /set\.yaml:22:13: error PROBE002/, flags);
+      assert.match(cluster.stdout, /set\.yaml:23:13: error PROBE002/, flags);
       assert.equal(cluster.status, 1);
     }
   },
@@ -107,7 +108,7 @@ test(
       "prod/kustomization.yaml": `resources: [../base]\nreplicas: [{name: lnd, count: 3}]\npatches: [{target: {kind: StatefulSet}, patch: "${patch}"}]\n`,
     };
     const { status, stdout } = run(files, "check --no-scenarios .");
-    assert.match(stdout, /^base\/set\.yaml:20:13: error PROBE002/m);
+    assert.match(stdout, /^base\/set\.yaml:21:13: error PROBE002/m);
     assert.doesNotMatch(stdout, /PROBE022/);
     assert.equal(status, 1);
   },
@@ -187,7 +188,7 @@ test("checkFile takes a path, and a manifest can be the subject of a contract", 
   });
   assert.equal(outcomeOf(await checkFile(join(folder.path, "one.yaml"))), "holds");
   assert.match((await checkFile(join(folder.path, "none.yaml"))).problems.join(), /no such file/);
-  const { cases } = manifestContract();
+  const { cases } = manifestContract({ kubernetes: "1.34" });
   const listFailures = async (file: string) => {
     const subject = { path: join(folder.path, file) };
     const results = await Promise.allSettled(cases.map((item) => item.run(subject)));

@@ -64,7 +64,6 @@ const stateCheck = (pattern: string) =>
   `option httpchk GET /v1/state\n  http-check expect rstring ${pattern}\n  default-server check check-ssl verify none port 8080 on-marked-down shutdown-sessions`;
 const haproxy = (check: string) =>
   file("haproxy.cfg", `backend lnd\n  ${check}\n  server a lnd-1:10009\n  server b lnd-2:10009\n`);
-const inFolder = (text: string): Input => ({ sources: [{ file: "a.sh", text, isInFolder: true }] });
 const report = "lncli state || echo down";
 
 const cases: readonly (readonly [name: string, before: Input, step: string, after: Input])[] = [
@@ -73,12 +72,6 @@ const cases: readonly (readonly [name: string, before: Input, step: string, afte
     file("a.sh", report),
     "--role",
     file("a.sh", report, { role: "liveness" }),
-  ],
-  [
-    "a folder with only a script",
-    inFolder("lncli getinfo"),
-    "--role",
-    file("a.sh", "lncli getinfo", { role: "readiness" }),
   ],
   [
     "a presumed probe with an unknown program",

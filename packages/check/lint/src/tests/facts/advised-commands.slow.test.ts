@@ -122,7 +122,10 @@ test("the advice never repeats the command that failed", async () => {
 
 test("lncli on a Unix socket, which is not simulated, is not said to fail", async () => {
   const check = probe(exec(`lncli --rpcserver=unix:///run/lnd.sock state ${serves}`));
-  const text = manifest(["rpclisten=unix:///run/lnd.sock"], check);
+  const text = manifest(
+    ["bitcoin.regtest=true", "bitcoin.node=nochainbackend", "rpclisten=unix:///run/lnd.sock"],
+    check,
+  );
   const { findings, unjudged } = await judgeFile(
     { file: "lnd.yaml", text },
     { contract: "serving" },

@@ -84,7 +84,8 @@ test("a disruption budget selects pods by labels and by expressions", async () =
 });
 
 test("a single node without an election is judged alike on Kubernetes and in compose", async () => {
-  const flags = "--db.backend=bolt, --rpclisten=0.0.0.0:10009";
+  const flags =
+    "--bitcoin.regtest, --bitcoin.node=nochainbackend, --db.backend=bolt, --rpclisten=0.0.0.0:10009";
   const manifest = set("", "readinessProbe: {exec: {command: [nc, -z, localhost, '10009']}}")
     .replace("replicas: 3", "replicas: 1")
     .replace("--cluster.enable-leader-election", flags);
