@@ -10,8 +10,8 @@ import { formatReports } from "../../packages/check/report/src/format-reports.ts
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-async function check(file: string, text: string, isLintOnly = false) {
-  const report = await checkFile({ file, text }, readSettings("checkFile", { isLintOnly }));
+async function check(file: string, text: string) {
+  const report = await checkFile({ file, text }, readSettings("checkFile", {}));
   const demands = report.scenarios.flatMap((scenario) => scenario.demands);
   return {
     ...report,
@@ -151,10 +151,10 @@ server {
   test("a run does not clear another ConfigMap with the same key", needs(parts.nginx), async () => {
     const map = (name: string, rules: string) =>
       `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\ndata:\n  a.conf: |\n${site(rules).replace(/^/gm, "    ")}\n`;
-    const maps = [map("run", ""), map("read", "limit_rate 0; no_such_directive on;")];
+    const maps = [map("run", ""), map("read", "no_such_directive on;")];
     const { outcome, written, problems } = await check("maps.yaml", maps.join("---\n"));
     assert.deepEqual([outcome, written], ["could-not-run", ["rest"]]);
-    assert.match(problems.join(), /limit_rate is not known/);
+    assert.match(problems.join(), /a.conf was not run: .*no_such_directive/);
   });
 
   test("proxyContract fails on an error that only a rule finds", needs(parts.nginx), async () => {
@@ -167,12 +167,6 @@ server {
     };
     await assert.rejects(run(""), /PROXY008/);
     await run("# leaderlab-ignore PROXY008: accepted");
-  });
-
-  test("a run judges a setting that is not known", needs(parts.nginx), async () => {
-    const text = site("limit_rate 0;");
-    assert.equal((await check("a.conf", text, true)).outcome, "could-not-run");
-    assert.equal((await check("a.conf", text)).outcome, "holds");
   });
 
   test(
