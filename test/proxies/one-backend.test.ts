@@ -10,8 +10,8 @@ import { formatReports } from "../../packages/check/report/src/format-reports.ts
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-async function check(file: string, text: string) {
-  const report = await checkFile({ file, text }, readSettings("checkFile", {}));
+async function check(file: string, text: string, isLintOnly = false) {
+  const report = await checkFile({ file, text }, readSettings("checkFile", { isLintOnly }));
   const demands = report.scenarios.flatMap((scenario) => scenario.demands);
   return {
     ...report,
