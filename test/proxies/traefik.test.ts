@@ -111,7 +111,7 @@ test("labels are run with the flags of Traefik's container", withTraefik, async 
   const file = join(folder.path, "compose.yaml");
   for (const [flag, outcome] of [
     ["--serversTransport.insecureSkipVerify", "holds"],
-    ["--accesslog", "violated"],
+    ["--accesslog", "broken"],
   ] as const) {
     writeFileSync(file, compose(flag));
     const report = await checkFile(file);
