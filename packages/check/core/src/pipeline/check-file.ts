@@ -113,10 +113,7 @@ async function createReport(
   const isAboutLnd = target !== "other-file";
   if (isBlank(source.text)) {
     // `checkPaths` turns this problem into a notice if another file has something to check.
-    const problems = [
-      `${source.file} is empty or has only comments, so there is nothing to check; pass the file that deploys or probes lnd`,
-    ];
-    return { ...emptyReport, problems, isUnjudged: true, isEmpty: true };
+    return { ...emptyReport, problems: [explainBlank(source)], isUnjudged: true, isEmpty: true };
   }
   let analyzed: AnalyzedFile;
   try {
@@ -173,6 +170,9 @@ async function createReport(
     runProxies: isProxyRun ? [getProxyId(source)] : [],
   };
 }
+
+const explainBlank = ({ file }: SourceText) =>
+  `${file} is empty or has only comments, so there is nothing to check; pass the file that deploys or probes lnd`;
 
 function toLintSettings(settings: CheckSettings, target: TargetKind) {
   const { contract = "serving", kind, role, timeoutMs, readFile, kubernetes } = settings;

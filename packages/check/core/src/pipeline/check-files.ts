@@ -70,14 +70,7 @@ export async function checkTogether(
   const mounted = await findMountedSources(sources, getSettings);
   const unmounted = sources.filter((source) => !mounted.has(source));
   const included = findIncludedSources(unmounted, getSettings);
-  const hosts = await joinHosts(
-    unmounted.flatMap((source) => readHostFile(source, getSettings(source)) ?? []),
-    unmounted
-      .filter((source) => !included.has(source))
-      .flatMap((source) => readHostProxy(source, getSettings(source)) ?? []),
-    sources.some(({ text }) => joinsEtcdMembers(text)),
-    unmounted.flatMap((source) => readProxyUnit(source) ?? []),
-  );
+  const hosts = await joinPlainHosts({ sources, unmounted, included }, getSettings);
   const nodeApis = await readNodeApis(sources, (source) => ({
     ...getSettings(source),
     contract: getContract(settings),
@@ -116,6 +109,24 @@ export async function checkTogether(
   }
   await addEmbeddedRuns(reports, checked, getSettings);
   return skipEmptyFiles(withoutConfirmedFindings(reports), checked, settings.role !== undefined);
+}
+
+/** Joins the files that no project mounts into the hosts of a cluster. */
+function joinPlainHosts(
+  files: Record<"sources" | "unmounted", readonly SourceText[]> & {
+    readonly included: ReadonlySet<SourceText>;
+  },
+  getSettings: (source: SourceText) => CheckSettings,
+) {
+  const { sources, unmounted, included } = files;
+  return joinHosts(
+    unmounted.flatMap((source) => readHostFile(source, getSettings(source)) ?? []),
+    unmounted
+      .filter((source) => !included.has(source))
+      .flatMap((source) => readHostProxy(source, getSettings(source)) ?? []),
+    sources.some(({ text }) => joinsEtcdMembers(text)),
+    unmounted.flatMap((source) => readProxyUnit(source) ?? []),
+  );
 }
 
 /**

@@ -38,6 +38,7 @@ export function envoyPools(root: YamlNode): readonly ProxiedPool[] {
 const bodyAdvice =
   'Match the body with `receive` (`"state":"SERVER_ACTIVE"` in hexadecimal: 227374617465223a225345525645525f41435449564522).';
 const panicAdvice = "Set `common_lb_config.healthy_panic_threshold` to 0.";
+const noPanicMode = "common_lb_config: { healthy_panic_threshold: { value: 0 } }";
 const closeAdvice = "Set `close_connections_on_host_health_failure: true` on the cluster.";
 const keepaliveAdvice =
   "That closes only tcp_proxy's connections, so also put `connection_keepalive: { interval: 6s, timeout: 2s }` in its `http2_protocol_options`. lnd disconnects a client that pings more often than every 5 s. For HTTP/1.1, use tcp_proxy.";
@@ -71,7 +72,6 @@ function readPool(cluster: YamlNode, root: YamlNode): ProxiedPool {
   const isPassthrough = passesBytesThrough(name, root);
   const ownTls = isPassthrough && isTls(cluster) && tcpProxiesTo(name, root).length > 0;
   const lacksLbConfig = check !== undefined && findEntry(cluster, "common_lb_config") === undefined;
-  const noPanicMode = "common_lb_config: { healthy_panic_threshold: { value: 0 } }";
   return {
     subject: `cluster ${name}`,
     position,
