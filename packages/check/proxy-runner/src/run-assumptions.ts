@@ -26,7 +26,7 @@ export interface RunAssumptions {
   readonly accessRules: readonly string[];
   /** Whether a list, map or other file with content is replaced by an empty one. */
   readonly hasEmptyFiles: boolean;
-  /** What the files do not show, so that the run used the proxy's defaults. */
+  /** Describes the missing configuration for which the run used the proxy's defaults. */
   readonly defaults: string | undefined;
   /** The backends that got the lab's nodes, although they may be other programs. */
   readonly guessedPools: readonly LabPool[];

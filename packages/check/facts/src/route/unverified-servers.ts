@@ -16,7 +16,7 @@ type Replica = Pick<StartedReplica, "entries" | "env" | "watchdog">;
 /** A server that a node uses without verifying its certificate. */
 export interface UnverifiedServer {
   readonly kind: ServerKind;
-  /** The option or variable that causes it. Its value may be secret. */
+  /** The name of the option or variable that disables verification. Its value may be secret. */
   readonly setting: string;
   readonly position: Position | undefined;
 }

@@ -17,7 +17,7 @@ import { proxyEngines, proxyFormats } from "@leaderlab/check-proxies";
 
 /** A proxy that the rules were applied to. */
 export interface ReadProxy {
-  /** The result of `getProxyId` for its main file or its object. */
+  /** The `getProxyId` of its main file or Kubernetes object. */
   readonly id: string;
   /** The ID of an included file with its backends, which may be run without the main file. */
   readonly includedId?: string;
@@ -28,7 +28,7 @@ export interface ReadProxy {
   readonly position: Position;
 }
 
-/** A report in which a proxy may still be listed that another file's check has run. */
+/** A draft report. Its `proxies` may include some that the check of another file has run. */
 export type ProxyReport = CheckReport & {
   readonly proxies?: readonly ReadProxy[];
   /** The IDs of the proxies that were run. */

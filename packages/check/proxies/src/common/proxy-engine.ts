@@ -21,7 +21,7 @@ export interface ProxyEngine {
    * Removing one would change what the proxy does, so such a configuration is not run.
    */
   readonly outsideAccess?: RegExp;
-  /** Replaces `outsideAccess` if lines mean nothing. In `copy`, the lab's paths are empty and its ports are 1. */
+  /** Replaces `outsideAccess` for structured formats. In `copy`, the lab's paths are empty and its ports are 1. */
   findOutsideAccess?(source: SourceText, copy: string): string | undefined;
   /** Matches configurations that can be linted but not run. `reason` follows the file's name. */
   readonly onlyRead?: {
@@ -34,7 +34,7 @@ export interface ProxyEngine {
   needsSharedPorts?(source: SourceText): boolean;
   /** Lists the arguments that may be files, which are all but those that hold a URL's path. Default: none. */
   listArguments?(source: SourceText): readonly ConfigArgument[];
-  /** Adds what the proxy's other files say to a configuration, for a proxy that has no includes. */
+  /** Merges the proxy's other files into a configuration, for a proxy that has no includes. */
   combineFiles?(source: SourceText, others: readonly SourceText[]): SourceText;
   /** Finds what must change for a configuration to use the test cluster. Throws a SourceError. */
   forLab(source: SourceText, targets: RewriteTargets): ConfigAdaptation;
@@ -58,7 +58,7 @@ export interface ConfigAdaptation {
   readonly admissions?: readonly Admission[];
   /** Why the copy would not behave like the original, and what to do. It is then not run. */
   readonly obstacle?: string | undefined;
-  /** What the files do not show, so that the copy has the proxy's defaults for it. */
+  /** Describes the missing configuration for which the copy uses the proxy's defaults. */
   readonly assumption?: string;
   /** The explanation to show if no frontend leads to lnd. */
   readonly hint: string;

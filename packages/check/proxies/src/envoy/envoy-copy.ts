@@ -15,7 +15,7 @@ import { parseProxyDuration, scaleTimeout } from "../common/time-span.ts";
 export interface CopyContext {
   readonly targets: RewriteTargets;
   readonly idleLimits: readonly IdleLimit[];
-  /** The value that replaces a node. In a list, its items do. */
+  /** Replacement values by node. An array that replaces a list item is spliced into that list. */
   readonly overrides: Map<YamlNode | undefined, unknown>;
   /** Collects the names of the access rules that are left out. */
   readonly accessRules: Set<string>;

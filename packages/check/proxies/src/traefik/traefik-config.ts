@@ -8,7 +8,7 @@ import {
 } from "@leaderlab/check-model";
 import { readDocuments, readFileRoots, readLabelRoots, readStaticRoots } from "./traefik-files.ts";
 
-/** A map of the configuration. Its keys are in lower case, except for those that the user has named. */
+/** A section of the configuration. Keys are lowercased, except for user-defined names. */
 export type Section = { [key: string]: unknown };
 
 export const isSection = (value: unknown): value is Section =>

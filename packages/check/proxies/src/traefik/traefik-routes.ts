@@ -1,4 +1,4 @@
-/** Follows Traefik's routers to lnd, and finds what the lab cannot run on the way. */
+/** Resolves the Traefik routers that lead to lnd, and detects settings that the lab cannot run. */
 import { checksLeaderProxy, isRestPort, lndPools, parseBoolean } from "@leaderlab/check-model";
 import type { LabPool } from "../common/proxy-engine.ts";
 import {
