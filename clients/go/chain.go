@@ -1,5 +1,11 @@
 package leaderlab
 
+// Block is a block of the lab's chain.
+type Block struct {
+	Height int
+	Hash   string
+}
+
 // Output is a further payment in the transaction of Fund.
 type Output struct {
 	To       string `json:"to"`

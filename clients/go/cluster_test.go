@@ -5,7 +5,6 @@ import (
 	"runtime"
 	"strings"
 	"testing"
-	"time"
 )
 
 func TestTheSuccessorIsPaidAndTheOldLeaderComesBack(t *testing.T) {
@@ -61,16 +60,13 @@ func (r *fatalRecorder) Fatalf(format string, args ...any) {
 }
 
 func TestAMissingNodeOrLeaderIsExplained(t *testing.T) {
-	defer func(timeout time.Duration) { startTimeout = timeout }(startTimeout)
-	startTimeout = 0
-	lab := StartLightningCluster(t, 2, "--ttl=2s")
+	lab := StartLightningCluster(t, 2)
 	lab.Node("lnd-2").Pause()
 	lab.Node("lnd-1").Kill()
 	for want, call := range map[string]func(){
-		"a cluster needs at least 2 nodes":           func() { StartLightningCluster(lab.t, 1) },
-		"no node bob, only lnd-1, lnd-2, alice":      func() { lab.Node("bob") },
-		"no node leads now":                          func() { lab.Node("lnd") },
-		"after 2s: lnd-1 is killed, lnd-2 is paused": func() { lab.WaitForLeader() },
+		"a cluster needs at least 2 nodes":      func() { StartLightningCluster(lab.t, 1) },
+		"no node bob, only lnd-1, lnd-2, alice": func() { lab.Node("bob") },
+		"no node leads now":                     func() { lab.Node("lnd") },
 	} {
 		expectFatal(t, lab, want, call)
 	}

@@ -1,8 +1,8 @@
 package leaderlab
 
 import (
-	"maps"
 	"net/http"
+	"net/url"
 	"time"
 )
 
@@ -41,20 +41,51 @@ func (lab *LightningLab) FailAt(point string, options ...FailAtOptions) {
 	request[struct{}](lab, "points/fail-at", body)
 }
 
-// Fault injects a fault until Heal. The fields are those of the HTTP API:
+// Fault is something that was injected into a lab, as it was when the lab returned it.
+type Fault struct {
+	ID          string
+	Spec        map[string]any
+	Words       string  // A description in English.
+	RemainingMs float64 // The time until it is undone, or 0 if it has no time limit.
+	Hits        int     // How often it has had an effect. Only Faults sets it.
+
+	lab *LightningLab
+}
+
+// Fault injects a fault until its Undo or Heal, or for the field "forMs". The fields are those of the HTTP API, and
+// one that ends in Ms takes a time.Duration too.
 //
 //	lab.Fault("partition", map[string]any{"link": "lnd:etcd"})
-func (lab *LightningLab) Fault(kind string, fields map[string]any) {
+func (lab *LightningLab) Fault(kind string, fields map[string]any) Fault {
 	lab.t.Helper()
-	body := map[string]any{"kind": kind}
-	maps.Copy(body, fields)
-	request[struct{}](lab, "faults", body)
+	body := withMilliseconds(fields)
+	body["kind"] = kind
+	fault := request[Fault](lab, "faults", body)
+	fault.lab = lab
+	return fault
+}
+
+// Faults returns what Fault, Override, FailAt and FailNextPayment have injected, and is still in effect.
+func (lab *LightningLab) Faults() []Fault {
+	lab.t.Helper()
+	faults := request[[]Fault](lab, "faults", nil)
+	for i := range faults {
+		faults[i].lab = lab
+	}
+	return faults
+}
+
+// Undo undoes the fault, unless it has ended.
+func (fault Fault) Undo() {
+	fault.lab.t.Helper()
+	content, status := fault.lab.sendToAPI(http.MethodDelete, "faults/"+url.PathEscape(fault.ID), nil)
+	if status != http.StatusOK && status != http.StatusNotFound {
+		fault.lab.t.Fatalf("leaderlab: undo %s: %s", fault.ID, content)
+	}
 }
 
 // Heal undoes all faults, newest first.
 func (lab *LightningLab) Heal() {
 	lab.t.Helper()
-	if content, ok := lab.send(httpClient, http.MethodDelete, lab.Control+"/api/faults", nil); !ok {
-		lab.t.Fatalf("leaderlab: faults: %s", content)
-	}
+	requestWith[[]Fault](lab, http.MethodDelete, "faults", nil)
 }

@@ -25,11 +25,11 @@ func TestAPartitionedLeaderIsReplaced(t *testing.T) {
 	lab := StartLightningCluster(t, 2)
 	first := lab.Node("lnd")
 	lab.Fault("partition", map[string]any{"link": "lnd:etcd"})
-	if !waitUntil(time.Minute, func() bool { return !slices.Contains([]string{first.Name, ""}, lab.snapshot().Leader) }) {
+	if !waitUntil(time.Minute, func() bool { return !slices.Contains([]string{first.Name, ""}, lab.Status().Leader) }) {
 		t.Errorf("%s was not replaced", first.Name)
 	}
 	lab.Heal()
-	if faults := request[[]any](lab, "faults", nil); len(faults) > 0 {
+	if faults := lab.Faults(); len(faults) > 0 {
 		t.Errorf("still active: %v", faults)
 	}
 	expectFatal(t, lab, "link is missing", func() { lab.Fault("partition", nil) })

@@ -1,5 +1,5 @@
-// Package leaderlab tests programs that elect a leader. It starts an in-memory etcd or uses your own server, runs copies
-// of a program that each have their own link to it, injects faults, and checks that two copies never work at once.
+// Package leaderlab tests Lightning apps against simulated lnd nodes: see [StartLightning]. It also checks that two
+// copies of a program that elects a leader never work at once: see [Start].
 package leaderlab
 
 import (
@@ -27,7 +27,8 @@ const (
 	maxResponseBytes = 16 << 20
 )
 
-var httpClient = &http.Client{Timeout: 3 * time.Minute}
+// The lab ends its own waits sooner, and says why.
+var httpClient = &http.Client{Timeout: 9 * time.Minute}
 
 // Lab is an in-memory etcd whose clock and links the test controls. It stops when the test ends, as do all copies.
 type Lab struct {

@@ -17,10 +17,7 @@ const commandTimeout = 4 * time.Minute
 // error is a *PaymentError: your app has refused, broken the protocol or not paid.
 func (lab *LightningLab) Redeem(lnurl string, options ...InvoiceOptions) (Invoice, error) {
 	lab.t.Helper()
-	var terms InvoiceOptions
-	if len(options) > 0 {
-		terms = options[0]
-	}
+	terms := firstOrZero(options)
 	flags := map[string]string{
 		"routing-fee":      lab.formatAmount(terms.RoutingFeeSat, terms.RoutingFeeMsat),
 		"memo":             terms.Memo,

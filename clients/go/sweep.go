@@ -127,12 +127,6 @@ func (lab *LightningLab) Sweep(options SweepOptions) SweepReport {
 	return step.SweepReport
 }
 
-// GainedMsat returns what your node has gained in its channels and on chain since the lab started, after fees.
-func (lab *LightningLab) GainedMsat() int64 {
-	lab.t.Helper()
-	return request[SweepGain](lab, "lab", nil).GainedMsat
-}
-
 // startStep calls a function in the background and posts its result. The lab decides how long to wait for that.
 func (lab *LightningLab) startStep(path string, id int, skips chan<- skipError, call func(*LightningLab) error) {
 	handle := *lab
@@ -155,7 +149,7 @@ func (lab *LightningLab) startStep(path string, id int, skips chan<- skipError, 
 // sendBestEffort sends a request to the control API, and ignores any failure.
 func (lab *LightningLab) sendBestEffort(method, path string, body any) {
 	_ = lab.isolate(func(lab *LightningLab) error {
-		lab.send(httpClient, method, lab.Control+"/api/"+path, body)
+		lab.sendToAPI(method, path, body)
 		return nil
 	})
 }

@@ -56,7 +56,7 @@ test("the Go client installs as its README says, catches the buggy worker and pa
     ${workspace.install}
     ${workspace.setPath}
     cp "$CLONE/clients/go/example/worker_test.go" .
-    cd "$CLONE/clients/go" && go test -count=1 .`);
+    cd "$CLONE/clients/go" && go test -count=1 . && go test -C example -count=1 ./shop`);
   assert.equal(installed.code, 0, installed.output);
   for (const worker of ["usual-mistake", "repaired"]) {
     const { code, output } = await workspace.run(`${workspace.setPath}
@@ -99,7 +99,8 @@ test("the Python client installs as its README says, catches the buggy worker an
     ${workspace.install}
     ${workspace.setPath}
     cp "$CLONE/clients/python/example/test_worker.py" .
-    python3 -m pytest "$CLONE/clients/python/tests"`);
+    ls venv/lib/*/site-packages/leaderlab/py.typed
+    python3 -m pytest "$CLONE/clients/python/tests" "$CLONE/clients/python/example/test_shop.py"`);
   assert.equal(installed.code, 0, installed.output);
   for (const worker of ["usual_mistake.py", "repaired.py"]) {
     const { code, output } = await workspace.run(`${workspace.setPath}

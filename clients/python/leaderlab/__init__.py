@@ -1,4 +1,4 @@
-"""Tests programs that elect a leader through etcd, or through a server of your own.
+"""Tests programs that elect a leader through etcd, or through a server of your own. For lnd, see `leaderlab.lightning`.
 
 A `Lab` is an in-memory etcd whose clock and links the test controls. It runs copies of a program, each with its own
 link to etcd, injects faults, and checks that two copies never work at once.

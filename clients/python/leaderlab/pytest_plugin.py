@@ -1,5 +1,7 @@
 """The `lab` and `lightning_lab` fixtures for pytest, and a skip for what real lnd cannot do."""
 
+from collections.abc import Iterator
+
 import pytest
 
 from leaderlab import Lab, UnsupportedError
@@ -7,14 +9,14 @@ from leaderlab.lightning import LightningLab
 
 
 @pytest.fixture
-def lab():
+def lab() -> Iterator[Lab]:
     """An etcd that the test controls. It stops when the test ends, as do all copies."""
     with Lab() as started:
         yield started
 
 
 @pytest.fixture
-def lightning_lab():
+def lightning_lab() -> Iterator[LightningLab]:
     """A funded lnd node with a channel to a peer, for which the test acts. It stops when the test ends."""
     with LightningLab() as started:
         yield started

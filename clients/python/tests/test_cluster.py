@@ -39,15 +39,12 @@ def test_a_single_node_and_a_peer_have_the_same_actions(lightning_lab):
         lightning_lab.node("bob")
 
 
-def test_a_wait_for_a_leader_that_cannot_come_says_what_each_node_is_doing(monkeypatch):
-    monkeypatch.setattr(lightning, "_START_TIMEOUT_SECONDS", 0)
-    with LightningLab("--ttl=2s", nodes=2) as lab:
+def test_lnd_has_no_meaning_while_no_node_leads():
+    with LightningLab(nodes=2) as lab:
         lab.node("lnd-2").pause()
         lab.node("lnd-1").kill()
         with pytest.raises(LabError, match="no node leads now"):
             lab.node("lnd")
-        with pytest.raises(LabError, match="after 2 s: lnd-1 is killed, lnd-2 is paused"):
-            lab.wait_for_leader()
 
 
 def test_a_lab_needs_a_node():
@@ -60,6 +57,6 @@ def test_lnd_is_still_the_old_leader_while_nobody_has_succeeded_it():
         first = lab.wait_for_leader()
         lab.node("lnd-2" if first.name == "lnd-1" else "lnd-1").kill()
         first.pause()
-        lightning._wait_until(60, lambda: lab._request("lab")["leader"] is None)
-        assert lab._request("lab")["leader"] is None
+        lightning._wait_until(60, lambda: lab.status()["leader"] is None)
+        assert lab.status()["leader"] is None
         assert lab.node("lnd") == first

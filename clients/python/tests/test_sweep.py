@@ -198,7 +198,7 @@ def test_a_partitioned_leader_is_replaced():
             assert time.monotonic() < deadline
             time.sleep(0.1)
         lab.heal()
-        assert lab._request("faults") == []
+        assert lab.faults() == []
         with pytest.raises(LabError, match="link is missing"):
             lab.fault("partition")
 
@@ -206,6 +206,6 @@ def test_a_partitioned_leader_is_replaced():
 def test_postgres_is_stopped_and_started():
     with LightningLab("--db=postgres") as lab:
         lab.node("postgres").stop()
-        assert lab._request("lab")["postgres"] == "stopped"
+        assert lab.status()["postgres"] == "stopped"
         lab.node("postgres").start()
         Shop(lab).checkout()

@@ -2,7 +2,7 @@
 
 import pytest
 from leaderlab import Lab, UnsupportedError
-from leaderlab._payments import to_error
+from leaderlab._api import to_error
 from leaderlab.lightning import LightningLab
 
 pytest_plugins = ["pytester"]

@@ -1,2 +1,7 @@
 export type { ChannelOrder } from "./embedded/channel-network.ts";
-export { parseChannelOrder } from "./embedded/channel-notation.ts";
+export {
+  maxChannelFee,
+  parseChannelOrder,
+  peerNameAdvice,
+  peerNamePattern,
+} from "./embedded/channel-notation.ts";

@@ -7,6 +7,7 @@ import {
   nodeOptionTable,
   parseChannelOrder,
 } from "@leaderlab/lnd-sim";
+import { maxChannelFee } from "@leaderlab/lnd-sim/network-options";
 import { checkOptions, is, type OptionTable, outOfRange, type Rule } from "@leaderlab/options";
 import { formatInput } from "@leaderlab/text";
 import type { Lnd, LndOptions, SharedControls } from "./lnd.ts";
@@ -154,6 +155,9 @@ const channelTable: OptionTable<ChannelOrder> = {
   to: is.required(is.string),
   capacity: is.required(is.integer(1)),
   pushed: is.integer(0),
+  private: is.boolean,
+  baseFeeMsat: is.integer(0, maxChannelFee),
+  feeRatePpm: is.integer(0, maxChannelFee),
 };
 
 /** Converts the text form of a channel to an object, and leaves any other value as it is. */

@@ -1,9 +1,10 @@
 import { parseLndRelease, versionChoices } from "@leaderlab/lnd-node/release";
 import { clusterName } from "@leaderlab/lnd-sim";
+import { peerNameAdvice, peerNamePattern } from "@leaderlab/lnd-sim/network-options";
 import { quoteInput } from "@leaderlab/text";
 import type { NodeSettings } from "../folder/lab-manifest.ts";
 import { invalid } from "../messages/refusals.ts";
-import { peerNamePattern, toLndFlag } from "../options/lab-options.ts";
+import { toLndFlag } from "../options/lab-options.ts";
 import { isSetByLab } from "../options/lnd-flags.ts";
 import type { NodeChanges } from "./lab-status.ts";
 
@@ -22,7 +23,7 @@ export function checkPeerName(name: string, hasCluster: boolean): void {
   }
   if (peerNamePattern.test(name)) return;
   throw invalid(
-    `${quoteInput(name)} cannot name a peer. Use up to 31 of a-z, 0-9, _ and -, starting with a letter; an alias can be any text.`,
+    `${quoteInput(name)} cannot name a peer. Use ${peerNameAdvice}; an alias can be any text.`,
   );
 }
 

@@ -42,8 +42,8 @@ export function openChannel(
       if (problem !== undefined) throw unavailable(`cannot ${description}: ${problem}`);
       try {
         const opening = requireChain(network).openChannel(
-          { ...order, ...ends },
-          { isPrivate, confirmed },
+          { ...order, ...ends, private: isPrivate ?? order.private },
+          { confirmed },
         );
         const channel = await lifecycle.waits.finish(description, opening, {
           keepsPace: true,

@@ -1,4 +1,4 @@
-import type { ChannelOrder } from "@leaderlab/lnd-sim";
+import { type ChannelOrder, maxChannelFee } from "@leaderlab/lnd-sim/network-options";
 import { is, type OptionTable, type Rule } from "@leaderlab/options";
 import { toFlagName } from "../messages/lab-message.ts";
 
@@ -172,16 +172,24 @@ export const labLimits = {
 export const defaultWebPort = 5170;
 /** The address that everything listens on by default. */
 export const loopback = "127.0.0.1";
-/** What a peer can be named. The name is also that of its folder, on any file system. */
-export const peerNamePattern = /^[a-z][a-z0-9_-]{0,30}$/;
-
-/** Accepts a channel as text or as an object. */
-export const channelRule: Rule = is.matching('a channel such as "lnd:bob=1000000"', (value) => {
+const requiredFieldsRule = is.matching('a channel such as "lnd:bob=1000000"', (value) => {
   const { from, to, capacity, pushed = 0 } = Object(value);
   const hasEnds = typeof from === "string" && typeof to === "string";
   const hasAmounts = [capacity, pushed].every((sat) => Number.isSafeInteger(sat) && sat >= 0);
   return typeof value === "string" || (hasEnds && hasAmounts);
 });
+
+/** Accepts a channel as text or as an object. */
+export const channelRule: Rule = (value, name) => {
+  requiredFieldsRule(value, name);
+  const fee = is.integer(0, maxChannelFee);
+  const optionalRules = { private: is.boolean, baseFeeMsat: fee, feeRatePpm: fee };
+  for (const [field, rule] of Object.entries(optionalRules)) {
+    const given = Object(value)[field];
+    if (given !== undefined) rule(given, `${name}.${field}`);
+  }
+  return value;
+};
 
 const dsnList = is.list(is.string, '["postgres://lnd_1@localhost/lnd"]');
 

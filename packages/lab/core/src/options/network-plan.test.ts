@@ -16,6 +16,18 @@ test("a channel needs known ends, and `lnd` is a peer's name only in a lab witho
   assert.doesNotThrow(build(0, ["lnd", "bob"], "bob"));
 });
 
+test("a network file takes fees, `private`, and the names that `peers` takes", (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const given = { peers: [], channels: [], mineEveryMs: undefined, file: join(folder, "n.json") };
+  const ends = { from: "lnd", to: "corner_shop", capacity: 100_000 };
+  const channels = [{ ...ends, private: true, baseFeeMsat: 0, feeRatePpm: 250 }];
+  writeFileSync(given.file, JSON.stringify({ peers: ["corner_shop"], channels }));
+  assert.deepEqual(buildNetworkPlan(given).channels, channels);
+  writeFileSync(given.file, JSON.stringify({ peers: ["a".repeat(32)] }));
+  assert.throws(() => buildNetworkPlan(given), /up to 31 of a-z, 0-9, _ and -/);
+});
+
 test("a network file adds to the peers and channels of the options", (t) => {
   const folder = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
   t.after(() => rmSync(folder, { recursive: true }));

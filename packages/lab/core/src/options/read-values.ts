@@ -2,10 +2,15 @@
 
 import { isIP } from "node:net";
 import { maxFolderBytes } from "@leaderlab/lnd-node/folder-limits";
-import { type ChannelOrder, parseChannelOrder } from "@leaderlab/lnd-sim/network-options";
+import {
+  type ChannelOrder,
+  parseChannelOrder,
+  peerNameAdvice,
+  peerNamePattern,
+} from "@leaderlab/lnd-sim/network-options";
 import { quoteInput } from "@leaderlab/text";
 import { OptionError } from "../messages/lab-error.ts";
-import { loopback, peerNamePattern } from "./lab-options.ts";
+import { loopback } from "./lab-options.ts";
 
 const maxPeers = 10;
 
@@ -14,7 +19,7 @@ export function readPeers(names: readonly string[]): readonly string[] {
   if (invalid !== undefined) {
     throw new OptionError(
       (spell) =>
-        `${spell("peers")} takes names made of a-z, 0-9, _ and -, starting with a letter: ${quoteInput(invalid)}. Choose another name; it need not match a container's.`,
+        `${spell("peers")} takes names made of ${peerNameAdvice}: ${quoteInput(invalid)}. Choose another name; it need not match a container's.`,
     );
   }
   if (names.length > maxPeers)

@@ -31,6 +31,12 @@ export interface ChannelOrder {
   readonly capacity: number;
   /** The amount pushed to `to` when the channel opens. Default 0. */
   readonly pushed?: number;
+  /** Whether the channel stays unannounced. Default false. */
+  readonly private?: boolean | undefined;
+  /** What `from` charges for each payment that it forwards to `to`. Default: lnd's, 1000. */
+  readonly baseFeeMsat?: number | undefined;
+  /** What `from` charges on top, in millionths of the amount. Default: lnd's, 1. */
+  readonly feeRatePpm?: number | undefined;
 }
 
 /** A payment to a node's name or an address. */
@@ -41,8 +47,6 @@ interface Deposit {
 
 /** How to open a channel. */
 export interface OpenOptions {
-  /** Whether the channel stays unannounced. Default false. */
-  readonly isPrivate?: boolean | undefined;
   /** With false, the channel stays pending until someone mines. Default true. */
   readonly confirmed?: boolean | undefined;
 }
@@ -226,9 +230,9 @@ export abstract class ChannelNetwork {
   }
 
   async #open(
-    { from, to, capacity, pushed = 0 }: ChannelOrder,
+    { from, to, capacity, pushed = 0, private: isPrivate = false, ...fees }: ChannelOrder,
     callNode: CallNode,
-    { isPrivate = false, confirmed = true }: OpenOptions = {},
+    { confirmed = true }: OpenOptions = {},
   ): Promise<Channel> {
     this.requireChain("open the channel");
     if (!this.nodes.some(({ name }) => name === from)) throw this.#unknownNode(from);
@@ -237,7 +241,13 @@ export abstract class ChannelNetwork {
     const open = async () => {
       await this.#connect(from, identity, callNode);
       const order = { node_pubkey: Buffer.from(identity, "hex"), push_sat: pushed };
-      const request = { ...order, local_funding_amount: capacity, private: isPrivate };
+      const request = {
+        ...order,
+        local_funding_amount: capacity,
+        private: isPrivate,
+        ...(fees.baseFeeMsat !== undefined && { use_base_fee: true, base_fee: fees.baseFeeMsat }),
+        ...(fees.feeRatePpm !== undefined && { use_fee_rate: true, fee_rate: fees.feeRatePpm }),
+      };
       return callNode(from, (client, metadata) =>
         client.unary(lnd.lightning.methods.OpenChannelSync, request, { metadata }),
       );

@@ -17,6 +17,7 @@ const paymentTimeoutMs = 20_000;
 
 const nodeName = z.string("a node's name").min(1);
 const amount = z.int("a whole number of satoshis").min(0);
+const fee = z.uint32("a whole number from 0 to 4294967295");
 
 /** The routes for the lab's chain and channels. Most return 409 if the lab has no chain. */
 export const chainRoutes = [
@@ -98,6 +99,8 @@ export const chainRoutes = [
       to: nodeName,
       capacity: amount.describe("In satoshis, from 20000 to 16777215."),
       pushed: amount.default(0).describe("The other side's initial balance."),
+      baseFeeMsat: fee.optional().describe("What the funder charges to forward. Default 1000."),
+      feeRatePpm: fee.optional().describe("And in millionths of the amount. Default 1."),
       private: flag.default(false).describe("Whether it stays unannounced; default false."),
       confirmed: flag.default(true).describe("With false, it stays pending, and its id is 0."),
     }),
@@ -105,8 +108,7 @@ export const chainRoutes = [
     reply: object({ channelPoint: text, id: text }),
     status: 201,
     errors: [409],
-    handle: (context, { from, to, capacity, pushed, ...options }) =>
-      openChannel(context, { from, to, capacity, pushed }, options),
+    handle: (context, { confirmed, ...order }) => openChannel(context, order, { confirmed }),
   }),
   route("POST /api/payments", {
     summary:

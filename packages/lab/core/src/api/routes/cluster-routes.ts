@@ -132,9 +132,10 @@ export const clusterRoutes = [
   }),
 ];
 
-/** Applies an action to a node or peer, or to Postgres or the etcd member with this name. */
+/** Applies an action to a node or peer, or to Postgres, etcd or the etcd member with this name. */
 async function runNodeAction(lifecycle: LabLifecycle, target: ClusterNode | string, verb: string) {
-  const isMember = typeof target === "string" && target !== "postgres";
+  const isWholeEtcd = target === "etcd" && lifecycle.cluster.etcd.members.length > 1;
+  const isMember = typeof target === "string" && target !== "postgres" && !isWholeEtcd;
   const member = isMember ? requireMember(lifecycle.cluster, target) : undefined;
   if (member && Object.hasOwn(memberActions, verb)) return runMemberAction(member, verb);
   await controlProcess(lifecycle, target, toNodeAction(verb));

@@ -2,6 +2,7 @@ import { describeActive, withLeaderName } from "@leaderlab/cluster-core";
 import { faultKinds, faultNames, fieldsOfFault, parseFaultSpec } from "@leaderlab/cluster-faults";
 import * as z from "zod";
 import { notFound } from "../../messages/refusals.ts";
+import { describeLabFault } from "../../running/lab-faults.ts";
 import { checkFault } from "../../running/real-limits.ts";
 import { listOf } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
@@ -14,7 +15,8 @@ export const faultRoutes = [
     summary:
       "The active faults, including overrides, an armed point and a failure of the next payment.",
     reply: listOf(ref("Fault")),
-    handle: describeFaults,
+    handle: (context) =>
+      getFaults(context).map((fault) => ({ ...describeLabFault(fault), hits: fault.hits })),
   }),
   route("POST /api/faults", {
     summary: "Injects a fault.",

@@ -82,6 +82,23 @@ export const labRoutes = [
     errors: [404, 409],
     handle: ({ lab, params }, options) => requireLab(lab).removePeer(params.name, options),
   }),
+  route("GET /api/nodes/{name}", {
+    summary:
+      "A node's or peer's state, addresses and credentials. Other processes have only a name.",
+    params: { name: "A node or peer, lnd for the leader, bitcoind, postgres, etcd or a member." },
+    reply: ref("LabNode"),
+    errors: [404, 409],
+    handle({ lab, params, response }) {
+      response.setHeader("Cache-Control", "no-store");
+      return toWire(requireLab(lab).node(params.name));
+    },
+  }),
+  route("POST /api/lab/wait-for-leader", {
+    summary: "Waits until clients reach a leader, for up to 30 s after the TTL.",
+    reply: ref("LabNode"),
+    errors: [404, 409],
+    handle: async ({ lab }) => toWire(await requireLab(lab).waitForLeader()),
+  }),
   route("PATCH /api/nodes/{name}", {
     summary: "Restarts a node or peer with new settings. A stored lab keeps them.",
     params: { name: "A node or peer, such as lnd-1 or alice." },
@@ -134,6 +151,11 @@ export function requireLab(lab: RunningLab | undefined): RunningLab {
 
 function describeNode(lab: RunningLab | undefined, { name }: LabNode) {
   return lab?.nodes.describe().find((node) => node.name === name);
+}
+
+/** Leaves out the history. JSON drops the methods. */
+function toWire({ history: _, ...node }: LabNode) {
+  return node;
 }
 
 function toNodeOptions({ alias, version, flags }: NodeChanges) {

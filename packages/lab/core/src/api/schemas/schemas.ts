@@ -136,7 +136,12 @@ export const schemas = {
     invariants: listOf(invariant),
     windows: listOf(windowSummary),
   }),
-  Fault: object({ id: text, spec: { type: "object" }, words: text, remainingMs: orNull(number) }),
+  Fault: object(
+    { id: text, spec: { type: "object" }, words: text, remainingMs: orNull(number) },
+    {
+      hits: { ...number, description: "Only in GET /api/faults: how often it has had an effect." },
+    },
+  ),
   FaultKind: object({
     kind: text,
     on: text,
