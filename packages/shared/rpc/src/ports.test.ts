@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import { test } from "node:test";
 import { createSeededRandom } from "@leaderlab/clock";
-import { findFreePort, holdPort, PortReservations, tryListen } from "./ports.ts";
+import { findFreePort, holdPort, PortClaims, PortReservations, tryListen } from "./ports.ts";
 
 test("free ports lie below 20000, and concurrent calls that draw alike never share one", async () => {
   const find = () => findFreePort({ random: createSeededRandom(1) });
@@ -36,6 +36,18 @@ test("a reserved port refuses clients, and a server can listen on it again and a
   }
   assert.ok(!process.getActiveResourcesInfo().includes("TCPSocketWrap"));
   reservations.release();
+});
+
+test("a claimed port is free only for its owner, although nothing listens on it", async () => {
+  const [claims, others] = [new PortClaims(), new PortClaims()];
+  const preferred = await findFreePort({ claims });
+  assert.equal(await tryListen(preferred), undefined);
+  assert.deepEqual([await claims.claim(preferred), await others.claim(preferred)], [true, false]);
+  assert.notEqual(await findFreePort({ preferred }), preferred);
+  claims.release();
+  assert.equal(await findFreePort({ preferred }), preferred);
+  assert.equal(await others.claim(preferred), true);
+  others.release();
 });
 
 test("a range never includes an excluded port", async () => {

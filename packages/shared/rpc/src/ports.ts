@@ -1,3 +1,4 @@
+import { createSocket, type Socket as UdpSocket } from "node:dgram";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { createSystemRandom, type Random } from "@leaderlab/clock";
@@ -90,6 +91,50 @@ export class PortReservations {
   }
 }
 
+/**
+ * Keeps `findFreePort` in every process from picking a port whose server is stopped for a while.
+ *
+ * A claim is a UDP socket with the same port number. It does not affect TCP, so the server can listen
+ * again, and clients are refused meanwhile. The system ends it if the process dies.
+ */
+export class PortClaims {
+  readonly #sockets = new Map<number, UdpSocket>();
+
+  /** Claims a port until `release`. Returns false if someone else has it. */
+  async claim(port: number): Promise<boolean> {
+    if (this.#sockets.has(port)) return true;
+    const socket = createSocket("udp4").unref();
+    try {
+      await once(socket.bind({ port, address: loopback, exclusive: true }), "listening");
+      this.#sockets.set(
+        port,
+        socket.on("error", () => {}),
+      );
+      return true;
+    } catch (error) {
+      socket.close();
+      // If a sandbox forbids UDP, the port is still usable, only not claimed.
+      return (error as NodeJS.ErrnoException).code !== "EADDRINUSE";
+    }
+  }
+
+  /** Claims all of these ports, or if someone else has one, no new ones. */
+  async claimAll(ports: readonly number[]): Promise<boolean> {
+    const unclaimed = ports.filter((port) => !this.#sockets.has(port));
+    const results = await Promise.all(unclaimed.map((port) => this.claim(port)));
+    if (results.includes(false)) this.release(unclaimed);
+    return !results.includes(false);
+  }
+
+  /** Ends the claims on these ports, by default on all. */
+  release(ports: readonly number[] = [...this.#sockets.keys()]): void {
+    for (const port of ports) {
+      this.#sockets.get(port)?.close();
+      this.#sockets.delete(port);
+    }
+  }
+}
+
 /** What `findFreePort` looks for. */
 export interface FreePortOptions {
   /** The addresses on which the port must be free. Default: 127.0.0.1. */
@@ -100,26 +145,29 @@ export interface FreePortOptions {
   readonly preferred?: number | undefined;
   /** Ports that are spoken for, although nothing listens on them yet. */
   readonly excluded?: ReadonlySet<number>;
+  /** Claims the ports that are found. Default: they stay unclaimed. */
+  readonly claims?: PortClaims;
   /** Default: the system's randomness. */
   readonly random?: Pick<Random, "nextFloat">;
 }
 
 /**
- * Returns the first of `count` free ports that this process has not picked recently. Rejects with a
- * NoFreePortError if an address is not local, or if 100 attempts fail.
+ * Returns the first of `count` free ports that nobody has claimed, and that this process has not picked
+ * recently. Rejects with a NoFreePortError if an address is not local, or if 100 attempts fail.
  */
 export async function findFreePort(options: FreePortOptions = {}): Promise<number> {
-  const { hosts = [loopback], count = 1, preferred, excluded } = options;
+  const { hosts = [loopback], count = 1, preferred, excluded, claims } = options;
   const random = options.random ?? createSystemRandom();
   const portsFrom = (first: number) => Array.from({ length: count }, (_, index) => first + index);
-  if (preferred !== undefined && (await areFree(portsFrom(preferred), hosts))) return preferred;
+  if (preferred !== undefined && (await areFree(portsFrom(preferred), hosts, claims)))
+    return preferred;
   for (let attempt = 0; attempt < maxAttempts; attempt++) {
     const first = portRange.first + Math.floor(random.nextFloat() * (portRange.size - count + 1));
     const ports = portsFrom(first);
     if (ports.some((port) => recentPorts.has(port) || excluded?.has(port))) continue;
-    // The ports are claimed before the first await, so that concurrent calls cannot share one.
+    // The ports are remembered before the first await, so that concurrent calls cannot share one.
     remember(ports);
-    if (await areFree(ports, hosts)) return first;
+    if (await areFree(ports, hosts, claims)) return first;
   }
   throw new NoFreePortError(`no port is free on all of ${hosts.join(", ")}`);
 }
@@ -132,12 +180,18 @@ function remember(ports: readonly number[]): void {
   }
 }
 
-async function areFree(ports: readonly number[], hosts: readonly string[]): Promise<boolean> {
+async function areFree(
+  ports: readonly number[],
+  hosts: readonly string[],
+  claims: PortClaims | undefined,
+): Promise<boolean> {
   for (const host of hosts) {
     const codes = await Promise.all(ports.map((port) => tryListen(port, host)));
     if (codes.includes("EADDRNOTAVAIL"))
       throw new NoFreePortError(`this system has no address ${host}, which a node needs`);
     if (codes.some((code) => code !== undefined)) return false;
   }
-  return true;
+  if (claims !== undefined) return claims.claimAll(ports);
+  const probe = new PortClaims();
+  return probe.claimAll(ports).finally(() => probe.release());
 }

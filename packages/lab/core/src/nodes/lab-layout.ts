@@ -151,7 +151,7 @@ export class LabLayout {
     return { rpcPort: getPort("rpcPort"), restPort: getPort("restPort") };
   }
 
-  /** Returns the lowest slot for a new peer whose ports nothing else uses, if there is one. */
+  /** Returns the lowest slot for a new peer whose ports nothing else uses, and claims them. */
   async findFreeSlot(name: string): Promise<number | undefined> {
     const { nodes, listen } = this.#options;
     const slots = this.peers.map((peer) => getPeerSlot(this.#layout, peer));
@@ -163,7 +163,10 @@ export class LabLayout {
     for (let slot = 0; slot < maxPeerSlots; slot++) {
       if (slots.includes(slot)) continue;
       const { rpcPort, restPort } = this.getPorts(name, nodes + slot);
-      if ((await isFree(rpcPort)) && (await isFree(restPort))) return slot;
+      if (!(await isFree(rpcPort)) || !(await isFree(restPort))) continue;
+      const ports = [rpcPort, restPort].filter((port) => port !== 0);
+      if (this.#stored === undefined || (await this.#stored.portClaims.claimAll(ports)))
+        return slot;
     }
     return undefined;
   }

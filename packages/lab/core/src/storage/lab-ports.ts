@@ -1,5 +1,5 @@
 import type { Random } from "@leaderlab/clock";
-import { findFreePort, tryListen } from "@leaderlab/rpc/ports";
+import { findFreePort, type PortClaims, tryListen } from "@leaderlab/rpc/ports";
 import { LabFolderError } from "../folder/lab-paths.ts";
 import type { Spelling } from "../messages/lab-message.ts";
 import type { LabOptions } from "../options/lab-options.ts";
@@ -27,6 +27,8 @@ export interface PortChoiceOptions {
   /** The ports of the lab's last start. */
   readonly stored: Readonly<Record<string, number>>;
   readonly random: Pick<Random, "nextFloat">;
+  /** Gets the chosen ports. */
+  readonly claims: PortClaims;
 }
 
 /**
@@ -36,7 +38,7 @@ export interface PortChoiceOptions {
  */
 export async function choosePorts(
   ranges: readonly PortRange[],
-  { isGiven, stored, random }: PortChoiceOptions,
+  { isGiven, stored, random, claims }: PortChoiceOptions,
 ): Promise<Readonly<Record<string, number>>> {
   // A node's own port ends when its option is set again without it.
   const chosen = Object.fromEntries(Object.entries(stored).filter(([name]) => !isPortKey(name)));
@@ -50,9 +52,12 @@ export async function choosePorts(
     const wanted = isExplicit ? range.first : (stored[name] ?? range.first);
     const problem =
       wanted === 0 ? undefined : await findProblem({ ...range, first: wanted }, taken);
-    const moves = wanted === 0 || (problem !== undefined && mayMove);
+    // A port that has to stay is used even without a claim, since any UDP server looks like a claim.
+    const ports = offsets.map((offset) => wanted + offset);
+    const isFree = wanted !== 0 && problem === undefined && (await claims.claimAll(ports));
+    const moves = wanted === 0 || (!isFree && mayMove);
     const first = moves
-      ? await findFreePort({ hosts: [range.host], count, excluded: taken, random })
+      ? await findFreePort({ hosts: [range.host], count, excluded: taken, random, claims })
       : wanted;
     if (problem !== undefined && !moves) problems.push((spell) => `${problem} (${spell(option)})`);
     chosen[name] = first;

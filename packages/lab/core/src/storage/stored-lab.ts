@@ -2,6 +2,7 @@ import { join } from "node:path";
 import type { Clock, Timer } from "@leaderlab/clock";
 import { DatabaseError } from "@leaderlab/lnd-node";
 import { clusterName, type LabStore } from "@leaderlab/lnd-sim";
+import { PortClaims } from "@leaderlab/rpc/ports";
 import { findFileProblem, toFolderError } from "../folder/folder-problem.ts";
 import { LabFolder } from "../folder/lab-folder.ts";
 import type { LabInfo } from "../folder/lab-info.ts";
@@ -31,6 +32,8 @@ export interface StoredLab {
   readonly options: LabSettings;
   readonly paths: LabPaths;
   readonly store: LabStore;
+  /** Keeps other labs from taking the port of a stopped node, until `close`. */
+  readonly portClaims: PortClaims;
   /** Whether the nodes still have to be funded and their channels opened. */
   readonly isNew: boolean;
   /** The current settings. */
@@ -53,7 +56,7 @@ export interface StoredLab {
   waitForFailure(): Promise<never>;
   /** Returns a message for the user if a write has failed, or if the folder caused `error`. */
   explainFailure(error?: unknown): LabMessage | undefined;
-  /** Closes the database and unlocks the folder. */
+  /** Closes the database, and releases the folder and the ports. */
   close(): Promise<void>;
 }
 
@@ -68,6 +71,7 @@ export async function openStoredLab(
 ): Promise<StoredLab> {
   let folder: LabFolder | undefined;
   let store: LabStore | undefined;
+  const portClaims = new PortClaims();
   try {
     folder = await LabFolder.claim(dir, deps.realClock);
     const { paths } = folder;
@@ -85,6 +89,7 @@ export async function openStoredLab(
           isGiven: (range) => isGiven(range, requested),
           stored: storedPorts,
           random: deps.random,
+          claims: portClaims,
         });
     const manifest = { ...stored, ...settings, ports, isComplete: stored !== undefined };
     if (stored === undefined || store === undefined) {
@@ -97,6 +102,7 @@ export async function openStoredLab(
     const lab = new OpenLab(folder, store, {
       options: withPorts(options, ports),
       manifest,
+      portClaims,
       hosts,
       clock: deps.realClock,
       warn: deps.warn,
@@ -105,6 +111,7 @@ export async function openStoredLab(
     await lab.repairNodeFiles(listNames(manifest));
     return lab;
   } catch (error) {
+    portClaims.release();
     await store?.close();
     folder?.release();
     throw toFolderError(error, getLabPaths(dir).dir) ?? error;
@@ -121,6 +128,7 @@ function isGiven({ option, node }: PortRange, { given, defaults, ownPorts }: Lab
 interface OpenLabOptions {
   readonly options: LabSettings;
   readonly manifest: LabManifest;
+  readonly portClaims: PortClaims;
   /** The names and addresses that the certificates must contain. */
   readonly hosts: readonly string[];
   readonly clock: Pick<Clock, "unixNow" | "setTimer">;
@@ -131,6 +139,7 @@ class OpenLab implements StoredLab {
   readonly options: LabSettings;
   readonly paths: LabPaths;
   readonly store: LabStore;
+  readonly portClaims: PortClaims;
   readonly isNew: boolean;
   manifest: LabManifest;
   readonly #folder: LabFolder;
@@ -142,11 +151,12 @@ class OpenLab implements StoredLab {
   constructor(
     folder: LabFolder,
     store: LabStore,
-    { options, manifest, hosts, clock, warn }: OpenLabOptions,
+    { options, manifest, portClaims, hosts, clock, warn }: OpenLabOptions,
   ) {
     this.options = options;
     this.paths = folder.paths;
     this.store = store;
+    this.portClaims = portClaims;
     this.isNew = !manifest.isComplete;
     this.manifest = manifest;
     this.#folder = folder;
@@ -216,6 +226,7 @@ class OpenLab implements StoredLab {
 
   readonly close = async (): Promise<void> => {
     this.#watchTimer?.cancel();
+    this.portClaims.release();
     try {
       // Changing the root key replaces macaroons while the lab runs.
       this.#recordCredentials();
