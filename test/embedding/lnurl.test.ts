@@ -46,11 +46,20 @@ test("the amount must be in the app's range, and is needed unless that fixes it"
   assert.equal((await pay(fixed.pay)).satoshis, 50);
 });
 
+test("LUD-06 does not ask for the hash of the metadata", async () => {
+  const withoutHash = { invoice: { description_hash: "", memo: "Tea" } };
+  const withOtherHash = { terms: { metadata: '[["text/plain","Tea"],["text/email","a@b"]]' } };
+  for (const quirks of [withoutHash, withOtherHash]) {
+    using app = await startLnurlApp(lab, quirks);
+    assert.equal((await lab.counterparty.pay(app.address, { satoshis: 2 })).status, "settled");
+  }
+});
+
+const deeplyNested = "[".repeat(100_000) + "]".repeat(100_000);
+
 const payMistakes: readonly (readonly [LnurlQuirks, RegExp])[] = [
   [{ invoice: { value_msat: 2_000_000 } }, /asked for 2000 msat, but .* is for 2000000 msat/],
   [{ invoice: { value_msat: 0 } }, /invoice has no amount/],
-  [{ invoice: { description_hash: "", memo: "Tea" } }, /has no description hash/],
-  [{ terms: { metadata: '[["text/plain","Tea"],["text/email","a@b"]]' } }, /the wrong description/],
   [{ terms: { metadata: [["text/plain", "Tea"]] } }, /a string that holds JSON/],
   [{ terms: { metadata: "[]" } }, /exactly one "text\/plain" entry/],
   [{ terms: { metadata: '[["text/plain","Tea"]]' } }, /"text\/identifier"/],
@@ -64,6 +73,7 @@ const payMistakes: readonly (readonly [LnurlQuirks, RegExp])[] = [
   [{ respond: (response) => response.writeHead(500).end("{}") }, /to refuse, your app must send/],
   [{ respond: (response) => response.writeHead(302, { location: "/" }).end() }, /more than 5/],
   [{ respond: (reply) => reply.writeHead(302, { location: "http://" }).end() }, /not a URL/],
+  [{ respond: (response) => response.end(`{"tag":${deeplyNested}}`) }, /its tag is \[\[\[/],
   [{ respond: (response) => response.end(" ".repeat(2 ** 20 + 1)) }, /exceeds 1 MiB/],
 ];
 

@@ -3,6 +3,8 @@ import { visibleText } from "./visible-text.ts";
 
 /** How many characters of an input a message repeats. A channel point or a node's URI fits. */
 const maxLength = 120;
+/** Later items of a value would be cut off anyway, and a deeply nested one would overflow the stack. */
+const maxItems = 4 * maxLength;
 
 /**
  * Prepares input for an error message: masks its secrets, shortens it, and keeps it on one line.
@@ -28,8 +30,11 @@ export const quoteInput = (text: string) => `"${formatInput(text)}"`;
 export function quoteValue(value: unknown): string {
   if (typeof value === "string") return quoteInput(value);
   if (typeof value === "bigint") return `${value}n`;
-  const mask = (_key: string, item: unknown) =>
-    typeof item === "string" ? maskArgument(item) : item;
+  let count = 0;
+  const mask = (_key: string, item: unknown) => {
+    if (++count > maxItems) return null;
+    return typeof item === "string" ? maskArgument(item) : item;
+  };
   return formatInput(JSON.stringify(value, mask) ?? "missing");
 }
 

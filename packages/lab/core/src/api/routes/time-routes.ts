@@ -1,4 +1,5 @@
 import type { TimeControl } from "@leaderlab/cluster-core";
+import { quoteValue } from "@leaderlab/text";
 import * as z from "zod";
 import { invalid } from "../../messages/refusals.ts";
 import { ref } from "../schemas/schemas.ts";
@@ -44,5 +45,5 @@ function describeTime({ mode, speed }: TimeControl) {
 
 function requireInRange(name: string, value: unknown, max: number): number {
   if (typeof value === "number" && value >= 0 && value <= max) return value;
-  throw invalid(`${name} is ${JSON.stringify(value) ?? "missing"}; expected 0 to ${max}`);
+  throw invalid(`${name} is ${quoteValue(value)}; expected 0 to ${max}`);
 }

@@ -1,4 +1,3 @@
-import { sha256 } from "@leaderlab/lnd-node/crypto";
 import { readMsat } from "../arguments.ts";
 import type { Invoice, Payment, PayOptions } from "../counterparty.ts";
 import { PaymentError, rejectOfferOptions } from "../errors.ts";
@@ -26,7 +25,7 @@ export async function payLnurl(
   const terms = await service.readTerms("payRequest");
   const callBack = service.readCallback(terms);
   const range = readRange(terms, "Sendable", 1);
-  const { description, hash } = readMetadata(terms, lnurl.isAddress);
+  const description = readDescription(terms, lnurl.isAddress);
   const fixedMsat = range.min === range.max ? range.min : undefined;
   const amountMsat = requireInRange(offeredMsat ?? fixedMsat, range);
   const invoice = await readInvoice(await callBack({ amount: String(amountMsat) }), deps);
@@ -35,12 +34,6 @@ export async function payLnurl(
     const found = invoicedMsat ? `is for ${invoicedMsat} msat` : "has no amount";
     throw violation(`the customer asked for ${amountMsat} msat, but your app's invoice ${found}`);
   }
-  if (invoice.descriptionHash !== hash) {
-    const found = invoice.descriptionHash === null ? "no" : "the wrong";
-    throw violation(
-      `your app's invoice has ${found} description hash; set description_hash to the SHA-256 of the exact metadata string, ${hash}`,
-    );
-  }
   const { from, wait, collect } = options;
   return {
     ...(await deps.wallet.pay(invoice.invoice, { from, wait, collect })),
@@ -48,7 +41,8 @@ export async function payLnurl(
   };
 }
 
-function readMetadata(terms: Reply, isAddress: boolean) {
+/** Validates the metadata, and returns its description. */
+function readDescription(terms: Reply, isAddress: boolean): string {
   const { metadata } = terms;
   const entries = typeof metadata === "string" ? parseJson(metadata) : undefined;
   const isEntry = (entry: unknown) => Array.isArray(entry) && typeof entry[0] === "string";
@@ -64,7 +58,7 @@ function readMetadata(terms: Reply, isAddress: boolean) {
       'the metadata of a Lightning address must have a "text/identifier" or "text/email" entry (LUD-16)',
     );
   }
-  return { description, hash: Buffer.from(sha256(metadata)).toString("hex") };
+  return description;
 }
 
 async function readInvoice(reply: Reply, { wallet }: LnurlDeps): Promise<Invoice> {
