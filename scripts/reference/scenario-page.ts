@@ -102,7 +102,7 @@ A run is [inconclusive](troubleshooting.md#verdicts) in these cases:
 
 - It has no expectations, or one that could not have failed, such as a \`never\` with a misspelled node.
 - A fault or a step had no effect, such as a partition of a link without traffic.
-- The run ended while an expected window was still open.
+- The run ended while an expected window was still open, or before a split brain that it rules out could begin.
 - An older lnd served from [a newer release's database](../fidelity.md#the-database-across-releases). To accept that, expect \`event: { kind: notSimulated }\`.
 
 With \`--json\`, the last object has the verdict in \`status\`, and these reasons in \`missing\`. Its \`evidence\` counts what was exercised. Times are in milliseconds.

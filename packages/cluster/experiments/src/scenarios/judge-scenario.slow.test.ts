@@ -177,6 +177,27 @@ test("a run that ends before a fault can have consequences is inconclusive", asy
   assert.equal((await run({ steps, expect: [{ state: { "lnd-2": "down" } }] })).verdict, "pass");
 });
 
+test("no split brain is inconclusive until the cut-off leader's successor could serve", async () => {
+  const expect = [{ never: { kind: "windowOpened", window: "overlap" } }];
+  const settings = { ttl: "30s", healthCheck: { interval: "1m" }, expect };
+  const unheard = { inject: { kind: "dropKeepAlives", link: "lnd-1:etcd" } };
+  for (const fault of [cut, unheard, { pause: "lnd-1" }]) {
+    const steps = [serving, fault, { after: "15s" }];
+    await assertInconclusive({ ...settings, steps }, /before the lease of lnd-1 could expire/);
+  }
+  const elected = { await: { kind: "elected", node: "lnd-2" } };
+  await assertInconclusive(
+    { ...settings, steps: [serving, cut, elected] },
+    /lnd-2 was taking over/,
+  );
+
+  const judge = async (...steps: object[]) =>
+    (await run({ ...settings, steps: [serving, ...steps] })).verdict;
+  assert.equal(await judge(cut, { after: "3m" }), "fail");
+  assert.equal(await judge({ ...cut, as: "cut" }, { after: "15s", undo: "cut" }, wait), "pass");
+  assert.equal(await judge({ kill: "lnd-1" }, wait), "pass");
+});
+
 test("a fault counts only if it affected something", async () => {
   const link = "lnd-1:etcd";
   const method = "LeaseKeepAlive";

@@ -12,6 +12,7 @@ import {
   judgeInvariants,
   matches,
 } from "./judge-expectation.ts";
+import { findPendingTakeover } from "./pending-takeover.ts";
 import type { Expectation, Scenario } from "./scenario.ts";
 
 /** The result of a scenario. */
@@ -63,7 +64,7 @@ export class StepLog {
 /** A finished run. */
 export interface FinishedScenario {
   readonly scenario: Pick<Scenario, "expect" | "lnd" | "wrongPassword" | "peers" | "channels">;
-  readonly cluster: Pick<Cluster, "nodes" | "invariants">;
+  readonly cluster: Pick<Cluster, "nodes" | "invariants" | "clock">;
   readonly events: readonly TimelineEvent[];
   readonly log: StepLog;
   /** The errors of the steps that failed. */
@@ -93,6 +94,7 @@ export function judgeScenario(run: FinishedScenario): ScenarioOutcome {
     ...findUnusedSettings(run),
     ...findIneffectiveSteps(run.log),
     ...findMissingObservations(run),
+    ...findPendingTakeover(run.scenario.expect, run.events, run.cluster.clock.unixNow()),
     ...findUnsimulatedNodes(run),
     ...findExceededLimits(run.events),
   ];
