@@ -31,6 +31,35 @@ test("close-channel --force forces, and status shows the close until its coins a
   assert.equal(await readCloseType(lab), "LOCAL_FORCE_CLOSE");
 });
 
+test("close-channel lets the first name close, and nobody in its place", async () => {
+  await using lab = await startLab({ clock: "virtual" });
+  await lab.node("alice").stop();
+  assert.match(await run(lab, "close-channel alice lnd-1 --force"), /alice cannot close/);
+  await lab.node("alice").start();
+  await run(lab, "close-channel alice lnd-1 --force");
+  await lab.counterparty.mine(1000);
+  assert.equal(await readCloseType(lab), "REMOTE_FORCE_CLOSE");
+});
+
+test("a command that refuses a number or a text names its limit", async () => {
+  await using lab = await startLab({ clock: "virtual" });
+  const huge = "9".repeat(25);
+  const limits = {
+    "mine 10000": /1000\b/,
+    [`mine ${huge}`]: /1000\b/,
+    "reorg 10000": /99\b/,
+    [`reorg ${huge}`]: /99\b/,
+    "set-fee-rate 100000": /10000\b/,
+    [`fund lnd ${huge}`]: /21000000btc/,
+    [`create-invoice ${huge}msat`]: /to 9007199254740991/,
+    [`create-invoice 5 --memo ${"é".repeat(320)}`]: /memo .*640 bytes.* 639/,
+    "open-channel lnd:alice=100000000": /0\.16777215 BTC/,
+  };
+  for (const [line, limit] of Object.entries(limits)) assert.match(await run(lab, line), limit);
+  await lab.counterparty.createInvoice({ memo: "x".repeat(639) });
+  await assert.rejects(lab.failAt("unpaid#10000"), /9999/);
+});
+
 test("status names no leader while no node has an election key", async () => {
   await using lab = await startLab({ clock: "virtual", nodes: 2, ttl: 10 });
   const { name } = await lab.waitForLeader();

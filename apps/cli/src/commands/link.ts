@@ -101,7 +101,7 @@ function readName(text: string): LinkName {
 }
 
 function readAddress(text: string, name: string): Address {
-  const [, host, digits] = /^(\[[0-9a-fA-F:]+\]|[A-Za-z0-9._-]+):(\d{1,5})$/.exec(text) ?? [];
+  const [, host, digits] = /^(\[[0-9a-fA-F:]+\]|[A-Za-z0-9._-]+):(\d+)$/.exec(text) ?? [];
   if (host === undefined || digits === undefined) {
     throw new UsageError(
       `--${name} takes HOST:PORT, such as 127.0.0.1:2379, not ${quoteInput(text)}`,

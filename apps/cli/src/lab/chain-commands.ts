@@ -31,7 +31,7 @@ export const mineCommand: LabCommand<typeof mineFlags> = {
   examples: ["", "6"],
   async run({ api, args, flags: { address, exclude } }) {
     const [count = "1", ...extraArgs] = args;
-    if (!/^\d{1,4}$/.test(count) || extraArgs.length > 0) {
+    if (!/^\d+$/.test(count) || extraArgs.length > 0) {
       throw new UsageError("expected a number of blocks, such as 6");
     }
     const reply = await api.post<ChainReply>("chain/mine", {
@@ -43,6 +43,7 @@ export const mineCommand: LabCommand<typeof mineFlags> = {
   },
 };
 
+const maxBitcoins = 21_000_000;
 const satoshisPerUnit: { readonly [unit: string]: number } = { "": 1, sat: 1, btc: 100_000_000 };
 
 const fundFlags = {
@@ -103,7 +104,7 @@ Their transactions confirm again (reconfirm, the default), return to the mempool
   flags: {},
   examples: ["", "3 drop"],
   async run({ api, args }) {
-    const hasDepth = /^\d{1,4}$/.test(args[0] ?? "");
+    const hasDepth = /^\d+$/.test(args[0] ?? "");
     const [depth, outcome = "reconfirm", ...extraArgs] = hasDepth ? args : ["1", ...args];
     if (!["reconfirm", "unconfirm", "drop"].includes(outcome) || extraArgs.length > 0) {
       throw new UsageError("expected a number of blocks, and then reconfirm, unconfirm or drop");
@@ -120,7 +121,7 @@ export const setFeeRateCommand: LabCommand = {
   examples: ["25"],
   async run({ api, args }) {
     const [rate = "", ...extraArgs] = args;
-    if (!/^\d{1,5}$/.test(rate) || extraArgs.length > 0) {
+    if (!/^\d+$/.test(rate) || extraArgs.length > 0) {
       throw new UsageError("expected a fee rate in sat/vbyte, such as 25");
     }
     const json = await api.post("chain/fee-rate", { satPerVbyte: Number(rate) });
@@ -134,11 +135,13 @@ export const setFeeRateCommand: LabCommand = {
  */
 export function parseAmount(text: string): number {
   const [, integerPart = "", fraction = "", unit = ""] =
-    /^(\d{1,16})(?:\.(\d{1,8}))?(btc|sat)?$/i.exec(text) ?? [];
+    /^(\d+)(?:\.(\d{1,8}))?(btc|sat)?$/i.exec(text) ?? [];
   const scale = satoshisPerUnit[unit.toLowerCase()] ?? 1;
   const decimals = String(scale).length - 1;
   if (integerPart !== "" && fraction.length <= decimals) {
-    return Number(integerPart) * scale + Number(fraction.padEnd(decimals, "0") || "0");
+    const satoshis = Number(integerPart) * scale + Number(fraction.padEnd(decimals, "0") || "0");
+    if (satoshis <= maxBitcoins * 100_000_000) return satoshis;
+    throw new UsageError(`an amount is at most ${maxBitcoins}btc, not ${quoteInput(text)}`);
   }
   throw new UsageError(`expected an amount such as 100000 or 0.5btc, not ${quoteInput(text)}`);
 }

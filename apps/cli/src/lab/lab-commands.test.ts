@@ -291,7 +291,7 @@ test("bad arguments are refused with exit code 2, before any request", async () 
     [/expected fault ids/, "heal", "heal a --all"],
     [/expected pause, resume/, "time x", "time speed", "time pause 1", "time speed 1 2"],
     [/speed takes a number/, "time speed fast"],
-    [/expected a number of blocks/, "mine x", "mine 1 2", "mine 10000"],
+    [/expected a number of blocks/, "mine x", "mine 1 2"],
     [/reconfirm, unconfirm or drop/, "reorg 1 2", "reorg drop 1"],
     [/expected a txid/, "replace-tx", "replace-tx a steal"],
     [/expected a node and an amount/, "fund", "fund bob", "fund bob 1 2"],

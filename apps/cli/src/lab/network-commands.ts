@@ -78,7 +78,10 @@ The flags replace the node's own earlier ones. An empty value, as in --lnd-versi
 
 const forceFlags = { force: toggle("Force close, as `lncli closechannel --force` does.") };
 
-const toQuery = (force: boolean) => (force ? "?force=true" : "");
+function toQuery(force: boolean, by?: string): string {
+  const query = new URLSearchParams({ ...(force && { force: "true" }), ...(by && { by }) });
+  return query.size === 0 ? "" : `?${query}`;
+}
 
 function formatClosed({ channelPoint, isForced }: ClosedChannel): string {
   return isForced ? `force closed ${channelPoint}` : `closed ${channelPoint} cooperatively`;
@@ -138,7 +141,7 @@ async function readChannelOrder(args: readonly string[]) {
 /** Implements `leaderlab close-channel`. */
 export const closeChannelCommand: LabCommand<typeof forceFlags> = {
   form: "NODE NODE|CHANNEL_POINT",
-  about: `Closes the channel between two nodes, or at TXID:INDEX, and mines until the close confirms. ${worksWhenStopped}`,
+  about: `Closes the channel between two nodes, or at TXID:INDEX, and mines until the close confirms. The first node closes it. ${worksWhenStopped}`,
   flags: forceFlags,
   examples: ["lnd bob --dir .lab", "lnd bob --force"],
   whenStopped: "start",
@@ -147,23 +150,27 @@ export const closeChannelCommand: LabCommand<typeof forceFlags> = {
     if (args.length !== 2 && !(args.length === 1 && first.includes(":"))) {
       throw new UsageError("expected two nodes, such as lnd bob, or a channel point");
     }
-    const point = args.length === 1 ? first : await findChannelPoint(api, args);
-    const query = toQuery(flags.force);
+    const { point, by } =
+      args.length === 1 ? { point: first, by: undefined } : await findChannel(api, args);
+    const query = toQuery(flags.force, by);
     const json = await api.delete<ClosedChannel>(`channels/${encodeURIComponent(point)}${query}`);
     const hint = json.isForced ? "; time-locked coins return as you mine blocks" : "";
     return { json, text: formatClosed(json) + hint };
   },
 };
 
-async function findChannelPoint(api: LabApi, names: readonly string[]): Promise<string> {
+/** Finds the channel between two nodes. `by` is the first of them, as the channel names it. */
+async function findChannel(api: LabApi, names: readonly string[]) {
   const { nodes, channels } = await api.get<LabStatus>("lab");
   const isOwnNode = (name: string) => nodes.find((node) => node.name === name)?.role === "node";
-  const pair = String(names.map((name) => (isOwnNode(name) ? "lnd" : name)).toSorted());
+  const sides = names.map((name) => (isOwnNode(name) ? "lnd" : name));
+  const pair = String(sides.toSorted());
   const matches = channels.filter(
     ({ from, to, status }) => String([from, to].toSorted()) === pair && status !== "closing",
   );
   const [match, ...others] = matches;
-  if (match !== undefined && others.length === 0) return match.channelPoint;
+  if (match !== undefined && others.length === 0)
+    return { point: match.channelPoint, by: sides[0] };
   const lines = matches.map(({ channelPoint, capacity }) => `\n  ${channelPoint}  ${capacity} sat`);
   throw new InputError(
     match === undefined

@@ -24,7 +24,7 @@ function rethrowPaymentError(error: unknown): never {
 
 /** Parses an amount that may end with `msat`, into the one of the two fields that fits its unit. */
 function parseLightningAmount(text: string | undefined) {
-  const msat = /^(\d{1,16})msat$/i.exec(text ?? "")?.[1];
+  const msat = /^(\d+)msat$/i.exec(text ?? "")?.[1];
   if (msat !== undefined) return { amountMsat: Number(msat) };
   return text === undefined ? {} : { satoshis: parseAmount(text) };
 }

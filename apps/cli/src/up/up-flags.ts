@@ -234,7 +234,7 @@ function readProxyPorts(text: string): ProxyPorts {
   const [grpcPort, restPort, adminPort, ...extra] = text.split(",").map((item) => {
     if (/^\d{1,5}$/.test(item) && Number(item) <= maxPort) return Number(item);
     throw new UsageError(
-      `--proxy-ports takes GRPC,REST,ADMIN, such as 0,0,0, not ${quoteInput(text)}`,
+      `--proxy-ports takes GRPC,REST,ADMIN, such as 0,0,0, not ${quoteInput(text)}. A port is at most ${maxPort}.`,
     );
   });
   if (grpcPort !== undefined && restPort !== undefined && adminPort !== undefined) {

@@ -82,6 +82,9 @@ export function needClosers(
 export function checkCloser(channel: Channel, name: string, nodes: LabNodes): void {
   const names = listSides(channel).map((side) => nodes.getName(side));
   if (!names.includes(name)) throw invalid(`only ${names.join(" or ")} can close this channel`);
+  if ([...channel.lostBy].some((side) => nodes.getName(side) === name)) {
+    throw conflict(`${name} has abandoned or lost the channel. The other side can force close it.`);
+  }
   const problem = findProblem(nodes.cluster, [name]);
   if (problem === undefined) return;
   throw unavailable(

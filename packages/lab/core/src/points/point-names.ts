@@ -30,7 +30,7 @@ export function parsePoint(name: string): Point {
     const list = new Intl.ListFormat("en-GB", { type: "disjunction" });
     const forms = list.format(listPointKinds().flatMap(listForms));
     throw invalid(
-      `${quoteInput(name)} is not a point. Use ${forms}, and append #2 for the second one.`,
+      `${quoteInput(name)} is not a point. Use ${forms}, and append #2 for the second one, up to #9999.`,
     );
   }
   return { kind, method, state, number: Number(number) };

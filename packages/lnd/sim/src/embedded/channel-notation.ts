@@ -13,7 +13,7 @@ export const maxChannelFee = 2 ** 32 - 1;
  */
 export function parseChannelOrder(text: string): ChannelOrder | undefined {
   const [, from, to, capacity, pushed = "0"] =
-    /^([^:=]+):([^:=]+)=(\d{1,8})(?:,(\d{1,8}))?$/.exec(text) ?? [];
+    /^([^:=]+):([^:=]+)=(\d{1,15})(?:,(\d{1,15}))?$/.exec(text) ?? [];
   if (from === undefined || to === undefined) return undefined;
   return { from, to, capacity: Number(capacity), pushed: Number(pushed) };
 }

@@ -17,6 +17,8 @@ const paymentTimeoutMs = 20_000;
 
 const nodeName = z.string("a node's name").min(1);
 const amount = z.int("a whole number of satoshis").min(0);
+/** The counterparty checks it, and names its limit. */
+const count = z.number("a whole number").meta({ type: "integer" }).default(1);
 const fee = z.uint32("a whole number from 0 to 4294967295");
 
 /** The routes for the lab's chain and channels. Most return 409 if the lab has no chain. */
@@ -30,7 +32,7 @@ export const chainRoutes = [
   route("POST /api/chain/mine", {
     summary: "Mines blocks; the reply is the last one.",
     body: z.object({
-      blocks: z.int("a whole number").default(1),
+      blocks: count,
       address: z.string().optional().describe("Gets the rewards."),
       exclude: z.array(z.string()).optional().describe("The txids that stay unconfirmed."),
     }),
@@ -68,7 +70,7 @@ export const chainRoutes = [
   route("POST /api/chain/reorg", {
     summary: "Replaces the last `depth` blocks by `depth + 1` others; the reply is the new tip.",
     body: z.object({
-      depth: z.int("a whole number").default(1),
+      depth: count,
       outcome: z
         .enum(["reconfirm", "unconfirm", "drop"])
         .default("reconfirm")

@@ -6,6 +6,8 @@ import { CounterpartyError } from "./errors.ts";
 
 /** All the satoshis that will ever exist. */
 export const maxSatoshis = 21e14;
+/** The longest description that fits into a BOLT 11 invoice. */
+export const maxDescriptionBytes = 639;
 
 const failureNames = [
   "no_route",

@@ -37,7 +37,7 @@ export function createChainOperations(
     );
   return {
     async mine(blocks = 1, { address, exclude = [] } = {}) {
-      if (!Number.isSafeInteger(blocks)) throw invalidArgument("blocks", blocks, "a whole number");
+      if (!Number.isInteger(blocks)) throw invalidArgument("blocks", blocks, "a whole number");
       if (address !== undefined) requireString("address", address);
       const txids = readList("exclude", exclude, readTxid);
       return requireNetwork().mineInTurns(blocks, address, txids);
@@ -65,7 +65,7 @@ export function createChainOperations(
       return { txid: await requireNetwork().replaceTransaction(original, how) };
     },
     async reorg(depth = 1, outcome = "reconfirm") {
-      if (!Number.isSafeInteger(depth)) throw invalidArgument("depth", depth, "a whole number");
+      if (!Number.isInteger(depth)) throw invalidArgument("depth", depth, "a whole number");
       requireOneOf("outcome", outcome, ["reconfirm", "unconfirm", "drop"]);
       return requireNetwork().reorg(depth, outcome);
     },

@@ -3,7 +3,13 @@ import { sha256 } from "@leaderlab/lnd-node/crypto";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { CallSettings, RpcClient } from "@leaderlab/rpc/client";
 import pLimit from "p-limit";
-import { invalidArgument, readMsat, requireInteger, requireString } from "./arguments.ts";
+import {
+  invalidArgument,
+  maxDescriptionBytes,
+  readMsat,
+  requireInteger,
+  requireString,
+} from "./arguments.ts";
 import type { Invoice, InvoiceOptions } from "./counterparty.ts";
 import { CounterpartyError, unsupported } from "./errors.ts";
 import { resolveHeldKeysend } from "./keysend.ts";
@@ -228,9 +234,15 @@ function readTerms(options: InvoiceOptions) {
   const hash = descriptionHash === undefined ? "" : readHash(descriptionHash);
   if (hash === undefined)
     throw invalidArgument("descriptionHash", descriptionHash, "a SHA-256 hash as 64 hex digits");
+  const memoBytes = Buffer.byteLength(requireString("memo", memo));
+  // With a description hash, the memo is not part of the invoice.
+  if (hash === "" && memoBytes > maxDescriptionBytes) {
+    const message = `the memo has ${memoBytes} bytes, but an invoice holds at most ${maxDescriptionBytes}; shorten it, or pass a description hash`;
+    throw new CounterpartyError("invalid", message);
+  }
   return {
     value_msat: String(readMsat(options, ["satoshis", "amountMsat"]) ?? 0),
-    memo: requireString("memo", memo),
+    memo,
     description_hash: Buffer.from(hash, "hex"),
     expiry:
       expirySeconds === undefined

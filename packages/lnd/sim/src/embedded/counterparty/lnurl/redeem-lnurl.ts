@@ -1,5 +1,5 @@
 import { LinkedAbortController, poll } from "@leaderlab/clock";
-import { readMsat } from "../arguments.ts";
+import { maxDescriptionBytes, readMsat } from "../arguments.ts";
 import type { Counterparty, Invoice } from "../counterparty.ts";
 import { PaymentError } from "../errors.ts";
 import { readRange, requireInRange } from "./amount-range.ts";
@@ -7,9 +7,6 @@ import { badField, type LnurlDeps, LnurlService, lnurlTimeoutMs } from "./lnurl-
 import { requireLnurl } from "./parse-lnurl.ts";
 
 type RedeemOptions = NonNullable<Parameters<Counterparty["redeem"]>[1]>;
-
-/** The longest description that fits into a BOLT 11 invoice. */
-const maxDescriptionBytes = 639;
 
 /** Implements `Counterparty.redeem`, as LUD-03 describes it. */
 export async function redeemLnurl(
