@@ -53,6 +53,7 @@ test("a command that refuses a number or a text names its limit", async () => {
     [`fund lnd ${huge}`]: /21000000btc/,
     [`create-invoice ${huge}msat`]: /to 9007199254740991/,
     [`create-invoice 5 --memo ${"é".repeat(320)}`]: /memo .*640 bytes.* 639/,
+    [`create-invoice 5 --memo ${"x".repeat(20_000)}`]: /16384 bytes/,
     "open-channel lnd:alice=100000000": /0\.16777215 BTC/,
   };
   for (const [line, limit] of Object.entries(limits)) assert.match(await run(lab, line), limit);

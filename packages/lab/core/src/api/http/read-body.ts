@@ -16,7 +16,11 @@ export async function readText(
   response: Response,
   limit = "16kb",
 ): Promise<string> {
-  await promisify(express.text({ limit, type: () => true }))(request, response);
+  await promisify(express.text({ limit, type: () => true }))(request, response).catch((error) => {
+    if (error.type === "entity.too.large")
+      error.message = `the request exceeds the limit of ${error.limit} bytes; send less`;
+    throw error;
+  });
   return request.body ?? "";
 }
 
