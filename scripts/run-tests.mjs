@@ -4,6 +4,7 @@
 // hung is not rerun, because that would double the wait.
 import { realpathSync } from "node:fs";
 import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { compileTests } from "./tests/compile-tests.mjs";
 import { failUnexpectedSkips, readExpectedSkips } from "./tests/expected-skips.mjs";
 import { defaultLimits, runJobs } from "./tests/job-queue.mjs";
@@ -27,6 +28,8 @@ if (listOnly) {
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.once(signal, () => process.exit(1));
 // A Mac's temporary folder lies behind a link, and tests compare paths. test/platforms covers the link.
 process.env["TMPDIR"] = realpathSync(tmpdir());
+// Many tests make a sweep fail, and its trace must not land among the sources.
+process.env["LEADERLAB_TRACE_DIR"] ??= join(tmpdir(), "traces-of-leaderlab-tests");
 const expectedSkips = readExpectedSkips(expectedSkipsFile);
 const refusesSkips = process.env["LEADERLAB_REQUIRE_PARTS"] === "1";
 // The cache opens first, so that it notices an edit during the compilation.

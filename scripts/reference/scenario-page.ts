@@ -149,7 +149,9 @@ const sharedFaultFields = ["link", "node", "method", "rate", "count"];
 
 function faultRows(): readonly (readonly string[])[] {
   const { oneOf = [] }: Schema = faultJsonSchema();
-  return oneOf.slice(0, faultNames.length).map((schema) => {
+  const isForScenarios = (_: Schema, index: number) =>
+    faultNames[index] !== undefined && faultNames[index] !== "lndError";
+  return oneOf.filter(isForScenarios).map((schema) => {
     const { kind, direction: _, ...fields } = schema.properties ?? {};
     const name = kind?.const as keyof typeof faultKinds;
     const described = Object.entries(fields).map(([field, { description }]) =>

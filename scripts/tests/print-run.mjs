@@ -63,7 +63,7 @@ export function formatRerunCommand(file, env) {
   const variables = Object.entries(env)
     // A connection string may hold a password.
     .map(([name, value = ""]) => [name, name === "LEADERLAB_TEST_POSTGRES" ? "DSN" : value])
-    .filter(([name]) => name?.startsWith("LEADERLAB_"))
+    .filter(([name]) => name?.startsWith("LEADERLAB_") && name !== "LEADERLAB_TRACE_DIR")
     .map(([name, value = ""]) => `${name}=${quote(value)}`);
   return [...variables.sort(), "node scripts/run-tests.mjs", quote(file)].join(" ");
 }

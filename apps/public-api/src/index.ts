@@ -4,7 +4,7 @@
  * @module
  */
 
-export { LabError, startLab } from "@leaderlab/lab-core";
+export { explainFailures, LabError, startLab } from "@leaderlab/lab-core";
 export { CounterpartyError, PaymentError } from "@leaderlab/lnd-sim";
 
 // The types of its argument and result, and of what the lab's methods return.

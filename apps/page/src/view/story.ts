@@ -212,6 +212,8 @@ export function describeFault(spec: FaultSpec): string {
   if (spec.kind === "etcdDown") return "etcd went down";
   if (spec.kind === "rpcDelay") return `etcd responses delayed by ${formatDelay(spec.delayMs)}`;
   if (spec.kind === "rpcError") return `etcd is rejecting ${spec.method} (${spec.code})`;
+  if (spec.kind === "lndError")
+    return `${spec.node ?? "lnd"} was made to fail ${spec.method}${spec.code ? ` with ${spec.code}` : ""}`;
   if (spec.kind === "clockDrift" && spec.skewMs) {
     return `${spec.node}'s clock jumped ${spec.skewMs > 0 ? "ahead" : "back"}`;
   }

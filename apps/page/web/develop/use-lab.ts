@@ -114,8 +114,8 @@ async function readLab(peer: string | undefined): Promise<LabReading> {
     // The peer may have been removed since the last reading.
     peer ? request<NetworkStatus>(`network?node=${peer}`).catch(readDefault) : readDefault(),
     request<LiveSnapshot>("snapshot"),
-    request<readonly LabCall[]>("calls"),
-    request<readonly LabCall[]>("calls?failed=true"),
+    request<readonly LabCall[]>("calls?messages=false"),
+    request<readonly LabCall[]>("calls?failed=true&messages=false"),
   ]);
   const calls = new Map([...failed, ...latest].map((call) => [call.id, call]));
   const conditions = [

@@ -66,6 +66,7 @@ export { MissingPackageError, pglitePackages } from "./runtimes/sockets/embedded
 export type { TimeControl, TimeMode } from "./time/time-control.ts";
 export { TimeError } from "./time/time-error.ts";
 export { type AwaitEventOptions, awaitEvent } from "./timeline/await-event.ts";
+export type { CallEvent } from "./timeline/call-events.ts";
 export {
   type InvariantChecks,
   type InvariantName,

@@ -101,8 +101,12 @@ export function createFaultBoard(options: FaultBoardOptions): FaultBoard {
         throw new FaultError(`${maxFaults} faults are already active; undo some first`);
       }
       const meter = countsHits ? new FaultMeter(spec, clock) : undefined;
-      const undo = await faultKind(spec.kind).start(spec, meter?.wrap(targets) ?? targets);
-      return track(spec, undo, forMs, meter);
+      const spent = Promise.withResolvers<void>();
+      const metered = meter?.wrap(targets) ?? targets;
+      const undo = await faultKind(spec.kind).start(spec, metered, spent.resolve);
+      const fault = track(spec, undo, forMs, meter);
+      spent.promise.then(fault.undo).catch(() => {});
+      return fault;
     },
     async undoAll() {
       const errors: unknown[] = [];

@@ -27,7 +27,10 @@ export class FaultMeter {
   /** Wraps `targets` so that whatever the fault does through them is counted. */
   wrap(targets: FaultTargets): FaultTargets {
     const lockTable = targets.lockTable?.bind(targets);
+    const failCalls = targets.failCalls?.bind(targets);
+    const addHitCounter = (count: () => number) => void this.#externalCounters.push(count);
     return {
+      ...(failCalls && { failCalls: (fault) => failCalls({ ...fault, addHitCounter }) }),
       ...(lockTable && {
         lockTable: (table) => this.#countHitAfterTimeAdvances(lockTable(table)),
       }),
@@ -43,11 +46,7 @@ export class FaultMeter {
         if (targets.isEtcdRunning?.(member) !== false) this.#recordHit();
         return targets.stopEtcd(stopMs, member);
       },
-      strikeRpc: (fault) =>
-        targets.strikeRpc({
-          ...fault,
-          addHitCounter: (count) => this.#externalCounters.push(count),
-        }),
+      strikeRpc: (fault) => targets.strikeRpc({ ...fault, addHitCounter }),
     };
   }
 

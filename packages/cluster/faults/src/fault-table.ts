@@ -10,6 +10,7 @@ import { duplicate } from "./kinds/duplicate.ts";
 import { etcdDown } from "./kinds/etcd-down.ts";
 import { halfOpen } from "./kinds/half-open.ts";
 import { latency } from "./kinds/latency.ts";
+import { lndError } from "./kinds/lnd-error.ts";
 import { loss } from "./kinds/loss.ts";
 import { pause } from "./kinds/pause.ts";
 import { reorder } from "./kinds/reorder.ts";
@@ -42,6 +43,7 @@ export const faultKinds = {
   rpcDelay,
   halfOpen,
   tableLock,
+  lndError,
 };
 
 /**

@@ -1,6 +1,7 @@
 export type { ActiveFault, InjectOptions } from "./active-fault.ts";
 export {
   type AppliedToxic,
+  type CallFault,
   FaultError,
   type FaultTargets,
   type RpcFault,

@@ -32,11 +32,13 @@ export type { InterceptedCall } from "./points/call-interceptors.ts";
 export type { LabFaultName } from "./points/faults/fault-table.ts";
 export type { PointsStatus } from "./points/points-status.ts";
 export {
+  captureTrace,
   describeUnknowns,
   interceptCalls,
   lapsePayment,
   readGainedMsat,
   skipReleasedStage,
+  sweepWithTraces,
   watchInvoice,
 } from "./running/flow-support.ts";
 export type { Connection, Lab, LabNode, LabProcess, NodeOptions } from "./running/lab.ts";
@@ -51,3 +53,6 @@ export type {
   SweepReport,
 } from "./sweep/sweep-options.ts";
 export { usualFixes } from "./sweep/usual-fixes.ts";
+export { explainFailures } from "./trace/explain-failures.ts";
+export { saveTrace } from "./trace/save-trace.ts";
+export type { Trace } from "./trace/trace.ts";

@@ -6,6 +6,7 @@ import { spellOption } from "./messages/lab-message.ts";
 import { labDefaults } from "./options/lab-defaults.ts";
 import type { LabOptions } from "./options/lab-options.ts";
 import type { Lab } from "./running/lab.ts";
+import { trackLab } from "./trace/test-labs.ts";
 
 /**
  * Starts a lab in this process, and resolves when it serves. By default it is what `leaderlab up
@@ -34,6 +35,7 @@ export async function startLab(options?: LabOptions): Promise<Lab> {
     throw toStartError(error);
   });
   void lab.stopping.then((error) => error instanceof Error && warn(error.message));
+  trackLab(lab.tracer, lab.stopping);
   return lab;
 }
 

@@ -1,4 +1,4 @@
-import { isUnsupported } from "@leaderlab/lab-core";
+import { captureTrace, isUnsupported, saveTrace } from "@leaderlab/lab-core";
 import { pluralize } from "@leaderlab/text";
 import pLimit from "p-limit";
 import { SetupFailure } from "./clean-run.ts";
@@ -86,6 +86,7 @@ export class CaseRunner {
     const close = () => void session.close().catch(() => {});
     context?.signal?.addEventListener("abort", close);
     session.known.reset();
+    session.seen.failedTrace = undefined;
     try {
       const result = await runFlow(session, flow, log).finally(() => requireCurrentCalls(session));
       context?.signal?.throwIfAborted();
@@ -101,8 +102,10 @@ export class CaseRunner {
         return error.message;
       }
       // Most test runners say why a test has failed only after all tests, and never after Ctrl-C.
-      if (!context?.signal?.aborted && !session.interruption)
+      if (!context?.signal?.aborted && !session.interruption) {
         log(`failed: ${readFirstLine(error)}`);
+        attachTrace(error, session, flow);
+      }
       // An unknown failure may have left a payment pending, so the next flow gets a new lab.
       await session.close().catch(() => {});
       throw error;
@@ -155,4 +158,13 @@ const createTally = () => ({
 async function requireCurrentCalls({ lab }: Session): Promise<void> {
   const problem = lab && (await describeRemovedCalls(lab).catch(() => undefined));
   if (problem) throw new SetupFailure(problem);
+}
+
+/** Saves the trace of a flow that has failed, and names the file in its error. */
+function attachTrace(error: unknown, { lab, seen }: Session, { name }: PlannedFlow): void {
+  const trace = seen.failedTrace ?? (lab && captureTrace(lab));
+  if (trace === undefined || !(error instanceof Error) || error instanceof AdapterError) return;
+  const { message, stack } = error;
+  error.message = `${message}\n${saveTrace(trace, `flow ${name}`)}`;
+  if (stack !== undefined) error.stack = stack.replace(message, () => error.message);
 }

@@ -1,5 +1,5 @@
 import { nextTurn } from "@leaderlab/clock";
-import { LabError } from "@leaderlab/lab-core";
+import { LabError, sweepWithTraces, type Trace } from "@leaderlab/lab-core";
 import { getEntry } from "./harness/entry.ts";
 import type { Harness, NamedFlow } from "./harness/harness.ts";
 import { awaitEnd, clock, mayFail } from "./harness/real-time.ts";
@@ -21,6 +21,7 @@ export async function sweepFlow(
   log: (line: string) => void,
 ): Promise<string | undefined> {
   const reviewed = new Set<string>();
+  const traces = new Map<string, Trace>();
   let summary: string | undefined;
   let error: LabError | undefined;
   let lock: Failure | undefined;
@@ -30,7 +31,8 @@ export async function sweepFlow(
   // The summary is the sweep's last line, and can be recognized only once the sweep has returned.
   const logProgress = (line: string) => void nextTurn().then(() => line === summary || log(line));
   try {
-    summary = (await runSweep(harness, flow, { log: logProgress, reviewed, checkLocks })).message;
+    const hooks = { log: logProgress, reviewed, traces, checkLocks };
+    summary = (await runSweep(harness, flow, hooks)).message;
   } catch (thrown) {
     if (!(thrown instanceof LabError && thrown.failures?.length)) throw thrown;
     error = thrown;
@@ -39,7 +41,7 @@ export async function sweepFlow(
   if (reviewed.size > 0)
     log(`Your app left funds for a person to check after ${[...reviewed].join(", ")}.`);
   await harness.stopTraffic();
-  if (error) reportFailures(harness, flow, error);
+  if (error) reportFailures(harness, flow, error, traces);
   await harness.eventually(() => harness.audit());
   await checkLocks();
   if (lock) throw lock;
@@ -63,13 +65,15 @@ interface SweepHooks {
   log(line: string): void;
   /** Collects the faults after which the app has left funds under review. */
   readonly reviewed: Set<string>;
+  /** Collects the trace of each fault that has gone wrong. */
+  readonly traces: Map<string, Trace>;
   checkLocks(): Promise<void>;
 }
 
 async function runSweep(
   harness: Harness,
   flow: NamedFlow,
-  { log, reviewed, checkLocks }: SweepHooks,
+  { log, reviewed, traces, checkLocks }: SweepHooks,
 ) {
   const { lab, app, settings, known } = harness.context;
   const { outageMs } = flow;
@@ -77,7 +81,7 @@ async function runSweep(
   const hasOtherPayments = getEntry(flow, harness.context) === "deposit";
   const longestFaultMs = Math.max(settings.stallMs, outageMs ?? 0) + faultMarginMs;
   let hasCrashed = false;
-  return lab.sweep({
+  return sweepWithTraces(lab, (fault, trace) => traces.set(fault, trace), {
     keepGoing: true,
     stall: settings.stallMs,
     setup: () => harness.setUp(flow, { hasOtherPayments: false, faultMs: longestFaultMs }),
@@ -129,9 +133,10 @@ function dropAdvice(error: unknown): never {
 }
 
 function reportFailures(
-  { context: { known } }: Harness,
+  { context: { known, seen } }: Harness,
   { name }: NamedFlow,
   error: LabError,
+  traces: ReadonlyMap<string, Trace>,
 ): void {
   const { failures = [], untried = [] } = error;
   const unknown = failures
@@ -139,6 +144,7 @@ function reportFailures(
     // An outage is a longer kill.
     .filter((fault) => !known.accepts(name, [fault, fault.replace(/^outage /, "kill ")]));
   if (unknown.length === 0 && untried.length === 0) return;
+  seen.failedTrace = traces.get(unknown[0] ?? "");
   const rest = untried.length > 0 ? `\nThe sweep did not try ${untried.length} of its faults.` : "";
   throw new Failure(
     `${error.message}${rest}`,

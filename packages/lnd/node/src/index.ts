@@ -43,6 +43,7 @@ export {
   type OverrideSettings,
   parseOverrides,
 } from "./config/override-settings.ts";
+export { listMethodNames } from "./config/override-table.ts";
 export type { PaymentConfig } from "./config/payment-config.ts";
 export { leaderSettingFlags, readLeaderSettings } from "./config/read-leader-settings.ts";
 export {
@@ -107,11 +108,16 @@ export { defaultRootKeyId } from "./macaroon/bake.ts";
 export { isDefaultMacaroon } from "./macaroon/recognize-macaroon.ts";
 export { readDefaultRootKey } from "./macaroon/root-keys.ts";
 export { MiddlewareChain } from "./middleware/middleware-chain.ts";
+export { type CallErrorRule, CallErrors } from "./overrides/call-errors.ts";
 export type { CallHook, CreateCallHook } from "./overrides/call-hooks.ts";
 export { checkOverrides, type OverrideChanges } from "./overrides/check-overrides.ts";
 export { isAppCall, labClientKey, setupCallKey } from "./overrides/metadata-keys.ts";
 export { SimulationOverrides } from "./overrides/simulation-overrides.ts";
-export { allMethodPermissions, getRequiredPermissions } from "./permissions/method-permissions.ts";
+export {
+  allMethodPermissions,
+  getRequiredPermissions,
+  isWrite,
+} from "./permissions/method-permissions.ts";
 export type { Permission } from "./permissions/permission.ts";
 export { deriveAccountKey } from "./seed/node-key.ts";
 export { createStateHub, type StateHub } from "./state/state-hub.ts";

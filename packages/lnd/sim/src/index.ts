@@ -1,4 +1,4 @@
-export type { EndedCall, LabCall } from "./embedded/call-log.ts";
+export { type CallLogSnapshot, type EndedCall, getLastCallOrder } from "./embedded/call-log.ts";
 export {
   type CallRecorder,
   createCallRecorder,
@@ -46,6 +46,13 @@ export { parseInvoice } from "./embedded/counterparty/read-invoice.ts";
 export type { RealNodes, RealPayee } from "./embedded/counterparty/real-nodes.ts";
 export { LabNetwork } from "./embedded/lab-network.ts";
 export type { LndHistory } from "./embedded/lnd-history.ts";
+export {
+  type CallPosition,
+  type LabCall,
+  type LoggedCall,
+  type LoggedMessage,
+  readMessage,
+} from "./embedded/logged-call.ts";
 export { nodeOptionTable } from "./embedded/option-tables.ts";
 export { describeNetwork, type NamedNode } from "./embedded/status/describe-network.ts";
 export type {

@@ -1,5 +1,4 @@
 import {
-  type CreateCallHook,
   checkOverrides,
   type LndConfig,
   type NodeEvent,
@@ -26,8 +25,6 @@ import { Transition } from "./transition.ts";
 /** One node of a cluster. It keeps its name and ports across restarts of its lnd process. */
 export class ClusterNode extends ConnectableNode {
   readonly name: string;
-  /** @internal Hooks into the app's new calls to this node, across its restarts. */
-  createCallHook: CreateCallHook | undefined;
   /** @internal Undefined unless the node's watchdog hands over. */
   readonly handover: Handover | undefined;
   /** @internal Resets the connection of the client that the node sees as `peer`. */
@@ -192,7 +189,7 @@ export class ClusterNode extends ConnectableNode {
           lightning: this.#deps.lightning,
           isPartitioned: this.#deps.isPartitioned,
           listLeaderReleases: this.#deps.listLeaderReleases,
-          createCallHook: (call) => this.createCallHook?.(call),
+          createCallHook: (call) => this.callErrors.wrap(call, this.createCallHook?.(call)),
         },
         fence: this.#deps.fence,
         watchdog: endpoints && { endpoints, kill, handover: this.handover },

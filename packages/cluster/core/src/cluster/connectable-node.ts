@@ -1,6 +1,12 @@
-import type { LndConfig, OverrideChanges, OverrideSettings } from "@leaderlab/lnd-node";
+import {
+  CallErrors,
+  type CreateCallHook,
+  type LndConfig,
+  type OverrideChanges,
+  type OverrideSettings,
+} from "@leaderlab/lnd-node";
 import type { LndRelease } from "@leaderlab/lnd-node/release";
-import type { CallRecorder, LabCall, LndHistory } from "@leaderlab/lnd-sim";
+import type { CallLogSnapshot, CallRecorder, LabCall, LndHistory } from "@leaderlab/lnd-sim";
 import { toGrpcHost } from "@leaderlab/rpc";
 
 /** The part of a node that tells a client how to connect, and what it has called. */
@@ -14,6 +20,10 @@ export abstract class ConnectableNode {
   protected abstract readonly config: LndConfig;
   protected abstract readonly recorder: CallRecorder;
   protected abstract readFile(path: string): Buffer;
+  /** @internal Hooks into the app's new calls to this node, across its restarts. */
+  createCallHook: CreateCallHook | undefined;
+  /** @internal The errors that faults inject into the app's calls. */
+  readonly callErrors = new CallErrors();
   /** The admin macaroon of the last process that served. A stateless node has it in no file. */
   protected lastMacaroon: Buffer | undefined;
 
@@ -78,6 +88,11 @@ export abstract class ConnectableNode {
   /** The latest calls of clients as plain JSON. See `Counterparty.calls`. */
   get calls(): readonly LabCall[] {
     return this.recorder.calls;
+  }
+
+  /** @internal Copies the latest calls for a trace. */
+  snapshotCalls(): CallLogSnapshot {
+    return this.recorder.snapshotCalls();
   }
 
   /** The Bitcoin network, such as `regtest`. */

@@ -10,6 +10,7 @@ export function createNodeRecorder(node: ConnectableNode, deps: ClusterNodeDeps)
     limits: deps.history,
     onCall: deps.monitor?.onCall,
     isReal: deps.host.version !== undefined,
+    getLastSeq: () => deps.timeline.events.at(-1)?.seq ?? 0,
     getRelease: () => node.lndRelease,
   });
 }

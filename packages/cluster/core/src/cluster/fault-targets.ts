@@ -2,10 +2,12 @@ import { FaultError, type FaultTargets } from "@leaderlab/cluster-faults";
 import type { ClusterRuntime, ManagedEtcd } from "../runtimes/cluster-runtime.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { EtcdProcess } from "./etcd-process.ts";
+import { failCalls } from "./fail-calls.ts";
 import type { PostgresProcess } from "./postgres-process.ts";
 
 export interface FaultTargetsDeps {
   readonly runtime: ClusterRuntime;
+  readonly nodes: readonly ClusterNode[];
   /** Looks up a node by name. Throws if there is none. */
   node(name: string): ClusterNode;
   readonly process: EtcdProcess;
@@ -23,6 +25,8 @@ export interface FaultTargetsDeps {
 export function createFaultTargets(deps: FaultTargetsDeps): FaultTargets {
   const { runtime, etcd, process, isPostgres } = deps;
   return {
+    failCalls: (fault) =>
+      failCalls(fault, fault.node === undefined ? deps.nodes : [deps.node(fault.node)]),
     lockTable: (table) => deps.requirePostgres().lockTable(table),
     runtime: runtime.kind,
     addToxic(applied) {

@@ -166,6 +166,7 @@ export class RunningCluster implements Cluster {
       isPostgres: (name) => this.#isPostgres(name),
       requirePostgres: () => this.#requirePostgres(),
       runtime,
+      nodes,
       etcd: deps.etcd,
       process: this.etcd,
       node: (name) => this.node(name),

@@ -1,6 +1,7 @@
 import type { FaultSpec } from "@leaderlab/cluster-faults";
 import type { StatusCode } from "@leaderlab/election-core";
 import type { OverrideSettings, WalletState } from "@leaderlab/lnd-node";
+import type { CallEvent } from "./call-events.ts";
 import type { InvariantName } from "./invariant-table.ts";
 import type { LedgerTimelineEvent } from "./state/ledger-events.ts";
 import type { ClosedWindow, WindowName } from "./window-table.ts";
@@ -60,16 +61,13 @@ export type EventBody =
   | { readonly kind: "bitcoindStopped" }
   /** A lab's bitcoind was started after a stop. */
   | { readonly kind: "bitcoindStarted" }
-  /** A client called a node. */
-  | ({ readonly kind: "callSent" } & NodeCallFields)
-  | ({
-      readonly kind: "callEnded";
-      /** The gRPC status code. */
-      readonly code: StatusCode;
-      /** The error message from the node or the transport. */
-      readonly message?: string;
-      readonly tookMs: number;
-    } & NodeCallFields)
+  | CallEvent
+  /** A test or a command did something to a lab that causes no other event, such as a deposit on chain. */
+  | {
+      readonly kind: "labAction";
+      readonly category: "money" | "fault";
+      readonly description: string;
+    }
   /** `member` is the etcd member that the node connects to, if there are several. */
   | { readonly kind: "nodeStarted"; readonly node: string; readonly member?: string }
   | { readonly kind: "campaigning"; readonly node: string; readonly lease: string }
@@ -185,14 +183,6 @@ export type AdminActionName =
 
 /** What removed an election key: a step, or the node's watchdog in a handover. */
 export type KeyRemoval = "revokeLease" | "deleteKey" | "wipe" | "watchdog";
-
-/** A call that a scenario's `call` or `unlock` step made. */
-interface NodeCallFields {
-  readonly node: string;
-  readonly method: "GetInfo" | "AddInvoice" | "UnlockWallet";
-  /** The call's ID, which is the same in both of its events. */
-  readonly call: number;
-}
 
 /** Details of an invoice attempt. */
 interface InvoiceAttempt {

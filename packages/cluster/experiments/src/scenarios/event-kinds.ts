@@ -13,9 +13,16 @@ type Body<Kind, Event = EventBody> = Event extends { readonly kind: infer Kinds 
     : never
   : never;
 
+/** The kinds and the fields that only a lab or its trace has. */
+type LabKind = "callMessage" | "labAction";
+type LabField = "content" | "isTruncated" | "isStream";
+
 /** The type of every field of every event. The compiler checks that the table is complete. */
 type EventFields = {
-  readonly [Kind in EventBody["kind"]]: Record<Exclude<keyof Body<Kind>, "kind">, FieldType>;
+  readonly [Kind in Exclude<EventBody["kind"], LabKind>]: Record<
+    Exclude<keyof Body<Kind>, "kind" | LabField>,
+    FieldType
+  >;
 };
 
 const [string, number, boolean, object] = ["string", "number", "boolean", "object"] as const;

@@ -90,6 +90,12 @@ function findStepMistakes(
       [...path, "inject"],
       inject?.kind === "tableLock" && lacksPostgres ? `tableLock ${needsPostgres}` : undefined,
     ),
+    ...toMistakes(
+      [...path, "inject"],
+      inject?.kind === "lndError"
+        ? "lndError affects only an app's calls, and a scenario has no app; inject it into a lab"
+        : undefined,
+    ),
   ];
 }
 

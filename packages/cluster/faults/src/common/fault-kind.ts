@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import type { ErrorCode } from "./fields.ts";
 import type { LinkName } from "./link-name.ts";
 import type { Direction, Toxic } from "./toxic.ts";
 
@@ -23,6 +24,18 @@ export interface RpcFault {
    * process.
    */
   readonly addHitCounter?: (count: () => number) => void;
+}
+
+/** A fault that makes lnd fail an app's calls. */
+export interface CallFault extends Pick<RpcFault, "method" | "count" | "addHitCounter"> {
+  /** Default: all of the cluster's nodes. */
+  readonly node?: string;
+  readonly code: ErrorCode;
+  readonly message: string;
+  /** How many responses arrive before the error. Undefined if the call never takes effect. */
+  readonly responses: number | undefined;
+  /** Called when `count` calls have failed. */
+  onSpent(): void;
 }
 
 /** A toxic and the links that it affects. */
@@ -50,6 +63,8 @@ export interface FaultTargets {
   isEtcdRunning?(member?: string): boolean;
   /** Injects an RPC fault, which makes etcd reject or delay requests. */
   strikeRpc(fault: RpcFault): Undo | Promise<Undo>;
+  /** Makes lnd fail an app's calls. Undefined where there is no lnd. */
+  failCalls?(fault: CallFault): Undo | Promise<Undo>;
   /** Locks a Postgres table. Undefined unless the cluster manages a Postgres. */
   lockTable?(table: string): Undo | Promise<Undo>;
 }
@@ -76,7 +91,8 @@ export interface FaultKind<Schema extends z.ZodType = z.ZodType> {
   readonly summary: string;
   /** Describes one instance of the fault in a line. */
   describe(spec: z.infer<Schema>): string;
-  start(spec: z.infer<Schema>, targets: FaultTargets): Undo | Promise<Undo>;
+  /** Injects the fault. One that runs out may call `end` later, which undoes it. */
+  start(spec: z.infer<Schema>, targets: FaultTargets, end: () => void): Undo | Promise<Undo>;
 }
 
 export const allRuntimes: readonly RuntimeKind[] = ["sockets", "memory"];

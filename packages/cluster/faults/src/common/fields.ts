@@ -1,3 +1,4 @@
+import { statusCodes } from "@leaderlab/rpc";
 import * as z from "zod";
 import { parseLinkName } from "./link-name.ts";
 
@@ -29,6 +30,17 @@ export const msField = z.number().min(0).max(maxMs);
 
 /** A probability above 0 and up to 1. */
 export const rateField = z.number().gt(0).max(1).describe("the probability, above 0 and up to 1");
+
+/** The name of a gRPC status code other than OK. */
+export type ErrorCode = Exclude<keyof typeof statusCodes, "OK">;
+
+/** The `code` field of faults that return an error. */
+export const errorCodeField = z
+  .enum(Object.keys(statusCodes).filter((code): code is ErrorCode => code !== "OK"))
+  .describe("the gRPC status code, such as UNAVAILABLE");
+
+/** The `message` field of faults that return an error. */
+export const errorMessageField = z.string().max(1000).exactOptional();
 
 /** The fields of faults inside etcd, which select the affected requests. */
 export const rpcFields = {

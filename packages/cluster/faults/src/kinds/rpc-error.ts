@@ -1,17 +1,12 @@
-import { statusCodes } from "@leaderlab/rpc";
 import * as z from "zod";
 import { allRuntimes, type FaultKind } from "../common/fault-kind.ts";
-import { rpcFields } from "../common/fields.ts";
-
-type Code = Exclude<keyof typeof statusCodes, "OK">;
-
-const codes = Object.keys(statusCodes).filter((code): code is Code => code !== "OK");
+import { errorCodeField, errorMessageField, rpcFields } from "../common/fields.ts";
 
 const schema = z.strictObject({
   kind: z.literal("rpcError"),
   method: rpcFields.method,
-  code: z.enum(codes).describe("the gRPC status code, such as UNAVAILABLE"),
-  message: z.string().max(1000).exactOptional(),
+  code: errorCodeField,
+  message: errorMessageField,
   rate: rpcFields.rate,
   count: rpcFields.count,
 });

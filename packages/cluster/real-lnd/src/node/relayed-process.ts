@@ -191,11 +191,11 @@ export class RelayedProcess implements NodeProcess {
         hook: isAppCall(call)
           ? (this.overrides.createCallHook(call) ?? createCallHook?.(call))
           : undefined,
-        interceptors: [
+        recorders: [
           ...factories.flatMap((create) => create(call) ?? []),
           { request: () => this.overrides.beforeCall(call)?.then(() => "pass") ?? "pass" },
-          ...observer.observe(call),
         ],
+        interceptors: observer.observe(call),
       }),
       onUnknown(kind, name, error) {
         const isMissing = error?.code === (kind === "route" ? "NOT_FOUND" : "UNIMPLEMENTED");

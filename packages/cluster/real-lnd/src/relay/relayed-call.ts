@@ -5,6 +5,8 @@ import { type Call, type Interceptor, RpcError, toRpcError } from "@leaderlab/rp
 /** The observers of one call. The hook runs first, so interceptors never see a message that it drops. */
 export interface CallObservers {
   readonly hook?: CallHook | undefined;
+  /** Like `interceptors`, but they come first, and also see a request that the hook refuses. */
+  readonly recorders?: readonly Interceptor[];
   /** They may delay a request, but not a response. */
   readonly interceptors: readonly Interceptor[];
 }
@@ -58,6 +60,8 @@ export class RelayedCall {
       : { interceptors: [] };
     const abort = this.#observers.hook?.signal;
     abort?.addEventListener("abort", () => this.#refuse(abort.reason), { once: true });
+    // Such a call takes effect without a request. Its transport has to be set up first.
+    if (method?.kind === "bidi") queueMicrotask(() => this.#observers.hook?.start?.());
   }
 
   /** Resolves when the relay may cancel the call at lnd. */
@@ -76,11 +80,15 @@ export class RelayedCall {
     const message = this.#decode(decode);
     // lnd refuses a malformed request by itself.
     if (message === undefined) return true;
-    const { hook, interceptors } = this.#observers;
+    const { hook, recorders = [], interceptors } = this.#observers;
     this.#pendingRequests++;
     try {
-      for (const observer of [hook, ...interceptors])
+      for (const observer of [hook, ...recorders])
         if ((await observer?.request?.(message)) === "lose") return false;
+      hook?.start?.();
+      if (hook?.signal?.aborted) return false;
+      for (const interceptor of interceptors)
+        if ((await interceptor.request?.(message)) === "lose") return false;
       this.#isLate = this.#aborted.signal.aborted && this.#details.method?.kind !== "bidi";
       return !this.#hasEnded;
     } catch (error) {
@@ -96,11 +104,11 @@ export class RelayedCall {
   response(decode: Decode): boolean {
     if (this.#hasEnded) return false;
     this.#reportUnknown(undefined);
-    const { hook, interceptors } = this.#observers;
+    const { hook, recorders = [], interceptors } = this.#observers;
     const message = this.#decode(decode);
     const isLost = message !== undefined && hook?.response(message) === "lose";
     if (message !== undefined && !isLost)
-      for (const interceptor of interceptors) interceptor.response?.(message);
+      for (const interceptor of [...recorders, ...interceptors]) interceptor.response?.(message);
     this.#hasLostResponse ||= isLost;
     this.#noteAnswered();
     return !isLost;
@@ -159,8 +167,8 @@ export class RelayedCall {
     this.#hasEnded = true;
     // lnd may have carried out a call that was cut off before its answer.
     this.#reportUnknown(undefined);
-    const { hook, interceptors } = this.#observers;
-    for (const observer of [...interceptors, hook]) observer?.end?.(error);
+    const { hook, recorders = [], interceptors } = this.#observers;
+    for (const observer of [...recorders, ...interceptors, hook]) observer?.end?.(error);
   }
 
   #reportUnknown(error: RpcError | undefined): void {

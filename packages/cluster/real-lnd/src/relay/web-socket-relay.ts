@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import { parseQueryString, RpcError } from "@leaderlab/rpc";
@@ -59,14 +60,24 @@ function toTextFrame(text: string): Buffer {
   return Buffer.concat([Buffer.from([bits.final | bits.text, ...length]), Buffer.from(text)]);
 }
 
+/** Returns the response that accepts an upgrade. See RFC 6455, section 4.2.2. */
+function formatHandshake({ headers }: IncomingMessage): string {
+  const key = `${headers["sec-websocket-key"]}258EAFA5-E914-47DA-95CA-C5AB0DC85B11`;
+  const accept = `Sec-WebSocket-Accept: ${hash("sha1", key, "base64")}`;
+  return `HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n${accept}${endOfHeaders}`;
+}
+
 /** Relays a request to upgrade a connection, and then the WebSocket's frames as they are. */
 export function relayWebSocket(request: IncomingMessage, head: Buffer, upstream: Upstream): void {
   const { method = "GET", url = "/", socket: app } = request;
   const verb = new URLSearchParams(parseQueryString(url)).get("method") || method;
   const route = findRestRoute(verb, url);
-  const call = openRestCall(request, route, upstream, (error) =>
-    app.end(toTextFrame(formatError(error, call.isStream))),
-  );
+  const bytesBeforeUpgrade = app.bytesWritten;
+  const call = openRestCall(request, route, upstream, (error) => {
+    // lnd accepts the upgrade before it looks at the call.
+    if (app.bytesWritten === bytesBeforeUpgrade) app.write(formatHandshake(request));
+    app.end(toTextFrame(formatError(error, call.isStream)));
+  });
   const lnd = dial(upstream, "http/1.1").on("error", ignore);
   app.on("error", ignore).on("close", () => call.close());
   // The request may wait for a fault, and the socket reports that the app has gone only if it is read.

@@ -1,8 +1,8 @@
 import { isShutdownStatus, readStateUpdates, type StateUpdate } from "@leaderlab/lnd-lightning";
-import type { CallHook } from "@leaderlab/lnd-node";
+import { type CallHook, isWrite } from "@leaderlab/lnd-node";
 import type { Call, MessageOutcome, RpcError } from "@leaderlab/rpc";
 import type { InterceptedCall } from "./call-interceptors.ts";
-import { isWrite, sendsPayment } from "./point-names.ts";
+import { sendsPayment } from "./point-names.ts";
 import type { TracedCall } from "./traced-call.ts";
 
 /** What the hook of one call needs from the lab. */

@@ -1,10 +1,10 @@
 import { listMethods, listSimulatedMethods, stateReaders } from "@leaderlab/lnd-lightning";
-import { getRequiredPermissions } from "@leaderlab/lnd-node";
+import { getRequiredPermissions, isWrite } from "@leaderlab/lnd-node";
 import type { MethodDefinition } from "@leaderlab/proto";
 import { nearest, quoteInput } from "@leaderlab/text";
 import { invalid } from "../messages/refusals.ts";
 import { type FaultKind, findRestriction } from "./faults/fault-kind.ts";
-import { isErrorCode, isWrite, type Point, parsePoint } from "./point-names.ts";
+import { isErrorCode, type Point, parsePoint } from "./point-names.ts";
 import { maxPoints } from "./point-recording.ts";
 import { type LabTraits, pointKinds } from "./point-table.ts";
 

@@ -32,6 +32,8 @@ export interface FaultSettings {
 export class Injection<Fault extends FaultSettings = FaultSettings> {
   readonly fault: Fault;
   readonly leader: ClusterNode;
+  /** How a report refers to the node that serves after a kill or a stop. */
+  readonly successor: string;
   /** It is `over` once lnd serves the app again, although the fault may have more to do. */
   phase: "pending" | "active" | "over" = "pending";
   /** The calls that were open when the fault began. */
@@ -74,7 +76,8 @@ export class Injection<Fault extends FaultSettings = FaultSettings> {
   #delay: Promise<void> | undefined;
   readonly #endedEarly = new AbortController();
 
-  constructor(fault: Fault, leader: ClusterNode) {
+  constructor(fault: Fault, leader: ClusterNode, isCluster: boolean) {
+    this.successor = isCluster ? "next leader" : "restarted node";
     this.fault = fault;
     this.leader = leader;
     this.serving = this.#served.promise;

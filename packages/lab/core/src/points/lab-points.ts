@@ -10,7 +10,7 @@ import { AppCall } from "./app-call.ts";
 import { CallInterceptors } from "./call-interceptors.ts";
 import { DepositPoints } from "./deposit-points.ts";
 import { waitForPayments } from "./faults/fault-context.ts";
-import type { ArmedFault } from "./faults/fault-kind.ts";
+import { type ArmedFault, nameFault } from "./faults/fault-kind.ts";
 import { flushResponses, Injection } from "./injection.ts";
 import { OnChainSends } from "./on-chain-sends.ts";
 import { parsePoint, sendsPayment } from "./point-names.ts";
@@ -231,7 +231,7 @@ export class LabPoints {
     if (!leader || (node ?? leader) !== leader || !takesCalls(leader) || this.isInjecting) return;
     const [point, armed] = [this.#recording.add(name, subject), this.#armed];
     if (armed === undefined || point !== armed.point) return;
-    this.injection = new Injection(armed, leader);
+    this.injection = new Injection(armed, leader, this.#nodes.cluster.nodes.length > 1);
     this.disarm();
     return this.injection;
   }
@@ -243,6 +243,8 @@ export class LabPoints {
     );
     const [{ lifecycle }, realClock, payments] = [this.#nodes, this.#realClock, this.#payments];
     injection.begin(calls);
+    const description = `the fault "${nameFault(injection.fault)}" begins`;
+    lifecycle.cluster.timeline.append({ kind: "labAction", category: "fault", description });
     try {
       const deps = { lifecycle, realClock, payments, identity: this.#identity };
       const [{ real }, { network }] = [this.#nodes.deps, this.#nodes];

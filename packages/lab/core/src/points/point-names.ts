@@ -3,8 +3,6 @@
  * happens there, so it does not depend on how often the app polls, or on the order of unrelated calls.
  */
 
-import { getRequiredPermissions } from "@leaderlab/lnd-node";
-import type { MethodDefinition } from "@leaderlab/proto";
 import { statusCodes } from "@leaderlab/rpc";
 import { quoteInput } from "@leaderlab/text";
 import { invalid } from "../messages/refusals.ts";
@@ -39,12 +37,6 @@ export function parsePoint(name: string): Point {
 /** Whether the state in a point's name is a gRPC error code. */
 export const isErrorCode = (state: string | undefined) =>
   state !== undefined && state !== "OK" && Object.hasOwn(statusCodes, state);
-
-/** Whether a method can change anything. lnd requires a write permission for LookupInvoiceV2 too. */
-export function isWrite({ path, name }: Pick<MethodDefinition, "path" | "name">): boolean {
-  const permissions = getRequiredPermissions(path) ?? [];
-  return !name.startsWith("Lookup") && permissions.some(({ action }) => action !== "read");
-}
 
 /** Whether a method spends the node's coins on chain, and responds only once. */
 export const sendsOnChain = (method: string) =>

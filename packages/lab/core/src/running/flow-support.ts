@@ -4,6 +4,8 @@ import { findLeader } from "@leaderlab/cluster-core";
 import { clusterName } from "@leaderlab/lnd-sim";
 import type { CallInterceptor } from "../points/call-interceptors.ts";
 import { mineUntilCanceled } from "../points/mine-until-canceled.ts";
+import type { SweepControls } from "../sweep/lab-sweeps.ts";
+import type { SweepOptions } from "../sweep/sweep-options.ts";
 import type { Lab } from "./lab.ts";
 import { RunningLab } from "./running-lab.ts";
 
@@ -43,6 +45,16 @@ export const interceptCalls = (lab: Lab, interceptor: CallInterceptor) =>
 
 /** Returns `gainedMsat` without the cost of the whole status. */
 export const readGainedMsat = (lab: Lab) => toRunningLab(lab).sweeps.gainedMsat;
+
+/** Like `Lab.sweep`, but hands the trace of each failure to `onTrace`, because it may be a known one. */
+export const sweepWithTraces = async (
+  lab: Lab,
+  onTrace: NonNullable<SweepControls["onTrace"]>,
+  options: SweepOptions,
+) => toRunningLab(lab).sweeps.start(options, { onTrace });
+
+/** Returns what the lab has recorded up to now. */
+export const captureTrace = (lab: Lab) => toRunningLab(lab).tracer.capture();
 
 /** Does what the fault `lapse` does, to one held payment. Resolves with the reason if it has not lapsed. */
 export async function lapsePayment(lab: Lab, hash: string): Promise<string | undefined> {

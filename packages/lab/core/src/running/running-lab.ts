@@ -35,6 +35,7 @@ import { describeLab } from "../start/describe-lab.ts";
 import type { StartedLab } from "../start/start-nodes.ts";
 import { LabSweeps } from "../sweep/lab-sweeps.ts";
 import type { SweepOptions } from "../sweep/sweep-options.ts";
+import { recordActions } from "../trace/record-actions.ts";
 import type { Lab, LabNode, LabProcess, NodeOptions } from "./lab.ts";
 import { createLabCounterparty } from "./lab-counterparty.ts";
 import { listFaults } from "./lab-faults.ts";
@@ -88,7 +89,7 @@ export class RunningLab implements LaunchedLab {
     this.#points = points;
     this.sweeps = new LabSweeps(nodes, points, deps.realClock);
     const counterparty = createLabCounterparty(nodes, deps.realClock, (name) => this.addPeer(name));
-    this.counterparty = points.wrap(counterparty);
+    this.counterparty = points.wrap(recordActions(counterparty, cluster));
   }
 
   /** The leader, or else the first node or peer. */
@@ -144,6 +145,10 @@ export class RunningLab implements LaunchedLab {
 
   get interceptors(): LabPoints["interceptors"] {
     return this.#points.interceptors;
+  }
+
+  get tracer(): LaunchedLab["tracer"] {
+    return this.sweeps.tracer;
   }
 
   get timeline(): Lab["timeline"] {

@@ -1,17 +1,33 @@
 import { type Clock, LinkedAbortController } from "@leaderlab/clock";
-import { allowsDirectPayments } from "@leaderlab/lnd-lightning";
+import { allowsDirectPayments, type MissedEvent } from "@leaderlab/lnd-lightning";
 import { conflict, stopped } from "../messages/refusals.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 import type { LabPoints } from "../points/lab-points.ts";
-import type { LabTraits } from "../points/point-table.ts";
+import { LabTracer } from "../trace/lab-tracer.ts";
+import { saveTrace } from "../trace/save-trace.ts";
+import type { Trace } from "../trace/trace.ts";
 import { NodeBooks } from "./node-books.ts";
 import { sweep } from "./sweep.ts";
-import { addProgram } from "./sweep-errors.ts";
+import { addLastLines } from "./sweep-errors.ts";
 import type { FailAtOptions, SweepOptions, SweepReport } from "./sweep-options.ts";
-import { readFault, readSweepOptions, type SweepSettings } from "./sweep-settings.ts";
+import {
+  readFault,
+  readSweepOptions,
+  type SweepSettings,
+  type SweptLab,
+} from "./sweep-settings.ts";
+
+/** What the HTTP API and the standard flows can do with a sweep besides setting its options. */
+export interface SweepControls {
+  /** Cancels the sweep. */
+  readonly signal?: AbortSignal;
+  /** Receives the trace up to each fault that goes wrong. The sweep then saves none itself. */
+  onTrace?(fault: string, trace: Trace): void;
+}
 
 /** Gives a lab's points to one user at a time: a sweep, or `failAt`. */
 export class LabSweeps {
+  readonly tracer: LabTracer;
   readonly #nodes: LabNodes;
   readonly #points: LabPoints;
   readonly #realClock: Clock;
@@ -28,6 +44,12 @@ export class LabSweeps {
     };
     if (nodes.deps.options.isLocked) nodes.onceServing(openBooks);
     else openBooks();
+    this.tracer = new LabTracer(nodes, this, realClock);
+  }
+
+  /** Returns the changes that the app has not been sent. */
+  listMissed(): readonly MissedEvent[] {
+    return new NodeBooks(this.#nodes).listOpenItems().missed;
   }
 
   /** What your node has gained since the lab started. */
@@ -42,8 +64,8 @@ export class LabSweeps {
     await this.#points.reset(readFault(point, options, this.#traits));
   }
 
-  /** Implements `Lab.sweep`, but throws at once if the sweep cannot start. `signal` cancels it. */
-  start(options: SweepOptions, signal?: AbortSignal): Promise<SweepReport> {
+  /** Implements `Lab.sweep`, but throws at once if the sweep cannot start. */
+  start(options: SweepOptions, controls: SweepControls = {}): Promise<SweepReport> {
     const { cluster } = this.#nodes;
     this.#requireIdle("sweep");
     const traits = this.#traits;
@@ -60,14 +82,20 @@ export class LabSweeps {
       );
     }
     this.#points.isSweeping = true;
-    return this.#sweep(settings, signal);
+    return this.#sweep(settings, controls);
   }
 
-  async #sweep(settings: SweepSettings, canceled: AbortSignal | undefined): Promise<SweepReport> {
+  async #sweep(settings: SweepSettings, { signal, onTrace }: SweepControls): Promise<SweepReport> {
     const { cluster, lifecycle } = this.#nodes;
     const { waits } = lifecycle;
     const [points, realClock] = [this.#points, this.#realClock];
-    const link = new LinkedAbortController(cluster.peers.signal, canceled);
+    const link = new LinkedAbortController(cluster.peers.signal, signal);
+    let first: { readonly fault: string; readonly trace: Trace } | undefined;
+    // Later runs could push the calls of a failure out of the nodes' logs.
+    const onFailure = (fault: string) => {
+      if (onTrace) onTrace(fault, this.tracer.capture());
+      else first ??= { fault, trace: this.tracer.capture() };
+    };
     try {
       await points.reset();
       await waits.forLeader();
@@ -77,6 +105,7 @@ export class LabSweeps {
         waits,
         books: new NodeBooks(this.#nodes),
         signal: link.signal,
+        onFailure,
       };
       // The app runs in real time, so a virtual clock has to keep up with it.
       const pace = { keepsPace: true, timeoutMs: Number.POSITIVE_INFINITY, signal: link.signal };
@@ -84,7 +113,9 @@ export class LabSweeps {
       return await sweep(settings, deps);
     } catch (error) {
       if (cluster.peers.signal.aborted) throw stopped("cannot sweep: the lab was stopped");
-      throw addProgram(error, settings.program);
+      const save = () =>
+        saveTrace(first?.trace ?? this.tracer.capture(), `sweep ${first?.fault ?? ""}`);
+      throw addLastLines(error, settings.program, onTrace ? undefined : save);
     } finally {
       link.abort();
       points.injection?.endEarly();
@@ -93,11 +124,13 @@ export class LabSweeps {
     }
   }
 
-  get #traits(): LabTraits & { readonly program: string } {
+  get #traits(): SweptLab {
     const { cluster, deps } = this.#nodes;
     const releases = cluster.nodes.map(({ lndRelease }) => lndRelease);
     const hasChannels = !allowsDirectPayments(deps.lightning);
-    return { releases, hasChannels, isReal: deps.real !== undefined, program: this.#nodes.program };
+    const { program } = this.#nodes;
+    const isCluster = cluster.nodes.length > 1;
+    return { releases, hasChannels, isReal: deps.real !== undefined, program, isCluster };
   }
 
   #requireIdle(description: string): void {

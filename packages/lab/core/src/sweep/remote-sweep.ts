@@ -63,7 +63,8 @@ export class RemoteSweep {
       restart: canRestart ? () => this.#call("restart") : undefined,
       log: (message: string) => this.#push({ action: "log", message }),
     };
-    this.#ended = sweeps.start({ ...options, ...callbacks }, this.#canceled.signal).then(
+    const { signal } = this.#canceled;
+    this.#ended = sweeps.start({ ...options, ...callbacks }, { signal }).then(
       (report) => this.#push({ action: "end", status: "pass", ...report }),
       ({ code, message, fault, point, findings, failures, late }) => {
         const status = code === "LAB_SWEEP_FAILED" ? "fail" : "inconclusive";

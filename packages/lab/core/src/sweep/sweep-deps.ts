@@ -8,6 +8,8 @@ export interface SweepDeps extends HappyPathDeps {
   readonly points: HappyPathDeps["points"] & Pick<LabPoints, "status" | "onChainSendCount">;
   readonly books: Pick<NodeBooks, keyof NodeBooks>;
   readonly waits: Pick<LabWaits, "poll">;
+  /** Called with the name of each fault that has gone wrong, before the next run. */
+  onFailure?(fault: string): void;
 }
 
 /** Returns a function that counts the node's payments and on-chain sends from now on. */

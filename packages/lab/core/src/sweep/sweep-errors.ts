@@ -39,15 +39,16 @@ export function inconclusive(reason: string, findings: readonly Finding[] = []):
 export const isInconclusive = (error: unknown): error is LabError =>
   error instanceof LabError && error.code === "LAB_SWEEP_INCONCLUSIVE";
 
-/** Returns a sweep's verdict with a last line that says what it ran on, and any other error as it is. */
-export function addProgram(error: unknown, program: string): unknown {
+/**
+ * Returns a sweep's verdict with its trace and what it ran on, and any other error as it is.
+ * `saveTrace` returns the line that names the file.
+ */
+export function addLastLines(error: unknown, program: string, saveTrace?: () => string): unknown {
   if (!(error instanceof LabError && error.code.startsWith("LAB_SWEEP_"))) return error;
   const { message, code, cause } = error;
   const options = { code, ...(cause !== undefined && { cause }) };
-  return Object.assign(
-    new LabError(`${message}\nIt ran on ${visibleText(program)}.`, options),
-    error,
-  );
+  const lines = [message, saveTrace?.() ?? [], `It ran on ${visibleText(program)}.`].flat();
+  return Object.assign(new LabError(lines.join("\n"), options), error);
 }
 
 /** Creates the error that tells what went wrong after each fault, and how to replay it. */
@@ -103,7 +104,8 @@ function describeGroup(group: readonly Failure[], settings: SweepSettings): stri
   const { description, findings } = first;
   const { kind } = description.fault;
   const name = nameFault(description.fault);
-  const subject = `the ${kind.isFailover ? "failover" : "fault"} "${name}"`;
+  const outage = settings.isCluster ? "failover" : "restart";
+  const subject = `the ${kind.isFailover ? outage : "fault"} "${name}"`;
   const has = (wanted: Finding["kind"]) => findings.some((finding) => finding.kind === wanted);
   const rows: [string, string | false | undefined][] = [
     [kind.hitsApp ? "Fault:" : "lnd:", description.cause],

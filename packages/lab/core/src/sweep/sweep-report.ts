@@ -12,7 +12,7 @@ import type { Trial } from "./trial-runner.ts";
 export function createReport(
   trials: readonly Trial[],
   recorded: readonly string[],
-  { offKinds, onlyKind, onlyPoint, program }: SweepSettings,
+  { offKinds, onlyKind, onlyPoint, program, isCluster }: SweepSettings,
 ): SweepReport {
   const reached = trials.filter(({ isReached }) => isReached).map(({ fault }) => fault);
   if (reached.length === 0) {
@@ -35,7 +35,7 @@ export function createReport(
   const exitCount = trials.filter(({ hasExited }) => hasExited).length;
   const caveats = new Set(trials.flatMap(({ caveat }) => caveat ?? []));
   const message = [
-    summarize(survived, recorded, late.length),
+    summarize(survived, recorded, late.length, isCluster),
     ...note(
       "Not confirmed, so your app may still have been running",
       reached.filter((fault) => fault.kind.hitsApp && !survived.includes(fault)).map(nameFault),
@@ -68,7 +68,7 @@ export function createReport(
         "outages",
         survived.filter(({ kind }) => kind.isFailover),
       ),
-      "a second fault, and split brain",
+      isCluster ? "a second fault, and split brain" : "a second fault",
     ]),
     `  It ran on ${visibleText(program)}.`,
   ].join("\n");
@@ -113,13 +113,18 @@ function listFaults(trials: readonly Trial[], predicate: (trial: Trial) => boole
   return trials.filter(predicate).map(({ fault }) => nameFault(fault));
 }
 
-function summarize(survived: readonly Fault[], recorded: readonly string[], lateCount: number) {
+function summarize(
+  survived: readonly Fault[],
+  recorded: readonly string[],
+  lateCount: number,
+  isCluster: boolean,
+) {
   const points = new Set(survived.map(({ point }) => point));
   const total = new Set([...recorded, ...points]).size;
   const failoverCount = survived.filter(({ kind }) => kind.isFailover).length;
   const otherCount = survived.length - failoverCount;
   const counts = [
-    failoverCount > 0 && pluralize(failoverCount, "failover"),
+    failoverCount > 0 && pluralize(failoverCount, isCluster ? "failover" : "lnd restart"),
     otherCount > 0 && pluralize(otherCount, failoverCount > 0 ? "other fault" : "fault"),
   ].filter(Boolean);
   const restarts = lateCount === 0 ? "" : `, but needed ${pluralize(lateCount, "restart")}`;

@@ -10,15 +10,19 @@ import type { FailAtOptions, SweepOptions } from "./sweep-options.ts";
 
 export type SweepSettings = ReturnType<typeof readSweepOptions>;
 
+/** What a sweep's options and reports depend on. */
+export interface SweptLab extends LabTraits {
+  readonly program: string;
+  /** Whether another node takes over. Otherwise the same one restarts. */
+  readonly isCluster: boolean;
+}
+
 /** Long enough that an immediate retry finds no leader. */
 const defaultOutageMs = 100;
 const maxDurationMs = 3_600_000;
 
 /** Validates a sweep's options, and fills in the defaults. */
-export function readSweepOptions(
-  options: SweepOptions,
-  lab: LabTraits & { readonly program: string },
-) {
+export function readSweepOptions(options: SweepOptions, lab: SweptLab) {
   const given = checkOptions<SweepOptions>("sweep", options, {
     run: is.required(is.callback),
     check: is.required(is.callback),
@@ -76,6 +80,7 @@ export function readSweepOptions(
     onlyKind,
     onlyPoint,
     program: lab.program,
+    isCluster: lab.isCluster,
   };
 }
 

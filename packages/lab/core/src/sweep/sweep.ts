@@ -44,7 +44,9 @@ export async function sweep(settings: SweepSettings, deps: SweepDeps): Promise<S
       // Users' copies of the standard flows parse this line to decide their verdict. Keep it exactly
       // as it is, and begin no other line with "sweep".
       await log(`sweep ${trials.length + 1}/${faults.length}: ${nameFault(fault)}`);
-      trials.push(await runner.play(fault));
+      const trial = await runner.play(fault);
+      trials.push(trial);
+      if (trial.failure) deps.onFailure?.(nameFault(trial.failure.description.fault));
       // A long sweep may be interrupted before its report.
       await log(`  ${describeLastTrial(trials)}`);
     }

@@ -54,7 +54,7 @@ export class FakeSweepLab {
     if (fault?.point !== point) return undefined;
     this.#armed = undefined;
     const { kind, app, durationMs } = fault;
-    this.points.injection = new Injection(fault, { name: "lnd-1" } as never);
+    this.points.injection = new Injection(fault, { name: "lnd-1" } as never, true);
     this.points.recovery =
       kind.hitsApp && app ? app.kill().then(app.start) : this.clock.sleep(durationMs);
     const { injection } = this.points;
@@ -71,7 +71,7 @@ export class FakeSweepLab {
         log: (line) => this.lines.push(line),
         ...options,
       },
-      { releases: [latestRelease], hasChannels: true, program: "simulated lnd" },
+      { releases: [latestRelease], hasChannels: true, program: "simulated lnd", isCluster: true },
     );
     const { points, books, clock: realClock } = this;
     const [waits, { signal }] = [{ poll: async () => undefined }, new AbortController()];

@@ -1,4 +1,4 @@
-import type { Lab } from "@leaderlab/lab-core";
+import type { Lab, Trace } from "@leaderlab/lab-core";
 import type { KnownFailures } from "../model/known-failures.ts";
 import type { OperationName } from "../model/operations.ts";
 import type { Settings } from "../model/settings.ts";
@@ -31,6 +31,8 @@ export interface Observations {
   readonly accepted: Map<string, boolean>;
   /** Which of the other payments the app can have pending at once, by index. */
   otherPayments?: readonly number[];
+  /** The trace up to the fault that the current flow has not survived. */
+  failedTrace?: Trace | undefined;
   /** The kinds of fault, or `none`, at which the other payments have failed. */
   readonly otherPaymentsFailedAt: Set<string>;
 }

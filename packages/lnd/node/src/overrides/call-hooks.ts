@@ -21,6 +21,9 @@ export interface CallHook extends Pick<Interceptor, "request" | "end"> {
   readonly stateHub?: StateHub | undefined;
   /** Ends the call with its reason, an `RpcError`, without waiting for the handler. */
   readonly signal?: AbortSignal | undefined;
+  /** Called when the call is about to take effect. To prevent that, it aborts `signal`. */
+  start?(): void;
+  /** To replace a response with an error, it aborts `signal` and returns "lose". So does `status`. */
   response(message: unknown): MessageOutcome;
   /** Called when the handler throws, or its stream ends. */
   status(error: RpcError | undefined): MessageOutcome;
@@ -76,23 +79,34 @@ export class CallHooks {
 async function runSingle(handle: () => unknown, hook: CallHook, call: Call): Promise<unknown> {
   let response: unknown;
   try {
-    response = await abortable(Promise.resolve(handle()), hook.signal);
+    response = await abortable(Promise.resolve(start(handle, hook)), hook.signal);
   } catch (error) {
     return fail(error, hook, call);
   }
-  return hook.response(response) === "pass" ? response : hang(call);
+  return hook.response(response) === "pass" ? response : lose(hook, call);
 }
 
 async function* runStream(handle: () => unknown, hook: CallHook, call: Call) {
   try {
-    const responses = handle() as AsyncIterable<unknown>;
+    const responses = start(handle, hook) as AsyncIterable<unknown>;
     for await (const response of hook.signal ? endOnAbort(responses, hook.signal) : responses) {
       if (hook.response(response) === "pass") yield response;
     }
   } catch (error) {
     await fail(error, hook, call);
   }
-  if (hook.status(undefined) === "lose") await hang(call);
+  if (hook.status(undefined) === "lose") await lose(hook, call);
+}
+
+function start(handle: () => unknown, hook: CallHook): unknown {
+  hook.start?.();
+  hook.signal?.throwIfAborted();
+  return handle();
+}
+
+/** Withholds the end of a call, unless the hook has replaced it with an error. */
+function lose(hook: CallHook, call: Call): Promise<never> {
+  return hook.signal?.aborted ? fail(hook.signal.reason, hook, call) : hang(call);
 }
 
 async function* endOnAbort(responses: AsyncIterable<unknown>, signal: AbortSignal) {

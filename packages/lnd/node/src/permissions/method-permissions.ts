@@ -227,3 +227,9 @@ export function getRequiredPermissions(path: string): readonly Permission[] | un
 export function allMethodPermissions(): ReadonlyMap<string, readonly Permission[]> {
   return permissionsByPath;
 }
+
+/** Whether a method can change anything. lnd requires a write permission for LookupInvoiceV2 too. */
+export function isWrite({ path, name }: { readonly path: string; readonly name: string }): boolean {
+  const permissions = getRequiredPermissions(path) ?? [];
+  return !name.startsWith("Lookup") && permissions.some(({ action }) => action !== "read");
+}

@@ -1,53 +1,17 @@
 import type { Clock } from "@leaderlab/clock";
-import {
-  findMethod,
-  findOlderVersion,
-  type MethodNotice,
-  methodNotice,
-  setupCallKey,
-} from "@leaderlab/lnd-lightning";
+import { findMethod, findOlderVersion, methodNotice, setupCallKey } from "@leaderlab/lnd-lightning";
 import type { LndRelease } from "@leaderlab/lnd-node";
 import type { MethodDefinition } from "@leaderlab/proto";
-import { type CreateInterceptor, writeProtoJson } from "@leaderlab/rpc";
-import {
-  type AbridgedMessage,
-  abridgeMessage,
-  hideSecrets,
-  labelHiddenBytes,
-} from "./abridge-message.ts";
+import type { CreateInterceptor } from "@leaderlab/rpc";
+import { abridgeMessage, hideSecrets } from "./abridge-message.ts";
 import { dropRepeats, readPaymentFailure } from "./call-failures.ts";
-
-/** An RPC call that a node received, as plain JSON. It never contains macaroons, seeds or passwords. */
-export interface LabCall {
-  /** Increases from call to call, across all nodes. */
-  readonly id: number;
-  readonly node: string;
-  /** When the call started, in Unix milliseconds on the lab's clock. */
-  readonly unixMs: number;
-  /** How long the call took, or has been open so far. */
-  readonly durationMs: number;
-  /** The service and method, such as `Lightning.AddInvoice`, or the path if lnd has no such method. */
-  readonly method: string;
-  readonly transport: "grpc" | "rest";
-  /** `OK`, a gRPC error code such as `NOT_FOUND`, or `OPEN` until the call ends. */
-  readonly status: string;
-  readonly error: string | null;
-  /**
-   * Set if the call or its payment failed. It is the gRPC error code, or what lnd says about the
-   * payment, such as `FAILURE_REASON_NO_ROUTE`. A client that closes a stream is not a failure.
-   */
-  readonly failure?: string;
-  /** The first request, with bytes in hex as lncli prints them. */
-  readonly request: object | null;
-  /** The latest response. */
-  readonly response: object | null;
-  /** The number of responses so far. Only a stream has more than one. */
-  readonly responses: number;
-  /** Whether a long list or value in the request or the response was cut short. */
-  readonly isTruncated: boolean;
-  /** Set if an lnd version has deprecated or removed the method. */
-  readonly notice: MethodNotice | null;
-}
+import {
+  type CallPosition,
+  describeCall,
+  type LabCall,
+  type LoggedCall,
+  type LoggedMessage,
+} from "./logged-call.ts";
 
 /** A call that has ended, without its messages. */
 export interface EndedCall
@@ -56,34 +20,37 @@ export interface EndedCall
   readonly olderVersion: string | undefined;
 }
 
+/** The calls that a node remembered at one moment. */
+export interface CallLogSnapshot {
+  /** Oldest first. */
+  readonly calls: readonly LoggedCall[];
+  /** How many calls it had forgotten. */
+  readonly droppedCalls: number;
+}
+
 /** How many calls a node remembers. */
 export const maxLoggedCalls = 1000;
+/** How many messages of streams it remembers, besides each one's first request and latest response. */
+export const maxStreamMessages = 5000;
 /** How many older calls it remembers at least, because they failed. */
 const minOlderFailures = 100;
 const maxNameLength = 200;
 const maxErrorLength = 2000;
 
-interface Entry extends Pick<LabCall, "id" | "unixMs" | "method" | "transport" | "notice"> {
-  readonly definition: MethodDefinition | undefined;
-  status: string;
-  error: string | null;
-  failure?: string;
-  endUnixMs?: number;
-  request?: AbridgedMessage;
-  response?: AbridgedMessage;
-  responses: number;
-  /** Cached once the call has ended. */
-  description?: LabCall;
-}
-
-/** Shared by all nodes in the process, so that their calls can be merged in order. */
+/** These are shared by all nodes in the process, so that their calls can be merged in order. */
 let lastId = 0;
+let lastOrder = 0;
+
+/** Returns the `order` of the latest start, message or end of any call. */
+export const getLastCallOrder = () => lastOrder;
 
 /** Options of a `CallLog`. */
 export interface CallLogOptions {
   readonly node: string;
   readonly clock: Pick<Clock, "unixNow">;
   readonly getRelease: () => LndRelease;
+  /** Returns the `seq` of the timeline's latest event. */
+  readonly getLastSeq?: () => number;
   readonly onCall?: ((call: EndedCall) => void) | undefined;
 }
 
@@ -93,34 +60,46 @@ export interface CallLogOptions {
  */
 export class CallLog {
   readonly #options: CallLogOptions;
-  readonly #entries = new Set<Entry>();
+  readonly #entries = new Set<LoggedCall>();
   /** The failed calls that were evicted from `#entries`. */
-  #olderFailures: Entry[] = [];
+  #olderFailures: LoggedCall[] = [];
+  /** The stream of each message that is kept, oldest message first. */
+  readonly #messageOwners: LoggedCall[] = [];
+  /** The descriptions of the calls that have ended. */
+  readonly #descriptions = new WeakMap<LoggedCall, LabCall>();
+  #callCount = 0;
 
   constructor(options: CallLogOptions) {
     this.#options = options;
   }
 
-  /** The calls, oldest first. Their messages are converted to JSON when they are first read. */
+  /** The calls, oldest first. */
   get calls(): readonly LabCall[] {
-    const entries = [...this.#olderFailures, ...this.#entries].sort((a, b) => a.id - b.id);
-    return entries.map((entry) => {
-      const call = entry.description ?? this.#describe(entry);
-      if (entry.endUnixMs !== undefined) entry.description = call;
+    const nowUnixMs = this.#options.clock.unixNow();
+    return this.#list().map((entry) => {
+      const call = this.#descriptions.get(entry) ?? describeCall(entry, nowUnixMs);
+      if (entry.end !== undefined) this.#descriptions.set(entry, call);
       return call;
     });
+  }
+
+  /** Copies the calls without converting their messages. The copy does not keep the node in memory. */
+  snapshot(): CallLogSnapshot {
+    const calls = this.#list().map((entry) => ({ ...entry, messages: entry.messages?.slice() }));
+    return { calls, droppedCalls: this.#callCount - calls.length };
   }
 
   readonly interceptor: CreateInterceptor = (call) => {
     if (call.metadata(setupCallKey).length > 0) return undefined;
     const entry = this.#add(call.method, "", call.transport === "json" ? "rest" : "grpc");
     return {
-      request(message) {
-        entry.request ??= abridgeMessage(message as object, call.method.path);
+      request: (message) => {
+        const logged = this.#addMessage(entry, "request", message as object);
+        entry.request ??= logged;
         return "pass";
       },
-      response(message) {
-        entry.response = abridgeMessage(message as object, call.method.path);
+      response: (message) => {
+        entry.response = this.#addMessage(entry, "response", message as object);
         entry.responses += 1;
         const failure = readPaymentFailure(entry.method, message as object);
         if (failure !== undefined) entry.failure = hideSecrets(failure).slice(0, maxErrorLength);
@@ -141,28 +120,20 @@ export class CallLog {
     );
   }
 
-  #describe(entry: Entry): LabCall {
-    const { node, clock } = this.#options;
-    const { definition, endUnixMs = clock.unixNow(), request, response, ...fields } = entry;
-    return {
-      ...fields,
-      node,
-      unixMs: Math.round(entry.unixMs),
-      durationMs: Math.round(endUnixMs - entry.unixMs),
-      isTruncated: request?.isTruncated === true || response?.isTruncated === true,
-      get request() {
-        return toJson(request, definition, "request");
-      },
-      get response() {
-        return toJson(response, definition, "response");
-      },
-    };
+  #list(): LoggedCall[] {
+    return [...this.#olderFailures, ...this.#entries].sort((a, b) => a.id - b.id);
   }
 
-  #add(definition: MethodDefinition | undefined, name: string, transport: Entry["transport"]) {
-    const entry: Entry = {
+  #nextPosition(): CallPosition {
+    const { clock, getLastSeq } = this.#options;
+    return { unixMs: clock.unixNow(), order: ++lastOrder, afterSeq: getLastSeq?.() ?? 0 };
+  }
+
+  #add(definition: MethodDefinition | undefined, name: string, transport: LabCall["transport"]) {
+    const entry: LoggedCall = {
       id: ++lastId,
-      unixMs: this.#options.clock.unixNow(),
+      node: this.#options.node,
+      start: this.#nextPosition(),
       method:
         definition?.path.replace(/^.*\.(\w+)\//, "$1.") ??
         hideSecrets(name).slice(0, maxNameLength),
@@ -170,20 +141,38 @@ export class CallLog {
       status: "OPEN",
       error: null,
       responses: 0,
+      messages: definition === undefined || definition.kind === "unary" ? undefined : [],
+      droppedMessages: 0,
       notice: (definition && methodNotice(definition, this.#options.getRelease())) ?? null,
       definition,
     };
+    this.#callCount += 1;
     this.#entries.add(entry);
     if (this.#entries.size > maxLoggedCalls) this.#evictOne();
     return entry;
   }
 
+  #addMessage(entry: LoggedCall, direction: LoggedMessage["direction"], original: object) {
+    const { message, isTruncated } = abridgeMessage(original, entry.definition?.path ?? "");
+    const { unixMs, order, afterSeq } = this.#nextPosition();
+    const logged: LoggedMessage = { direction, message, isTruncated, unixMs, order, afterSeq };
+    if (entry.messages === undefined) return logged;
+    entry.messages.push(logged);
+    if (this.#messageOwners.push(entry) > maxStreamMessages) {
+      const owner = this.#messageOwners.shift() as LoggedCall;
+      owner.messages?.shift();
+      owner.droppedMessages += 1;
+      this.#descriptions.delete(owner);
+    }
+    return logged;
+  }
+
   /** Evicts the oldest finished call, so that long-lived subscriptions stay visible. */
   #evictOne(): void {
-    let oldest: Entry | undefined;
+    let oldest: LoggedCall | undefined;
     for (const entry of this.#entries) {
       oldest ??= entry;
-      if (entry.endUnixMs === undefined) continue;
+      if (entry.end === undefined) continue;
       oldest = entry;
       break;
     }
@@ -195,12 +184,12 @@ export class CallLog {
     }
   }
 
-  #end(entry: Entry, status: string, error: string | undefined): void {
+  #end(entry: LoggedCall, status: string, error: string | undefined): void {
     entry.status = status;
     if (status !== "OK" && status !== "CANCELLED") entry.failure = status;
     entry.error = error === undefined ? null : hideSecrets(error).slice(0, maxErrorLength);
-    const { clock, getRelease, onCall } = this.#options;
-    entry.endUnixMs = clock.unixNow();
+    const { getRelease, onCall } = this.#options;
+    entry.end = this.#nextPosition();
     const { method, transport, notice, definition } = entry;
     const isRemoved = definition !== undefined && notice?.kind === "removed";
     onCall?.({
@@ -209,30 +198,8 @@ export class CallLog {
       status,
       notice,
       error: entry.error,
-      durationMs: Math.round(entry.endUnixMs - entry.unixMs),
+      durationMs: Math.round(entry.end.unixMs - entry.start.unixMs),
       olderVersion: isRemoved ? findOlderVersion(definition, getRelease()) : undefined,
     });
   }
-}
-
-const jsonCache = new WeakMap<AbridgedMessage, object>();
-
-/** Converts a message to JSON. A response includes its default values, as in lnd's REST API. */
-function toJson(
-  abridged: AbridgedMessage | undefined,
-  method: MethodDefinition | undefined,
-  direction: "request" | "response",
-): object | null {
-  if (abridged === undefined || method === undefined) return null;
-  const cached = jsonCache.get(abridged);
-  if (cached !== undefined) return cached;
-  const isResponse = direction === "response";
-  const message = isResponse
-    ? method.decodeResponse(method.encodeResponse(abridged.message))
-    : method.decodeRequest(method.encodeRequest(abridged.message));
-  const style = { emitUnset: isResponse, separator: ",", hexBytes: true } as const;
-  const text = writeProtoJson(message as object, method[`${direction}Type`], style);
-  const json = JSON.parse(labelHiddenBytes(text)) as object;
-  jsonCache.set(abridged, json);
-  return json;
 }

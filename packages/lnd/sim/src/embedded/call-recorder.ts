@@ -2,14 +2,16 @@ import type { Clock } from "@leaderlab/clock";
 import { type LightningServerOptions, setupCallKey, UsageCounter } from "@leaderlab/lnd-lightning";
 import type { Log } from "@leaderlab/lnd-node";
 import { type CreateInterceptor, createRequestHistory, type HistoryLimits } from "@leaderlab/rpc";
-import { CallLog, type CallLogOptions, type EndedCall, type LabCall } from "./call-log.ts";
+import { CallLog, type CallLogOptions, type CallLogSnapshot, type EndedCall } from "./call-log.ts";
 import { createLndHistory, type LndHistory } from "./lnd-history.ts";
+import type { LabCall } from "./logged-call.ts";
 import { secretFields } from "./secret-fields.ts";
 
 /** Records the calls that clients make to a node, across its restarts. */
 export interface CallRecorder {
   readonly history: LndHistory;
   readonly calls: readonly LabCall[];
+  snapshotCalls(): CallLogSnapshot;
   /** Pass these options to each process of the node. */
   readonly nodeOptions: Required<Pick<LightningServerOptions, "counters">> & {
     readonly interceptors: readonly CreateInterceptor[];
@@ -47,6 +49,7 @@ export function createCallRecorder(options: CallRecorderOptions): CallRecorder {
     get calls() {
       return log.calls;
     },
+    snapshotCalls: () => log.snapshot(),
     nodeOptions: { interceptors, counters: limits === false ? [counter] : [counter, log] },
   };
 }

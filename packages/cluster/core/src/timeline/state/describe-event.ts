@@ -3,6 +3,7 @@ import type { FaultSpec } from "@leaderlab/cluster-faults";
 import type { TimelineEvent } from "../timeline-event.ts";
 import type { WindowName } from "../window-table.ts";
 import { describeAdminAction } from "./describe-admin-action.ts";
+import { describeCallEvent } from "./describe-call-event.ts";
 import { describeClientEvent } from "./describe-client-event.ts";
 import type { EventTone, EventWords } from "./event-description.ts";
 import { describeLedgerEvent } from "./ledger-events.ts";
@@ -19,6 +20,8 @@ export function eventWords(
       return line(`${event.fault}: ${describeFault(event.spec)}`, "bad");
     case "faultUndone":
       return line(`${event.fault} is undone`);
+    case "labAction":
+      return line(event.description, event.category === "fault" ? "bad" : "plain");
     case "timeChanged":
     case "timeAdvanced":
     case "stoodStill":
@@ -167,13 +170,9 @@ function describeNode(event: NodeEvent): EventWords | undefined {
       if (event.removedBy === "revokeLease") return line("lease revoked", "bad");
       return line(event.removedBy === undefined ? "lease expired" : "lost its election key", "bad");
     case "callSent":
-      return line(`a client calls ${event.method}`, "dim");
-    case "callEnded": {
-      const after = event.tookMs < 100 ? "" : ` after ${formatSeconds(event.tookMs, 1)}`;
-      return event.code === "OK"
-        ? line(`${event.method} succeeded${after}`, "good")
-        : line(`${event.method} failed${after}: ${event.message ?? event.code}`, "bad");
-    }
+    case "callMessage":
+    case "callEnded":
+      return describeCallEvent(event);
     case "deposedWrite":
       return line("wrote to the database after losing its election key (no fencing)", "bad");
     case "exited":

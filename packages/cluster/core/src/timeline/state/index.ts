@@ -33,6 +33,7 @@ export {
 } from "./cluster-state.ts";
 export { countFirst } from "./count-first.ts";
 export { eventWords } from "./describe-event.ts";
+export { describeRequest, describeResponse } from "./describe-message.ts";
 export type { EventTone, EventWords } from "./event-description.ts";
 export { findPartition } from "./find-partition.ts";
 export { findWorstRun, type Harm, HarmMeter, harmKinds, harmWords, worstHarm } from "./harm.ts";

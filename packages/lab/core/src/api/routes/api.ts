@@ -18,6 +18,7 @@ import { serviceRoutes } from "./service-routes.ts";
 import { storeRoutes } from "./store-routes.ts";
 import { sweepRoutes } from "./sweep-routes.ts";
 import { timeRoutes } from "./time-routes.ts";
+import { traceRoutes } from "./trace-routes.ts";
 
 /** Every route, in the order of the reference page. */
 export const routes: readonly Route[] = [
@@ -29,6 +30,7 @@ export const routes: readonly Route[] = [
   ...counterpartyRoutes,
   ...labRoutes,
   ...sweepRoutes,
+  ...traceRoutes,
   ...programRoutes,
   ...timeRoutes,
 ];

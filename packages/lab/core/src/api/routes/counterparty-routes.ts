@@ -1,3 +1,4 @@
+import type { LabCall } from "@leaderlab/lnd-sim";
 import { PaymentError } from "@leaderlab/lnd-sim";
 import { onlyForKeysend, parseLnurl, rejectOfferOptions } from "@leaderlab/lnd-sim/lnurl";
 import * as z from "zod";
@@ -157,10 +158,14 @@ export const counterpartyRoutes = [
       limit: fromDigits(z.number("a whole number"))
         .optional()
         .describe("The maximum number of calls, up to 1000. Default 100."),
+      messages: flag.optional().describe("With false, streams come without their messages."),
     }),
     reply: listOf(ref("Call")),
     errors: [404],
-    handle: ({ counterparty }, filter) => counterparty.calls(filter),
+    async handle({ counterparty }, { messages = true, ...filter }) {
+      const calls = await counterparty.calls(filter);
+      return messages ? calls : calls.map(withoutMessages);
+    },
   }),
   route("GET /api/missed-events", {
     summary:
@@ -176,3 +181,9 @@ export const counterpartyRoutes = [
     handle: ({ counterparty }) => counterparty.eventVerdict(),
   }),
 ];
+
+/** Leaves out the messages of a stream without reading them, which would convert each one. */
+function withoutMessages(call: LabCall): object {
+  const names = Object.keys(call).filter((name) => name !== "messages") as (keyof LabCall)[];
+  return Object.fromEntries(names.map((name) => [name, call[name]]));
+}

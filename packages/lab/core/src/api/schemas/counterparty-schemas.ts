@@ -47,7 +47,20 @@ export const counterpartySchemas = {
       isTruncated: boolean,
       notice: orNull(object({ kind: oneOf("deprecated", "removed"), text })),
     },
-    { failure: described(text, "The gRPC error code, or why the call's payment failed.") },
+    {
+      failure: described(text, "The gRPC error code, or why the call's payment failed."),
+      messages: described(
+        listOf(
+          object({
+            direction: oneOf("request", "response"),
+            unixMs: number,
+            message: { type: "object" },
+          }),
+        ),
+        "The messages of a stream, oldest first.",
+      ),
+      droppedMessages: described(number, "How many older messages of a stream were dropped."),
+    },
   ),
   Connections: object(
     {

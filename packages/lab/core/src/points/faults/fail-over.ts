@@ -25,7 +25,7 @@ export const outage: FaultKind<"outage"> = {
   describe: (injection) =>
     `${kill.describe(injection)} No node served for ${formatSeconds(injection.fault.durationMs)}.`,
   usualFix: {
-    text: "A real failover takes from 3 s to minutes. Never give up on a pending invoice or payment: ask lnd until it answers.",
+    text: "A real restart or failover takes from 3 s to minutes. Never give up on a pending invoice or payment: ask lnd until it answers.",
     isSupported: ({ later }) => !later.some(isAboutFunds),
   },
 };
@@ -37,14 +37,14 @@ function createFailover<Name extends "kill" | "stop">(name: Name, verb: string):
     outlastsTracking: name === "kill",
     run: (context) => failOver(context, name),
     describe(injection) {
-      const { fault, leader, missed, hasPaidTooEarly } = injection;
+      const { fault, leader, successor, missed, hasPaidTooEarly } = injection;
       const isInFlight = parsePoint(fault.point).kind === "in-flight";
-      const takeover = isInFlight ? ", which the next leader took over" : "";
+      const takeover = isInFlight ? `, which the ${successor} took over` : "";
       const payment = missed.has("payment")
-        ? " The next leader was paid before your app reached it."
+        ? ` The ${successor} was paid before your app reached it.`
         : "";
       const failure = hasPaidTooEarly
-        ? " The next leader's channels were not active yet, so your app's payment failed."
+        ? ` The ${successor}'s channels were not active yet, so your app's payment failed.`
         : "";
       return `${leader.name} was ${verb} ${describeMoment(fault.point)}${takeover}.${payment}${describeMissedBlocks(injection)}${failure}`;
     },

@@ -1,6 +1,6 @@
 import type { MissedEvent } from "@leaderlab/lnd-lightning";
 import type { WithDurations } from "@leaderlab/options";
-import type { LabCall } from "../call-log.ts";
+import type { LabCall } from "../logged-call.ts";
 import type { EventVerdict } from "../status/judge-events.ts";
 
 /** Options of `Counterparty.pay`. */

@@ -1,0 +1,85 @@
+/** Shortens lnd's messages to what a reader of a failed test needs. */
+import type { CallContent } from "../call-events.ts";
+
+/** The fields of a response that say what has happened to money, most telling first. */
+const keyFields = [
+  "state",
+  "status",
+  "failure_reason",
+  "payment_error",
+  "preimage_released",
+  "value_sat",
+  "value",
+  "num_satoshis",
+  "amt_paid_sat",
+  "amount",
+  "fee_msat",
+  "num_confirmations",
+  "settle_index",
+  "add_index",
+  "memo",
+  "r_hash",
+  "payment_hash",
+  "tx_hash",
+  "txid",
+  "block_height",
+  "synced_to_chain",
+];
+const maxValueLength = 28;
+/** Enough of a hash to tell it from the others in a test. */
+const hashLength = 8;
+const defaultMaxLength = 130;
+
+/** Returns the fields of a request, as in `value=530 memo="Order 7"`. */
+export function describeRequest(event: CallContent, maxLength = defaultMaxLength): string {
+  return joinFields(listFields(event.content), event, maxLength);
+}
+
+/** Returns the fields of a response. Of a large one, such as an invoice, only the key fields. */
+export function describeResponse(event: CallContent, maxLength = defaultMaxLength): string {
+  const fields = listFields(event.content);
+  const key = keyFields.flatMap((name) => fields.filter(([field]) => field === name));
+  return joinFields(key.length > 0 ? key : fields, event, maxLength);
+}
+
+/** Leaves out default values, apart from an empty list and the confirmations of a transaction. */
+function listFields(content: unknown): readonly [string, unknown][] {
+  const isDefault = (value: unknown) => !value || value === "0" || value === "FAILURE_REASON_NONE";
+  return Object.entries(Object(content)).filter(
+    ([name, value]) => name === "num_confirmations" || !isDefault(value),
+  );
+}
+
+function joinFields(
+  fields: readonly [string, unknown][],
+  { isTruncated }: CallContent,
+  maxLength: number,
+): string {
+  let text = "";
+  for (const [name, value] of fields) {
+    const longer = `${text} ${name}=${formatValue(value, isTruncated)}`.trimStart();
+    if (text !== "" && longer.length > maxLength) return `${text} …`;
+    text = longer;
+  }
+  return text;
+}
+
+function formatValue(value: unknown, isTruncated = false): string {
+  if (Array.isArray(value)) {
+    if (value.length === 0) return "[]";
+    const last: unknown = value.at(-1);
+    const item =
+      typeof last === "object"
+        ? `{${describeResponse({ content: last ?? {} }, 70)}}`
+        : formatValue(last);
+    // The last item of a list that was cut short is not the last one that lnd sent.
+    if (isTruncated) return `[at least ${value.length}]`;
+    return value.length === 1 ? `[${item}]` : `[${value.length - 1} more, ${item}]`;
+  }
+  if (typeof value === "object") return `{${describeRequest({ content: value ?? {} }, 40)}}`;
+  const text = String(value);
+  if (/^[\da-f]{32,}$/.test(text)) return `${text.slice(0, hashLength)}…`;
+  if (/^-?[A-Z\d_]{1,60}$/.test(text) || typeof value !== "string") return text;
+  const short = text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text;
+  return /^\w+$/.test(text) ? short : JSON.stringify(short);
+}

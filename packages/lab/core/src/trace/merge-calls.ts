@@ -1,0 +1,96 @@
+/** Puts the app's calls on the timeline. A running lab keeps them apart, so that polls evict no other event. */
+import type { CallEvent, TimelineEvent } from "@leaderlab/cluster-core";
+import {
+  type CallPosition,
+  type LoggedCall,
+  type LoggedMessage,
+  readMessage,
+} from "@leaderlab/lnd-sim";
+import type { StatusCode } from "@leaderlab/rpc";
+import { pluralize } from "@leaderlab/text";
+import type { Trace } from "./trace.ts";
+
+/** A trace as one timeline. */
+export interface MergedTrace {
+  readonly events: readonly TimelineEvent[];
+  /** The index of the first event after the trace's mark. */
+  readonly markIndex: number;
+  /** What the events lack, for the header of their file. */
+  readonly omitted: readonly string[];
+}
+
+interface PositionedEvent {
+  readonly position: CallPosition;
+  readonly body: CallEvent;
+}
+
+/** Merges the calls of a trace into its events, and numbers them all anew. */
+export function mergeCalls({ events: original, logs, mark }: Trace): MergedTrace {
+  const calls = logs.flatMap((log) => log.calls);
+  // The next one to merge is last.
+  const pending = calls.flatMap(toEvents).sort((a, b) => b.position.order - a.position.order);
+  const events: TimelineEvent[] = [];
+  const newSeqs = new Map<number | undefined, number>();
+  const callSeqs = new Map<number, number>();
+  let markIndex = 0;
+  const nextSeq = () => (original[0]?.seq ?? 1) + events.length;
+  for (const { cause: oldCause, ...event } of original) {
+    const cause = newSeqs.get(oldCause);
+    newSeqs.set(event.seq, nextSeq());
+    events.push({ ...event, seq: nextSeq(), ...(cause && { cause }) });
+    if (event.seq <= mark.seq) markIndex = events.length;
+    while ((pending.at(-1)?.position.afterSeq ?? Infinity) <= event.seq) {
+      const { position, body } = pending.pop() as PositionedEvent;
+      const unixMs = Math.max(position.unixMs, event.unixMs);
+      const cause = callSeqs.get(body.call);
+      if (cause === undefined) callSeqs.set(body.call, nextSeq());
+      const atMs = event.atMs + unixMs - event.unixMs;
+      events.push({ ...body, seq: nextSeq(), atMs, unixMs, ...(cause && { cause }) });
+      if (position.order <= mark.order) markIndex = events.length;
+    }
+  }
+  const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
+  const droppedCalls = sum(logs.map((log) => log.droppedCalls));
+  const droppedMessages = sum(calls.map((call) => call.droppedMessages));
+  const omitted = [
+    droppedCalls > 0 ? pluralize(droppedCalls, "older call") : [],
+    droppedMessages > 0 ? `${pluralize(droppedMessages, "older message")} of streams` : [],
+  ].flat();
+  return { events, markIndex, omitted };
+}
+
+function toEvents(logged: LoggedCall): PositionedEvent[] {
+  const { node, definition, id: call, start, end, request, response, messages } = logged;
+  const fields = { node, method: definition?.name ?? logged.method, call };
+  const read = (message: LoggedMessage | undefined) =>
+    message && {
+      content: readMessage(message, logged),
+      ...(message.isTruncated && { isTruncated: true as const }),
+    };
+  // A two-way stream may get its first request long after it has opened.
+  const opening = definition?.kind === "bidi" ? undefined : request;
+  const events: PositionedEvent[] = [
+    {
+      position: start,
+      body: { kind: "callSent", ...fields, ...(messages && { isStream: true }), ...read(opening) },
+    },
+  ];
+  for (const message of messages ?? []) {
+    if (message === opening) continue;
+    const { direction } = message;
+    const body = { kind: "callMessage", ...fields, direction, ...read(message) } as const;
+    events.push({ position: message, body });
+  }
+  if (end === undefined) return events;
+  const code = logged.status as StatusCode;
+  const message = logged.error === "context canceled" && code === "CANCELLED" ? null : logged.error;
+  const body: CallEvent = {
+    kind: "callEnded",
+    ...fields,
+    code,
+    ...(message !== null && { message }),
+    tookMs: Math.round(end.unixMs - start.unixMs),
+    ...(!messages && read(response)),
+  };
+  return [...events, { position: end, body }];
+}
