@@ -9,6 +9,7 @@ import { parseTimeline } from "@leaderlab/cluster-core";
 import { type Lab, startLab } from "@leaderlab/lab-core";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
+import { callRest } from "../harness/lab-app.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const { AddInvoice, BakeMacaroon, GetInfo, LookupInvoice, SubscribeInvoices } =
@@ -64,7 +65,7 @@ test("the summary has the calls, the faults and the money, in order", async () =
     "fault        fault-1: lnd returns UNAVAILABLE for LookupInvoice",
     "money        530 sat from alice to lnd (HASH): settled",
     'app → lnd-1  LookupInvoice(r_hash=HASH) → UNAVAILABLE "injected by leaderlab"',
-    "fault        fault-1 is undone",
+    "lab          fault-1 is undone",
     "Your node has gained 530 sat.",
     'Your app was never told that invoice "Order 7" (530 sat) was paid.',
   ]);
@@ -136,6 +137,30 @@ test("a trace holds no secret, and a memo cannot write to the terminal", async (
   for (const secret of [macaroon, lab.macaroon, password.toString("hex"), "zebra", "hunter2secret"])
     assert.ok(!(content + text).includes(secret.slice(0, 24)), secret);
   assert.doesNotMatch(text, /\p{Cc}/u);
+});
+
+test("a failed sweep on one node speaks of a restart, and names its trace", async () => {
+  await using swept = await startLab();
+  let booked = 0;
+  const sweep = swept.sweep({
+    only: "kill lost:AddInvoice",
+    patience: 100,
+    log() {},
+    async run() {
+      booked += 1;
+      await callRest(swept, "/v1/invoices", {});
+      booked -= 1;
+    },
+    check: () => assert.equal(booked, 0),
+  });
+  const { message } = await sweep.then(
+    () => assert.fail("it passed"),
+    (error: Error) => error,
+  );
+  assert.match(message, /^Your app did not survive the restart "kill lost:AddInvoice"/);
+  assert.doesNotMatch(message, /failover|leader\b/);
+  const [, path = ""] = /^Trace: .* replay (.*sweep-kill-lost-addinvoice.*)$/m.exec(message) ?? [];
+  assert.match(readFileSync(path, "utf8"), /"AddInvoice".*kill lost:AddInvoice.*"killed"/s);
 });
 
 test("the folder keeps the latest 100 traces, and no other file is deleted", async () => {

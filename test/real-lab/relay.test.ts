@@ -8,7 +8,7 @@ import { dirname, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { after, describe, test } from "node:test";
 import { startLab } from "@leaderlab/lab-core";
-import type { CallHook } from "@leaderlab/lnd-node";
+import { CallErrors, type CallHook } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
 import { type LndRelayOptions, startLndRelay } from "@leaderlab/real-lnd/relay";
 import { RpcError } from "@leaderlab/rpc";
@@ -248,3 +248,15 @@ for (const [transport, send] of Object.entries(transports)) {
     });
   });
 }
+
+test("a WebSocket that is refused before its upgrade gets the error as a message", async () => {
+  const errors = new CallErrors();
+  const take = () => new RpcError("UNAVAILABLE", "out of order");
+  errors.add({ paths: [GetInfo.path], responses: undefined, take, onEnd() {} });
+  await using relay = await startRelay(
+    {},
+    { observe: (call) => ({ hook: errors.wrap(call, undefined), interceptors: [] }) },
+  );
+  const messages = await callWebSocket(relay, "GET /v1/getinfo");
+  assert.match(messages.join(), /"code":14,"message":"out of order"/);
+});

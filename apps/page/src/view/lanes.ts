@@ -53,6 +53,7 @@ export interface TimelineLane {
     | "proxy"
     | "probes"
     | "payments"
+    | "calls"
     | "invoices";
   readonly spans: LaneSpan[];
   readonly marks: LaneMark[];
@@ -107,7 +108,17 @@ export class Lanes {
 
   /** All lanes, in display order. */
   get all(): readonly TimelineLane[] {
-    const order = ["invoices", "payments", "node", "etcd", "members", "client", "proxy", "probes"];
+    const order = [
+      "calls",
+      "invoices",
+      "payments",
+      "node",
+      "etcd",
+      "members",
+      "client",
+      "proxy",
+      "probes",
+    ];
     return [...this.#lanes.values()].sort((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
   }
 
@@ -127,7 +138,22 @@ export class Lanes {
     if (event.kind === "exited" || event.kind === "killed") {
       this.#lane(event.node, "node").marks.push({ atMs: event.atMs, isSuccess: false });
     }
+    this.#addCall(event);
     this.#addIncident(event);
+  }
+
+  /** Whether the run is a trace, which has the calls of an app. */
+  get hasCalls(): boolean {
+    return this.#lanes.has("calls");
+  }
+
+  /** Marks each answer that the app got. A scenario's calls have no content, and no lane. */
+  #addCall(event: TimelineEvent): void {
+    if (event.kind === "callSent" && (event.content || event.isStream))
+      this.#lane("your app", "calls");
+    if (event.kind !== "callMessage" && event.kind !== "callEnded") return;
+    const isSuccess = event.kind === "callMessage" || event.code === "OK";
+    this.#lanes.get("calls")?.marks.push({ atMs: event.atMs, isSuccess });
   }
 
   /** The spans of the invoices lane are the periods in which nobody sent invoice requests. */

@@ -66,6 +66,8 @@ function describe(
       return [describeFault(event.spec), "action"];
     case "faultUndone":
       return describeHealing(before.faults.find(({ id }) => id === event.fault)?.spec);
+    case "labAction":
+      return describeLabAction(event);
     case "callEnded":
       return event.code === "OK"
         ? [`${event.node} answered ${event.method}`]
@@ -124,6 +126,11 @@ function describeServer(event: TimelineEvent, before: ClusterState): Description
     return undefined;
   const { words } = eventWords(event, describeFault, formatDuration);
   return [words.replace(/^(?!etcd)./, (letter) => letter.toUpperCase()), "action"];
+}
+
+function describeLabAction(event: Extract<TimelineEvent, { kind: "labAction" }>): Description {
+  const caption = event.description.replace(/^./, (letter) => letter.toUpperCase());
+  return event.category === "fault" ? [caption, "action"] : [caption];
 }
 
 function describeClient(event: TimelineEvent): Description | undefined {

@@ -9,6 +9,7 @@ import { classes } from "../ui/classes.ts";
 import { Command } from "../ui/copy-button.tsx";
 import { Fact } from "../ui/fact.tsx";
 import { WithCode } from "../ui/with-code.tsx";
+import { CallList } from "./call-list.tsx";
 import { EventList } from "./event-list.tsx";
 import { FaultButtons } from "./fault-buttons.tsx";
 import { MoneyPanel } from "./money-panel.tsx";
@@ -29,18 +30,20 @@ interface RunPanelProps {
 
 /** A run's side panel. Whatever grows comes after the buttons, so that they never move. */
 export function RunPanel({ view, opening, children }: RunPanelProps) {
+  const { hasCalls } = view.player.lanes;
   return (
     <aside class="panel" aria-label="Explanation">
       <div class="opening">{opening}</div>
       <FaultButtons view={view} />
       <RunProblem message={view.run.problem} />
+      {hasCalls && <CallList player={view.player} />}
       <NodeLog view={view} />
       <MoneyPanel view={view} />
-      <WhatHappened run={view.run} />
+      {!hasCalls && <WhatHappened run={view.run} />}
       {!view.isOffline && <SelectedDetails view={view} />}
       {children}
       <EventList player={view.player} />
-      {!isSavedPage && (
+      {!isSavedPage && !hasCalls && (
         <Button class="teaser" onClick={() => location.assign("#lessons")}>
           <strong>Take the 15-minute course</strong>
           <span class="quiet">Guess, watch, then fix it</span>

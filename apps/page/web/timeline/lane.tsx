@@ -108,7 +108,7 @@ export function Spans({ spans, y, scale }: LanePosition & { spans: readonly Lane
 
 function LaneName({ lane: { name, kind }, y, scale }: LanePosition & { lane: TimelineLane }) {
   const isName = kind === "node" || kind === "client";
-  const isMain = kind === "invoices" || kind === "payments";
+  const isMain = kind === "invoices" || kind === "payments" || kind === "calls";
   const maxCharacters = Math.floor(scale.x(scale.fromMs) / (isName ? 8 : 7));
   const style = isName ? "mono strong" : isMain ? "strong" : "quiet";
   // Names tend to differ at their end, so a long one loses its middle.
@@ -120,7 +120,13 @@ function LaneName({ lane: { name, kind }, y, scale }: LanePosition & { lane: Tim
 /** A lane's marks: a tick for each success, and a cross for each failure or exit. */
 export function LaneMarks({ lane, y, scale }: LanePosition & { lane: TimelineLane }) {
   let [ticks, crosses] = ["", ""];
-  for (const { atMs, isSuccess } of visibleItems(lane.marks, (mark) => mark.atMs, scale)) {
+  // Among an app's calls, a success must not hide a failure next to it.
+  const groups =
+    lane.kind === "calls"
+      ? Map.groupBy(lane.marks, (mark) => mark.isSuccess).values()
+      : [lane.marks];
+  const visible = [...groups].flatMap((marks) => visibleItems(marks, (mark) => mark.atMs, scale));
+  for (const { atMs, isSuccess } of visible) {
     if (isSuccess) ticks += `M${scale.x(atMs)} ${y + 5}v10`;
     else crosses += `M${scale.x(atMs) - 4.5} ${y + 5.5}l9 9m0-9l-9 9`;
   }

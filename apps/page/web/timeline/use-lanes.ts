@@ -35,7 +35,7 @@ export function useLanes(
     return player.visibleLanes.filter(({ name, kind }) =>
       kind === "node"
         ? nodes.includes(name)
-        : !isShort || ["invoices", "client", "payments"].includes(kind),
+        : !isShort || ["calls", "invoices", "client", "payments"].includes(kind),
     );
   }, [
     player,

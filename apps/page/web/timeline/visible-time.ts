@@ -34,7 +34,7 @@ export function panTime({ fromMs, toMs }: VisibleTime, byMs: number): VisibleTim
   return { fromMs: startMs, toMs: startMs + toMs - fromMs };
 }
 
-/** Returns the range of the whole run so far. */
-export function wholeTime({ presentMs }: Player): VisibleTime {
-  return { fromMs: 0, toMs: Math.max(10_000, presentMs * 1.03) };
+/** Returns the range of the whole run so far. A test's trace often lasts less than a second. */
+export function wholeTime({ presentMs, lanes }: Player): VisibleTime {
+  return { fromMs: 0, toMs: Math.max(lanes.hasCalls ? minRangeMs : 10_000, presentMs * 1.03) };
 }

@@ -34,7 +34,7 @@ export function mergeCalls({ events: original, logs, mark }: Trace): MergedTrace
   const callSeqs = new Map<number, number>();
   let markIndex = 0;
   const nextSeq = () => (original[0]?.seq ?? 1) + events.length;
-  for (const { cause: oldCause, ...event } of original) {
+  for (const [index, { cause: oldCause, ...event }] of original.entries()) {
     const cause = newSeqs.get(oldCause);
     newSeqs.set(event.seq, nextSeq());
     events.push({ ...event, seq: nextSeq(), ...(cause && { cause }) });
@@ -44,7 +44,11 @@ export function mergeCalls({ events: original, logs, mark }: Trace): MergedTrace
       const unixMs = Math.max(position.unixMs, event.unixMs);
       const cause = callSeqs.get(body.call);
       if (cause === undefined) callSeqs.set(body.call, nextSeq());
-      const atMs = event.atMs + unixMs - event.unixMs;
+      // The timeline's clock stops while the process cannot run, and the time of day does not.
+      const atMs = Math.min(
+        event.atMs + unixMs - event.unixMs,
+        original[index + 1]?.atMs ?? Infinity,
+      );
       events.push({ ...body, seq: nextSeq(), atMs, unixMs, ...(cause && { cause }) });
       if (position.order <= mark.order) markIndex = events.length;
     }

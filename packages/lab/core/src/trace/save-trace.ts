@@ -37,7 +37,10 @@ export const saveTrace = (trace: Trace, name: string) => save(mergeCalls(trace),
 export const namesTrace = (message: string) => message.includes(`\n${linePrefix}`);
 
 function save({ events, omitted }: MergedTrace, name: string): TraceReport {
-  const content = writeTimeline(events, omitted.length > 0 ? { omitted } : {});
+  const endMs = events.at(-1)?.atMs ?? 0;
+  // The web UI would otherwise take a node that the test has stopped for the end of the lab.
+  const position = { presentMs: endMs, cursorMs: endMs };
+  const content = writeTimeline(events, { position, ...(omitted.length > 0 && { omitted }) });
   const folder = resolve(process.env["LEADERLAB_TRACE_DIR"] || defaultFolder);
   const slug = (name.toLowerCase().match(/[a-z\d]+/g) ?? ["test"]).join("-");
   // The hash keeps apart tests of the same name, which may run in other processes.

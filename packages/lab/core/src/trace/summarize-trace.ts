@@ -1,6 +1,6 @@
-import { formatSatoshis } from "@leaderlab/cluster-core/state";
+import { formatSatoshis, listTraceRows, type TraceRow } from "@leaderlab/cluster-core/state";
+import { describeFault } from "@leaderlab/cluster-faults";
 import { pluralize, visibleText } from "@leaderlab/text";
-import { listRows, type Row } from "./list-rows.ts";
 import type { MergedTrace } from "./merge-calls.ts";
 import type { Trace } from "./trace.ts";
 
@@ -9,18 +9,14 @@ const maxRows = 16;
 const maxNotableRows = 8;
 const maxMissed = 2;
 
-interface CountedRow extends Row {
-  count: number;
-}
-
 /** Says in about 20 lines what the app and lnd said to each other since the trace's mark. */
 export function summarizeTrace(trace: Trace, { events, markIndex }: MergedTrace): string[] {
-  const rows = countRepeats(listRows(events, markIndex));
+  const rows = listTraceRows(events, markIndex, describeFault);
   const notable = new Set(rows.filter(({ isRoutine }) => !isRoutine).slice(-maxNotableRows));
   const latest = rows.filter((row) => !notable.has(row)).slice(notable.size - maxRows);
   const shown = rows.filter((row) => notable.has(row) || latest.includes(row));
   const labelWidth = Math.max(0, ...shown.map(({ label }) => label.length));
-  const formatRow = ({ unixMs, label, text, count }: CountedRow) => {
+  const formatRow = ({ event: { unixMs }, label, text, count }: TraceRow) => {
     const seconds = (Math.max(0, unixMs - trace.mark.unixMs) / 1000).toFixed(2).padStart(6);
     return `${seconds} s  ${label.padEnd(labelWidth)}  ${text}${count > 1 ? ` (${count} times)` : ""}`;
   };
@@ -36,21 +32,6 @@ export function summarizeTrace(trace: Trace, { events, markIndex }: MergedTrace)
     ...trace.missed.slice(-maxMissed),
     ...(moreMissed > 0 ? [`Nor was it told of ${pluralize(moreMissed, "other change")}.`] : []),
   ].map(visibleText);
-}
-
-/** Counts a poll in its first row, until something else happens that could change the answer. */
-function countRepeats(rows: readonly Row[]): readonly CountedRow[] {
-  const counted: CountedRow[] = [];
-  const recent = new Map<string, CountedRow>();
-  for (const row of rows) {
-    const isCall = row.label.startsWith("app ");
-    if (!isCall) recent.clear();
-    const first = recent.get(row.key);
-    if (first !== undefined) first.count += 1;
-    else counted.push({ ...row, count: 1 });
-    if (isCall && first === undefined) recent.set(row.key, counted.at(-1) as CountedRow);
-  }
-  return counted;
 }
 
 function describeGain(msat: number): string {

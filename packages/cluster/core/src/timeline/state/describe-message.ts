@@ -38,7 +38,11 @@ export function describeRequest(event: CallContent, maxLength = defaultMaxLength
 /** Returns the fields of a response. Of a large one, such as an invoice, only the key fields. */
 export function describeResponse(event: CallContent, maxLength = defaultMaxLength): string {
   const fields = listFields(event.content);
-  const key = keyFields.flatMap((name) => fields.filter(([field]) => field === name));
+  // A payment has its amount in both fields.
+  const repeated = fields.some(([name]) => name === "value_sat") ? "value" : "";
+  const key = keyFields.flatMap((name) =>
+    fields.filter(([field]) => field === name && name !== repeated),
+  );
   return joinFields(key.length > 0 ? key : fields, event, maxLength);
 }
 
@@ -57,25 +61,30 @@ function joinFields(
 ): string {
   let text = "";
   for (const [name, value] of fields) {
-    const longer = `${text} ${name}=${formatValue(value, isTruncated)}`.trimStart();
+    const longer =
+      `${text} ${name}=${Array.isArray(value) ? formatList(name, value, isTruncated) : formatValue(value)}`.trimStart();
     if (text !== "" && longer.length > maxLength) return `${text} …`;
     text = longer;
   }
   return text;
 }
 
-function formatValue(value: unknown, isTruncated = false): string {
-  if (Array.isArray(value)) {
-    if (value.length === 0) return "[]";
-    const last: unknown = value.at(-1);
-    const item =
-      typeof last === "object"
-        ? `{${describeResponse({ content: last ?? {} }, 70)}}`
-        : formatValue(last);
-    // The last item of a list that was cut short is not the last one that lnd sent.
-    if (isTruncated) return `[at least ${value.length}]`;
-    return value.length === 1 ? `[${item}]` : `[${value.length - 1} more, ${item}]`;
-  }
+/** Shows a list's newest item. lnd lists transactions newest first, and everything else oldest first. */
+function formatList(name: string, items: readonly unknown[], isTruncated = false): string {
+  const isNewestFirst = name === "transactions";
+  if (items.length === 0) return "[]";
+  if (isTruncated && !isNewestFirst) return `[at least ${items.length}]`;
+  const newest = items.at(isNewestFirst ? 0 : -1);
+  const text =
+    typeof newest === "object"
+      ? `{${describeResponse({ content: newest ?? {} }, 70)}}`
+      : formatValue(newest);
+  if (items.length === 1) return `[${text}]`;
+  const more = `${isTruncated ? "at least " : ""}${items.length - 1} more`;
+  return isNewestFirst ? `[${text}, ${more}]` : `[${more}, ${text}]`;
+}
+
+function formatValue(value: unknown): string {
   if (typeof value === "object") return `{${describeRequest({ content: value ?? {} }, 40)}}`;
   const text = String(value);
   if (/^[\da-f]{32,}$/.test(text)) return `${text.slice(0, hashLength)}…`;

@@ -33,7 +33,6 @@ export {
 } from "./cluster-state.ts";
 export { countFirst } from "./count-first.ts";
 export { eventWords } from "./describe-event.ts";
-export { describeRequest, describeResponse } from "./describe-message.ts";
 export type { EventTone, EventWords } from "./event-description.ts";
 export { findPartition } from "./find-partition.ts";
 export { findWorstRun, type Harm, HarmMeter, harmKinds, harmWords, worstHarm } from "./harm.ts";
@@ -62,3 +61,4 @@ export {
 } from "./node-role.ts";
 export { measureService, type Outage, ServiceMeter } from "./service-meter.ts";
 export { StateHistory } from "./state-history.ts";
+export { listTraceRows, type TraceRow } from "./trace-rows.ts";
