@@ -18,7 +18,8 @@ type LightningLab struct {
 	Env        []string // The lab's .env as NAME=VALUE, for exec.Cmd.
 	Control    string   // The URL of the control API.
 
-	t testing.TB
+	t             testing.TB
+	hasNamedTrace bool // Set when a sweep fails, whose report names its trace.
 }
 
 // Connection is what a client needs to connect to a node.
@@ -62,6 +63,10 @@ func StartLightning(t testing.TB, flags ...string) *LightningLab {
 	lab.CertPath, lab.MacaroonPath, lab.Macaroon = env["LND_CERT_PATH"], env["LND_MACAROON_PATH"], env["LND_MACAROON_HEX"]
 	cert, _ := os.ReadFile(lab.CertPath)
 	lab.Cert = string(cert)
+	t.Cleanup(func() {
+		t.Helper()
+		lab.explainFailure()
+	})
 	return lab
 }
 

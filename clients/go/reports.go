@@ -77,6 +77,15 @@ type Call struct {
 	IsTruncated                            bool
 	Failure                                string                       // Why the call or its payment failed, or empty.
 	Notice                                 *struct{ Kind, Text string } // Set for a deprecated or removed method.
+	Messages                               []StreamMessage              // The messages of a stream, oldest first.
+	DroppedMessages                        int                          // How many older ones the node has forgotten.
+}
+
+// StreamMessage is one message of a stream. Direction is "request" or "response".
+type StreamMessage struct {
+	Direction string
+	UnixMs    int64
+	Message   map[string]any
 }
 
 // CallFilter narrows the result of Calls.

@@ -122,6 +122,7 @@ func (lab *LightningLab) Sweep(options SweepOptions) SweepReport {
 		}
 	}
 	if step.Status != "pass" {
+		lab.hasNamedTrace = true
 		lab.t.Fatalf("leaderlab: %s", step.Message)
 	}
 	return step.SweepReport

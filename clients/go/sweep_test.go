@@ -96,7 +96,7 @@ func TestACorrectAppPassesASweep(t *testing.T) {
 func TestAFaultyAppFailsASweepUnlessARestartRepairsIt(t *testing.T) {
 	lab, app := StartLightning(t), newShop()
 	options := SweepOptions{Run: app.sellWithoutRetry, Check: app.checkBooks, Only: lostSettlement, Patience: 2 * time.Second}
-	expectFatal(t, lab, `did not survive the failover "`+lostSettlement, func() { lab.Sweep(options) })
+	expectFatal(t, lab, `did not survive the restart "`+lostSettlement, func() { lab.Sweep(options) })
 
 	app = newShop()
 	options.Run, options.Check, options.Restart = app.sellWithoutRetry, app.checkBooks, app.reconcile

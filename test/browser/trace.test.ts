@@ -11,7 +11,7 @@ async function record(): Promise<string> {
   await using lab = await startLab();
   await callRest(lab, "/v1/invoices", { memo: "<b>tea</b>" });
   await lab.fault({ kind: "lndError", method: "GetInfo", code: "UNAVAILABLE" });
-  await callRest(lab, "/v1/getinfo").catch(() => {});
+  await callRest(lab, "/v1/getinfo");
   await lab.node("lnd").stop();
   const headers = { "Content-Type": "application/json" };
   const options = { method: "POST", headers, body: '{"name":"a test"}' };

@@ -4,6 +4,7 @@ import collections
 import os
 import re
 import signal
+import sys
 import tempfile
 from collections.abc import Mapping
 from pathlib import Path
@@ -20,6 +21,7 @@ from ._payments import PaymentOperations
 from ._process import ProcessGroup
 from ._reports import ReportOperations
 from ._sweep import SweepGain
+from ._trace import needs_trace, running_labs, save_trace
 
 __all__ = ["LabClock", "LabNode", "LightningLab", "PaymentError", "SweepGain", "UnsupportedError"]
 
@@ -71,6 +73,7 @@ class LightningLab(PaymentOperations, ChainOperations, NetworkOperations, FaultO
         self.macaroon = self.env["LND_MACAROON_HEX"]
         self.control = self.env["LEADERLAB_API"].rstrip("/")
         self.time = LabClock(self)
+        running_labs.append(self)
 
     def __enter__(self) -> Self:
         return self
@@ -79,9 +82,16 @@ class LightningLab(PaymentOperations, ChainOperations, NetworkOperations, FaultO
         self.close()
 
     def close(self) -> None:
-        """Stop the lab and delete its folder."""
-        self._server.stop(signal.SIGTERM)
-        self._folder.cleanup()
+        """Stop the lab and delete its folder. An exception that is on its way out gets the lab's trace as a note."""
+        try:
+            if self in running_labs:
+                running_labs.remove(self)
+                if (error := sys.exception()) and needs_trace(error):
+                    test_name = os.environ.get("PYTEST_CURRENT_TEST", "").rpartition("::")[2].removesuffix(" (call)")
+                    error.add_note(save_trace(self, test_name))
+        finally:
+            self._server.stop(signal.SIGTERM)
+            self._folder.cleanup()
 
     @property
     def cert(self) -> str:

@@ -104,6 +104,12 @@ class SweepReport(TypedDict):
     late: list[str]
 
 
+class StreamMessage(TypedDict):
+    direction: Literal["request", "response"]
+    unixMs: float
+    message: dict[str, Any]
+
+
 class Call(TypedDict):
     id: int
     node: str
@@ -119,6 +125,8 @@ class Call(TypedDict):
     isTruncated: bool
     notice: dict[str, str] | None
     failure: NotRequired[str]
+    messages: NotRequired[list[StreamMessage]]
+    droppedMessages: NotRequired[int]
 
 
 class MissedEvent(TypedDict):

@@ -75,7 +75,7 @@ def test_a_correct_app_passes(shared_lab, capsys):
 
 def test_a_faulty_app_fails_with_the_story(shared_lab):
     shop = Shop(shared_lab)
-    with pytest.raises(AssertionError, match=f'did not survive the failover "{LOST_SETTLEMENT}"') as failure:
+    with pytest.raises(AssertionError, match=f'did not survive the restart "{LOST_SETTLEMENT}"') as failure:
         shared_lab.sweep(shop.sell_without_retry, shop.check_books, only=LOST_SETTLEMENT, patience=2)
     assert failure.type is AssertionError
     assert f"{failure.value.fault} {failure.value.point}" == LOST_SETTLEMENT

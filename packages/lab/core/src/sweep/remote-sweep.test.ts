@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { abortable, createVirtualClock } from "@leaderlab/clock";
+import type { SweepControls } from "./lab-sweeps.ts";
 import { RemoteSweep } from "./remote-sweep.ts";
 import { inconclusive } from "./sweep-errors.ts";
 import type { SweepOptions } from "./sweep-options.ts";
@@ -11,7 +12,7 @@ const gain = { gainedMsat: 2, gainedInRunMsat: 1 };
 /** Starts a sweep that waits for one run and one check, and is then inconclusive. */
 function setUp() {
   const clock = createVirtualClock(0, { settle: "microtasks" });
-  const start = async ({ run, check }: SweepOptions, signal = new AbortController().signal) => {
+  const start = async ({ run, check }: SweepOptions, { signal }: SweepControls = {}) => {
     await abortable(Promise.resolve(run()), signal);
     await abortable(Promise.resolve(check(gain)), signal);
     throw inconclusive("no reason.", [{ kind: "stalled", text: "It hung.", cause: new Error() }]);

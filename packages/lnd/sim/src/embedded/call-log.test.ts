@@ -6,7 +6,7 @@ import type { MethodDefinition } from "@leaderlab/proto";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
 import { dropRepeats } from "./call-failures.ts";
-import { CallLog } from "./call-log.ts";
+import { CallLog, maxStreamMessages } from "./call-log.ts";
 
 type Method = Pick<MethodDefinition, "path">;
 
@@ -137,4 +137,19 @@ test("polling does not push an error out of the log, even if the polls fail too"
     dropRepeats(failed, 3).map(({ error }) => error),
     ["memo too large", "no such invoice", "no such invoice"],
   );
+});
+
+test("the oldest messages of streams are dropped and counted, and each stream keeps its last", () => {
+  const log = createLog();
+  const method = lightning.methods.SubscribeInvoices;
+  const open = () => log.interceptor({ method, transport: "grpc", metadata: () => [] } as never);
+  const [ended, busy] = [open(), open()];
+  ended?.response?.({ memo: "first" });
+  ended?.end?.(undefined);
+  assert.equal(log.calls[0]?.messages?.length, 1);
+  for (let index = 0; index <= maxStreamMessages; index++) busy?.response?.({ add_index: index });
+  const [first, second] = log.calls;
+  assert.deepEqual([first?.messages, first?.droppedMessages], [[], 1]);
+  assert.equal(Object(first?.response).memo, "first");
+  assert.deepEqual([second?.responses, second?.droppedMessages], [maxStreamMessages + 1, 1]);
 });
