@@ -66,8 +66,6 @@ function describe(
       return [describeFault(event.spec), "action"];
     case "faultUndone":
       return describeHealing(before.faults.find(({ id }) => id === event.fault)?.spec);
-    case "labAction":
-      return describeLabAction(event);
     case "callEnded":
       return event.code === "OK"
         ? [`${event.node} answered ${event.method}`]
@@ -154,6 +152,8 @@ function describeClient(event: TimelineEvent): Description | undefined {
 
 function describeMoney(event: TimelineEvent, state: ClusterState): Description | undefined {
   switch (event.kind) {
+    case "labAction":
+      return describeLabAction(event);
     case "paymentSent":
       return [
         `${formatSatoshis(event.satoshis)} sat sent from ${displayName(event.from, state)} to ${displayName(event.to, state)}`,

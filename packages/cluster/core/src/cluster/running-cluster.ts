@@ -165,9 +165,7 @@ export class RunningCluster implements Cluster {
     const targets = createFaultTargets({
       isPostgres: (name) => this.#isPostgres(name),
       requirePostgres: () => this.#requirePostgres(),
-      runtime,
-      nodes,
-      etcd: deps.etcd,
+      ...deps,
       process: this.etcd,
       node: (name) => this.node(name),
       stopSignal: this.#stopController.signal,
