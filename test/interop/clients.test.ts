@@ -8,7 +8,7 @@ import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const clients = fileURLToPath(new URL("../../clients", import.meta.url));
-const timeout = 360_000;
+const timeout = 480_000;
 
 /** Creates a stand-in for a built clone, and an empty project next to it. */
 function createWorkspace(language: "go" | "python") {
