@@ -50,7 +50,7 @@ describe("a proxy with one backend", { concurrency: 2 }, () => {
       const cache = join(folder.path, "cache");
       const { outcome, written, notes } = await check(
         "nginx.conf",
-        `proxy_cache_path ${cache} keys_zone=a:1m;\nserver {\nlocation /lnd/ { proxy_pass http://127.0.0.1:8080/; }\n}`,
+        `proxy_cache_path ${cache} keys_zone=a:1m;\nserver {\nlocation /lnd/ { proxy_pass http://127.0.0.1:8080/; proxy_buffering off; }\n}`,
       );
       assert.deepEqual([outcome, written, existsSync(cache)], ["could-not-run", ["rest"], false]);
       assert.match(notes, /assumed that lnd has no-rest-tls/);
@@ -141,6 +141,17 @@ server {
   test("a closed State route is no finding", needs(parts.nginx), async () => {
     const { findings, outcome } = await check("a.conf", site("location /v1/state { return 403; }"));
     assert.deepEqual([findings, outcome], [[], "holds"]);
+  });
+
+  test("a buffer is an error only if it holds a stream back", needs(parts.nginx), async () => {
+    const buffered = site("").replace("proxy_buffering off;", "");
+    const { errors } = await check("a.conf", buffered.replace("listen 80", "listen 443 ssl"));
+    assert.match(
+      errors.map(({ rule, advice }) => rule + advice).join(),
+      /^PROXY004.*buffering off/,
+    );
+    // Without TLS, nginx passes each chunk of an HTTP/1.1 response on at once.
+    assert.equal((await check("a.conf", buffered)).outcome, "holds");
   });
 
   test("closed streams are not blamed on buffering", needs(parts.nginx), async () => {

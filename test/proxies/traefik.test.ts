@@ -64,6 +64,16 @@ test("the default readTimeout cuts two-way streams, and 0 does not", withTraefik
   assert.equal(await run(traefik({ rest }), "idle"), "|");
 });
 
+test("buffering fails in front of a single node too", withTraefik, async () => {
+  using folder = temporaryFolder();
+  const file = join(folder.path, "dynamic.yaml");
+  const text = traefik({ middleware: "buffering: { maxRequestBodyBytes: 20000000 }" });
+  writeFileSync(file, text.replace(/.*leaderlab-grpc.*\n/g, "").replaceAll("leaderlab-", "lnd-"));
+  const report = await checkFile(file);
+  assert.equal(outcomeOf(report), "broken");
+  assert.match(JSON.stringify(report.findings), /nothing arrived on .*`buffering` middleware/);
+});
+
 test("what Traefik only logs and skips is refused with its reason", withTraefik, async () => {
   await assert.rejects(
     run(traefik({ middleware: "stripPrefixRegex: { regex: ['('] }" })),

@@ -13,6 +13,7 @@ interface Seen {
   readonly isRefused?: boolean;
   readonly isIdle?: boolean;
   readonly isRouted?: boolean;
+  readonly isSingleNode?: boolean;
 }
 
 /** Returns the IDs of the requirements over REST: those that are met, that fail, and that are tolerated. */
@@ -34,7 +35,7 @@ function evaluate({ calls = [{}], streams = [], executions = 0, ...seen }: Seen)
       subscriptions: new Set(["quiet"]),
       lostWrites: new Map(),
     },
-    { isIdle, isRouted },
+    { isIdle, isRouted, isSingleNode: seen.isSingleNode === true },
   );
   const list = (items: typeof demands) => items.map(({ id }) => id).join();
   return {
@@ -75,6 +76,18 @@ test("a failed call is not blamed on its kind if the proxy misroutes or buffers 
   assert.equal(evaluate({ streams: [{ messageCount: 0 }, silent] }).missed, "streams-start|");
   const { missed, hasTimeout } = evaluate({ streams: [{}, silent] });
   assert.deepEqual([missed, hasTimeout], ["|subscriptions", true]);
+});
+
+test("a stream that is held back fails, even with one node", () => {
+  const invoices = { kind: "subscriptions", id: "quiet", messageCount: 0 } as const;
+  for (const [seen, expected] of [
+    [{ streams: [{ messageCount: 0 }] }, "streams-start|"],
+    [{ streams: [{}, invoices] }, "streams-start|"],
+    [{ streams: [{}, invoices], isIdle: true }, "|"],
+    [{ streams: [{ endedMs: 1 }] }, "|idle-streams"],
+    [{ streams: [refused] }, "|streams-start"],
+  ] as const)
+    assert.equal(evaluate({ ...seen, isSingleNode: true }).missed, expected, JSON.stringify(seen));
 });
 
 test("a stream without a message was cut only if it had reached a node", () => {

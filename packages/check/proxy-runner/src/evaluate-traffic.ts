@@ -41,7 +41,9 @@ export function evaluateTraffic(
   const macaroons = protocols.flatMap((protocol) => requireMacaroon(protocol, appCalls, seen));
   const lacksMacaroon = ({ protocol }: Pick<TrafficResult, "protocol">) =>
     macaroons.some((item) => item.protocol === protocol && !item.holds);
-  const stateStreams = requireStateStreams(streams);
+  // The idle scenario adds no invoices, so its subscriptions have nothing to deliver.
+  const heldBack = isIdle || !isRouted ? [] : streams.filter((stream) => isHeldBack(stream, seen));
+  const stateStreams = requireStateStreams(streams, heldBack);
   const required = [...stateStreams, ...macaroons, ...requireSingleWrites(traffic)];
   if (!isRouted) return { demands: required, tolerated: [], hasTimeout: false };
   // A proxy that holds SubscribeState back does the same to other streams, so report that once.
@@ -59,7 +61,10 @@ export function evaluateTraffic(
     ...protocols.flatMap((protocol) => requireOtherStreams(protocol, opened)),
     ...(isIdle || macaroons.some(({ holds }) => !holds) ? [] : requireOwnMacaroon(seen)),
   ];
-  const excused = isSingleNode ? stateStreams.filter(({ holds }) => !holds) : [];
+  // One node's apps may do without a stream that is refused or cut, but cannot notice one that is held back.
+  const excused = stateStreams.filter(
+    ({ id, holds }) => isSingleNode && !holds && (id !== "streams-start" || heldBack.length === 0),
+  );
   return {
     demands: [
       ...required.filter((item) => !excused.includes(item)),
@@ -73,9 +78,20 @@ export function evaluateTraffic(
 const describeStream = ({ name, closeReason }: OpenStream) =>
   closeReason === "" ? name : `${name} (${closeReason.slice(0, 120)})`;
 
-function requireStateStreams(streams: readonly OpenStream[]): readonly Requirement[] {
+/** Returns whether a subscription is open and should have delivered a message, but has not. */
+const isHeldBack = ({ id, kind, messageCount, endedMs }: OpenStream, seen: SeenCalls) =>
+  messageCount === 0 &&
+  endedMs === undefined &&
+  (kind === undefined || (kind === "subscriptions" && seen.subscriptions.has(id)));
+
+function requireStateStreams(
+  streams: readonly OpenStream[],
+  heldBack: readonly OpenStream[],
+): readonly Requirement[] {
   const state = streams.filter(({ kind }) => kind === undefined);
-  const silent = state.filter(({ messageCount }) => messageCount === 0);
+  const silent = [...new Set([...state, ...heldBack])].filter(
+    ({ messageCount }) => messageCount === 0,
+  );
   const closed = state.filter(
     ({ messageCount, endedMs }) => messageCount > 0 && endedMs !== undefined,
   );

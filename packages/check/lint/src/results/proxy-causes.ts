@@ -82,8 +82,8 @@ const causes: { readonly [Id in RequirementId]?: ProxyCause } = {
   "other-idle-streams": otherIdleTimeout,
   "streams-start": {
     rule: "PROXY004",
-    impact: streamImpact,
-    advice: "Look for a setting that buffers or compresses responses.",
+    advice:
+      "Look for a setting that buffers or compresses responses, such as nginx's `proxy_buffering` or Traefik's `buffering` middleware.",
   },
   "streams-allowed": {
     rule: "PROXY010",
