@@ -48,8 +48,8 @@ function copyDeployment(deployments: string, deployment: string, target: string)
   }
 }
 
-/** The deployments are labelled by how they fail over, and most accept these risks to their funds. */
-const acceptedRisks = ["ROUTE011", "ROUTE014", "ROUTE015"].map((id) => `--ignore=${id}`);
+/** The deployments are labelled by how they fail over, and many have no safeguards or verify no server. */
+const acceptedRisks = ["ROUTE011", "ROUTE015"].map((id) => `--ignore=${id}`);
 
 /** Checks a copy of a deployment. */
 function checkDeployment(deployments: string, deployment: string, defect?: Defect): Result {

@@ -66,6 +66,7 @@ export { locateMountedFiles, locatePeerChecks } from "./route/mounted-files.ts";
 export { groupNodes } from "./route/node-groups.ts";
 export { addNodeLinks } from "./route/node-links.ts";
 export { type HostContext, resolveHostRoute, resolveRoutes } from "./route/resolve-routes.ts";
+export { findUnpersistedData } from "./route/unpersisted-data.ts";
 export { isOnHost, listUnverifiedServers } from "./route/unverified-servers.ts";
 export { watchesOneMember } from "./route/watchdog-settings.ts";
 export { type Abandonment, ignoresCleanExit } from "./starts/abandonment.ts";

@@ -11,7 +11,7 @@ const unit = (flags: string) => `[Service]\nExecStart=/usr/bin/lnd ${flags}\nRes
 const compose = (fields: string, others = "") => `services:
   lnd:
     image: lightninglabs/lnd:v0.22.0-beta
-    volumes: ["./lnd.conf:/root/.lnd/lnd.conf"]
+    volumes: ["./lnd.conf:/root/.lnd/lnd.conf", "data:/root/.lnd"]
     ${fields}
 ${others}`;
 
@@ -72,6 +72,65 @@ test("a wallet may be created only where others cannot reach lnd", async () => {
     [{ "lnd.conf": open, "compose.yaml": compose('ports: ["10009:10009"]') }, "warning"],
   ] as const)
     assert.equal(await listRisks(files), expected && `${expected} ROUTE014 lnd.conf`);
+});
+
+const flags = chain.map((option) => `--${option.replace("=true", "")}`);
+const official = "lightninglabs/lnd:v0.22.0-beta";
+
+test("a Compose service must keep its databases on a volume", async () => {
+  const atHome = { volumes: ["data:/home/lnd/.lnd"] };
+  const withFlags = (...more: string[]) => ({ command: [...flags, ...more] });
+  const otherImage = { image: "example/node", entrypoint: ["lnd"] };
+  const viaScript = {
+    entrypoint: ["sh", "-c", `ln -s /home/lnd/.lnd /root; exec lnd ${flags.join(" ")}`],
+  };
+  for (const [isLost, fields] of [
+    [true, {}],
+    [true, atHome],
+    [true, { volumes: ["/root/.lnd"] }],
+    [true, { volumes: ["data:/root/.lnd/data/chain"] }],
+    [true, { volumes: ["data:/root/.lnd"], ...withFlags("--lnddir=/lnd", "--db.backend=sqlite") }],
+    [true, { volumes: ["data:/data"], ...withFlags("--lnddir=/lnd", "--datadir=/data") }],
+    [false, { volumes: ["data:/root/.lnd"] }],
+    [false, { volumes: ["./data:/root/.lnd/data"] }],
+    [false, { volumes: ["data:/root"] }],
+    [false, { volumes: ["data:$LND_DIR"] }],
+    [false, { volumes_from: ["container:data"] }],
+    [false, { ...atHome, user: "1000", environment: { HOME: "/home/lnd" } }],
+    [false, { ...atHome, ...withFlags("--lnddir=/home/lnd/.lnd") }],
+    [false, { ...atHome, ...withFlags("--datadir=/home/lnd/.lnd/data") }],
+    [false, { ...atHome, ...withFlags("--configfile=/home/lnd/.lnd/lnd.conf") }],
+    [false, { ...atHome, ...otherImage }],
+    [false, { ...atHome, ...viaScript, command: [] }],
+    [false, { image: "example/lnd" }],
+    [false, withFlags("--db.backend=postgres", "--db.postgres.dsn=postgres://localhost/lnd")],
+    [false, { command: ["--bitcoin.signet", "--bitcoin.node=neutrino"] }],
+  ] as const) {
+    const text = JSON.stringify({
+      services: { lnd: { image: official, command: flags, ...fields } },
+    });
+    const expected = isLost ? "error ROUTE014 compose.yaml" : "";
+    assert.equal(await listRisks({ "compose.yaml": text }), expected, text);
+  }
+});
+
+test("a pod must keep its databases on a volume claim", async () => {
+  const claim = "persistentVolumeClaim: {claimName: lnd}";
+  for (const [path, volume, expected] of [
+    ["/root/.lnd", claim, ""],
+    ["/home/lnd/.lnd", claim, "error ROUTE014 lnd.yaml"],
+    ["/root/.lnd", "emptyDir: {}", "error ROUTE014 lnd.yaml"],
+  ] as const) {
+    const text = `apiVersion: v1
+kind: Pod
+metadata: {name: lnd}
+spec:
+  containers:
+    - {name: lnd, image: "${official}", args: ${JSON.stringify(flags)}, volumeMounts: [{name: data, mountPath: ${path}}]}
+  volumes: [{name: data, ${volume}}]
+`;
+    assert.equal(await listRisks({ "lnd.yaml": text }), expected, text);
+  }
 });
 
 test("a line that several services share is reported once", async () => {

@@ -1,4 +1,4 @@
-import type { Facts } from "@leaderlab/check-facts";
+import { type Facts, findUnpersistedData } from "@leaderlab/check-facts";
 import { type DeclaredNode, findLastEntry, isEnabled, peerPort } from "@leaderlab/check-model";
 import type { CheckRule, RuleMatch } from "../rule.ts";
 import { checkMainnetNodes, isOnMainnet } from "./mainnet-nodes.ts";
@@ -12,7 +12,7 @@ export const fundsAtRisk: CheckRule = {
   family: "route",
   impact: { consequence: "lost-funds" },
   title: "a setting that puts mainnet funds at risk",
-  reason: `With ${allowCreate}, anyone who reaches a node that finds no wallet can create one from their own seed. With ${skipMigration}, lnd forgets every payment, so an app can pay twice. Promoting an asynchronous replica of Postgres can lose commits, and lnd may then publish an old channel state.`,
+  reason: `With ${allowCreate}, anyone who reaches a node that finds no wallet can create one from their own seed. With ${skipMigration}, lnd forgets every payment, so an app can pay twice. Promoting an asynchronous replica of Postgres can lose commits, and lnd may then publish an old channel state. A container loses its wallet and its channels when it is removed, unless they are on a persistent volume, in Postgres or in etcd.`,
   advice: "Remove the option.",
   example: { wrong: `${skipMigration}=true`, right: "db.use-native-sql=true" },
   isUnsimulated: true,
@@ -20,6 +20,7 @@ export const fundsAtRisk: CheckRule = {
     *deployment(facts) {
       yield* checkMainnetNodes(facts, (node) => checkWalletCreation(node, facts));
       yield* checkMainnetNodes(facts, checkMigration);
+      yield* checkMainnetNodes(facts, (node) => checkDataDirectory(node, facts));
       for (const { group, links } of facts.routes) {
         const position = links.find((link) => link.kind === "database")?.asyncReplicasAt;
         if (position === undefined || !group.nodes.some(isOnMainnet)) continue;
@@ -69,5 +70,16 @@ function* checkMigration(node: DeclaredNode): Iterable<RuleMatch> {
     message: `${skipMigration} makes lnd forget every payment and invoice when it moves to native SQL`,
     impact: { consequence: "lost-funds", uncertainty: isIdle ? { condition } : undefined },
     position: findLastEntry(node.entries, skipMigration)?.position,
+  };
+}
+
+function* checkDataDirectory(node: DeclaredNode, { deployment }: Facts): Iterable<RuleMatch> {
+  const found = findUnpersistedData(node, deployment.infrastructure);
+  if (found === undefined) return;
+  const { dataDir = "its data directory" } = found;
+  yield {
+    message: `lnd keeps its wallet and channels in ${dataDir}, which is on no persistent volume, so removing the container loses them`,
+    advice: `Copy the data out of any running container first. Then mount a named volume or a volume claim at ${dataDir.replace(/(?<=.)\/data$/, "")}, or set --lnddir to where one is mounted.`,
+    position: node.launch?.position,
   };
 }
