@@ -10,8 +10,8 @@ import { root } from "../tidy/source-files.ts";
 const page = readFileSync(join(root, "docs/guides/check.md"), "utf8");
 
 for (const [command, expected] of [
-  ["check chart", 2],
-  ["check chart --set updateStrategy=OnDelete", 0],
+  ["check chart", 1],
+  ["check chart --set podManagementPolicy=Parallel", 0],
 ] as const) {
   test(`${command} prints the report that its guide shows`, needs(parts.helm), async () => {
     const rest = page.split(`leaderlab ${command}\n`)[1] ?? "";
