@@ -114,8 +114,9 @@ export function findMissingNetwork(
     isEnabled({ entries }, name) || hasPlaceholder(findLastEntry(entries, name)?.value ?? "");
   if (isExcerpt || hasPlaceholderName(conf) || [...networks, "litecoin.active"].some(maySelect))
     return [];
-  const message = "no network is selected; set one, such as bitcoin.mainnet or bitcoin.signet";
-  return [{ message, position, isSecret: false }];
+  const advice =
+    "Add --bitcoin.mainnet to its flags, or bitcoin.mainnet=true to lnd.conf. For a test network, write signet, testnet4 or regtest in place of mainnet.";
+  return [{ message: "no network is selected", advice, position, isSecret: false }];
 }
 
 /**

@@ -40,7 +40,8 @@ test("lnd needs a network, if the files show all of its options", async () => {
     ],
   ] as const) {
     const { text } = await checkFolder(files);
-    assert.equal(/error START006: .*no network/.test(text), isRefused, JSON.stringify(files));
+    const finding = /error START006: .*no network.*do: Add --bitcoin.mainnet/s;
+    assert.equal(finding.test(text), isRefused, JSON.stringify(files));
   }
 });
 

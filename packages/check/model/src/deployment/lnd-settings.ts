@@ -42,6 +42,8 @@ export type ElectionStatus = "yes" | "no" | "unknown";
 /** An option, section or combination of options that makes lnd exit at startup. */
 export interface ConfigError {
   readonly message: string;
+  /** Default: the advice of the rule that reports it. */
+  readonly advice?: string;
   readonly position: Position;
   readonly isSecret: boolean;
   readonly unknownOption?: ConfEntry;

@@ -25,7 +25,7 @@ export const haproxy = {
     return { pools: haproxyPools(file, notices), listeners: haproxyListeners(file), notices };
   },
   adviseUsingAllAddresses: ({ host, takes }, count) =>
-    `Use \`server-template lnd ${count} ${host}:PORT\`${takes === "unused" ? "" : " with `resolvers`"}.`,
+    `Use \`server-template lnd ${count} ${host}:PORT\`${takes === "unused" ? "" : " with `resolvers` and `init-addr none`"}.`,
   generate: generateHaproxy,
   findsLeader: true,
   engine: haproxyEngine,

@@ -54,7 +54,7 @@ export const refusedOption: CheckRule = {
           effective.guard.hasHandover &&
           Object.hasOwn(handoverOptions, error.unknownOption?.name ?? "");
         yield {
-          advice: isAppended ? appendedOptionAdvice : undefined,
+          advice: isAppended ? appendedOptionAdvice : error.advice,
           ...explainConfigError(error, effective),
           ...(error.releases && onReleases(error.releases, advice)),
           ...atOption(error),
