@@ -22,7 +22,7 @@ export { readIgnoreComments } from "./analysis/silence/ignore-comments.ts";
 export { silenceFindings } from "./analysis/silence/silence-findings.ts";
 export { type DraftReport, Silencer } from "./analysis/silence/silencer.ts";
 export { listSkippedProbes } from "./analysis/skipped-probes.ts";
-export { getProxyId, testYourself } from "./analysis/unrun-proxies.ts";
+export { getProxyId } from "./analysis/unrun-proxies.ts";
 export { withEvidence } from "./analysis/with-evidence.ts";
 export { applyEdits } from "./fix/apply-edits.ts";
 export { hasSameRuleAndSubject } from "./fix/create-linter.ts";

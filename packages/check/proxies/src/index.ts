@@ -9,6 +9,7 @@ export {
 } from "./common/generate-options.ts";
 export { guessProtocol } from "./common/guess-protocol.ts";
 export { parseLeaderProxyFlags, readLeaderProxy } from "./common/leader-proxy-flags.ts";
+export { testYourself } from "./common/obstacles.ts";
 export { choosePeerListenPort, getPeerPort } from "./common/peer-port.ts";
 export type {
   ConfigArgument,

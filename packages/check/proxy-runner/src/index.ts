@@ -4,7 +4,7 @@ export {
   type NamedProxy,
   type ProxyUnderTest,
 } from "./check-proxy.ts";
-export { findOutsideAccess } from "./find-outside-access.ts";
+export { findObstacle } from "./find-obstacle.ts";
 export { findLabFailure } from "./lab-health.ts";
 export {
   type LabScenarioName,
@@ -19,7 +19,6 @@ export { ProxyError, RejectedConfigError } from "./proxy-error.ts";
 export { writeText } from "./proxy-lab.ts";
 export { rewriteForLab } from "./rewrite-for-lab.ts";
 export {
-  explainOnlyRead,
   listAssumptions,
   placeholderTargets,
   type RunAssumptions,

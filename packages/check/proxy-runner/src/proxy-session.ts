@@ -5,7 +5,7 @@ import type { Clock, Random } from "@leaderlab/clock";
 import { requirePosix } from "@leaderlab/files/system";
 import { createRunFolder } from "@leaderlab/lnd-node/run-folder";
 import pLimit from "p-limit";
-import { findOutsideAccess } from "./find-outside-access.ts";
+import { findObstacle } from "./find-obstacle.ts";
 import { findRoute } from "./find-route.ts";
 import { measureStalls, type Stalls } from "./lab-health.ts";
 import { defaultRestartMs, type LabScenario } from "./lab-scenarios.ts";
@@ -160,8 +160,9 @@ async function chooseLayout(proxy: ProxyUnderTest, { nodes }: SessionOptions) {
   if (proxy.kind === "leader-proxy") return { nodes };
   requirePosix("starting a proxy", "Pass --lint-only to check its rules.");
   const engine = proxyEngines[proxy.engine];
-  const access = await findOutsideAccess(engine, proxy.source);
-  if (access) throw new ProxyError(`${proxy.source.file} cannot be run here, because ${access}`);
+  const obstacle = await findObstacle(engine, proxy.source);
+  if (obstacle)
+    throw new ProxyError(`${proxy.source.file} cannot be run here, because ${obstacle}`);
   const sharesPorts = engine.needsSharedPorts?.(proxy.source) === true;
   return { nodes, sharesPorts, hasPlainRest: listAssumptions(engine, proxy.source).hasPlainRest };
 }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { generateDefaults, proxyEngines, proxyFormats } from "@leaderlab/check-proxies";
-import { findOutsideAccess } from "./find-outside-access.ts";
+import { findObstacle } from "./find-obstacle.ts";
 import { rewriteForLab } from "./rewrite-for-lab.ts";
 import { listAssumptions, placeholderTargets } from "./run-assumptions.ts";
 
@@ -77,7 +77,7 @@ test("the idle scenario shortens Envoy's timeouts, including the defaults", asyn
 
 test("an Envoy that would reach outside the lab is not run", async () => {
   const find = async (source: string) =>
-    (await findOutsideAccess(engine, { file: "f", text: source }))?.split("`")[1];
+    (await findObstacle(engine, { file: "f", text: source }))?.split("`")[1];
   assert.equal(await find(text), undefined);
   assert.equal(await find(proxyFormats.envoy.generate(generateDefaults)), undefined);
   const otherAddress = "address: { socket_address: { address: 10.0.0.9, port_value: 80 } }";
@@ -89,6 +89,32 @@ test("an Envoy that would reach outside the lab is not run", async () => {
     ["type: ORIGINAL_DST", "STRICT_DNS", "ORIGINAL_DST"],
   ] as const)
     assert.equal(await find(text.replace(from, to)), setting);
+});
+
+test("an Envoy whose copy would hide a mistake is not run", async () => {
+  const find = async (source: string) => await findObstacle(engine, { file: "f", text: source });
+  const endpoint = (port: number, checkPort: number) => `        - endpoint:
+            address: { socket_address: { address: lnd-2, port_value: ${port} } }
+            health_check_config: { port_value: ${checkPort} }\n`;
+  assert.equal(await find(text + endpoint(8080, 8080)), undefined);
+  assert.equal(await find(`# with_request_body\n${text}`), undefined);
+  for (const [source, reason] of [
+    [text.replace("config: { port_value: 8080", "config: { port_value: 9000"), /another program/],
+    [text + endpoint(8080, 8008), /another program/],
+    [text.replace("rbac.v3.RBAC", "ext_authz.v3.ExtAuthz, with_request_body: {}"), /the body/],
+  ] as const)
+    assert.match((await find(source)) ?? "", reason);
+});
+
+test("Envoy's copy checks the same API as the original", async () => {
+  const listPorts = async (checkPort: number) => {
+    const source = text
+      .replace("headless, port_value: 8080", "headless, port_value: 11009")
+      .replace("config: { port_value: 8080", `config: { port_value: ${checkPort}`);
+    return listValues(await rewrite(source), "port_value").slice(1, 3);
+  };
+  assert.deepEqual(await listPorts(8080), ["11", "21"]);
+  assert.deepEqual(await listPorts(11009), ["11", "11"]);
 });
 
 test("Lua counts as a program, unless it is in a comment", () => {

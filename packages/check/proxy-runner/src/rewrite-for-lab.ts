@@ -34,8 +34,7 @@ export async function rewriteForLab(
   const standIns = planStandIns(engine.listArguments?.(original) ?? []);
   const source = { ...original, text: replaceRanges(original.text, standIns) };
   const adaptation = engine.forLab(source, targets);
-  const { pools, fronts, changes, admissions = [], obstacle, hint, finish } = adaptation;
-  if (obstacle) throw new ProxyError(`${source.file} cannot be run here, because ${obstacle}`);
+  const { pools, fronts, changes, admissions = [], hint, finish } = adaptation;
   const nodePools = lndPools(pools);
   if (nodePools.some(({ check }) => check.kind === "tcp" && check.port === peerPort)) {
     const reason = `its checks use lnd's port for other nodes (${peerPort}), which the lab's nodes do not open`;

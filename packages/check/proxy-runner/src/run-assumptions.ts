@@ -1,7 +1,5 @@
 import { listGuessedPools, lndPools, type SourceText } from "@leaderlab/check-model";
 import type { LabPool, ProxyEngine, RewriteTargets } from "@leaderlab/check-proxies";
-import { ProxyError } from "./proxy-error.ts";
-import { rewriteForLab } from "./rewrite-for-lab.ts";
 import { planStandIns } from "./stand-ins.ts";
 
 /** An unused address, for configurations that do not refer to `leaderlab proxy`. */
@@ -36,18 +34,6 @@ const listRestTransports = ({ traffic, transport, check }: LabPool) => [
   ...(traffic === "rest" && transport !== undefined ? [transport] : []),
   ...(check.kind === "http" ? [check.transport ?? "tls"] : []),
 ];
-
-/** Returns why a configuration can only be read, to follow the file's name, or undefined if it can be run. */
-export async function explainOnlyRead(engine: ProxyEngine, source: SourceText) {
-  const { onlyRead } = engine;
-  if (onlyRead?.pattern.test(source.text) !== true) return undefined;
-  if (onlyRead.appliesToCopy !== true) return onlyRead.reason;
-  const copy = await rewriteForLab(engine, source, placeholderTargets).catch((error: unknown) => {
-    if (error instanceof ProxyError) return source;
-    throw error;
-  });
-  return onlyRead.pattern.test(copy.text) ? onlyRead.reason : undefined;
-}
 
 export function listAssumptions(engine: ProxyEngine, source: SourceText): RunAssumptions {
   const { pools, changes, admissions = [], assumption } = engine.forLab(source, placeholderTargets);

@@ -5,7 +5,7 @@ import { type LintFileSettings, toRunnableSource } from "@leaderlab/check-lint";
 import { Redactor, type SourceText } from "@leaderlab/check-model";
 import { proxyEngines, proxyFormats, type RewriteTargets } from "@leaderlab/check-proxies";
 import {
-  findOutsideAccess,
+  findObstacle,
   ProxyError,
   placeholderTargets,
   RejectedConfigError,
@@ -40,10 +40,9 @@ export async function askProxy(
   const engine = proxyEngines[kind];
   const source = toRunnableSource(main, settings);
   if (source === undefined) return notAsked("it includes a file that is missing");
-  if (engine.onlyRead?.pattern.test(source.text)) return notAsked(`it ${engine.onlyRead.reason}`);
   if (findProgramDirective(source, kind) !== undefined) return notAsked("it runs a program");
-  const access = await findOutsideAccess(engine, source);
-  if (access) return notAsked(access);
+  const obstacle = await findObstacle(engine, source);
+  if (obstacle) return notAsked(obstacle);
   const folder = createRunFolder("proxy");
   try {
     requirePosix("running a proxy", "Test the file where the proxy runs.");

@@ -10,7 +10,6 @@ import {
   type DraftReport,
   findIncludedSources,
   getProxyId,
-  testYourself,
   toOuterFile,
 } from "@leaderlab/check-lint";
 import {
@@ -24,7 +23,7 @@ import {
   startsWithin,
   tryParse,
 } from "@leaderlab/check-model";
-import { proxyEngines } from "@leaderlab/check-proxies";
+import { proxyEngines, testYourself } from "@leaderlab/check-proxies";
 import { errorReason, hasCertainError } from "./certain-error.ts";
 import { checkSource } from "./check-file.ts";
 import { isSameMistake } from "./confirmed-findings.ts";

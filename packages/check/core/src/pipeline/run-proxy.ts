@@ -4,7 +4,6 @@ import {
   explainProxyScenarios,
   explainsRequirement,
   isError,
-  testYourself,
   toFinding,
   toRunnableSource,
   type Violation,
@@ -28,13 +27,13 @@ import {
   type ProxyEngineName,
   proxyEngines,
   proxyFormats,
+  testYourself,
 } from "@leaderlab/check-proxies";
 import {
   type CheckProxyOptions,
   checkProxy,
-  explainOnlyRead,
   findLabFailure,
-  findOutsideAccess,
+  findObstacle,
   isInstalled,
   listAssumptions,
   type ProxyEndpoint,
@@ -71,13 +70,11 @@ export async function runProxyFile(
   const named = nameKnownNodes(runnable, kind, facts.pools);
   const others = (settings.manifests ?? []).filter(({ text }) => text !== main.text);
   const source = engine.combineFiles?.(named, others) ?? named;
-  const onlyReadReason = await explainOnlyRead(engine, source);
-  if (onlyReadReason !== undefined) return skip(`it ${onlyReadReason}`);
+  const obstacle = await findObstacle(engine, source);
+  if (obstacle) return skip(obstacle);
   const program = findProgramDirective(source, kind);
   if (program !== undefined && settings.runsAnything !== true)
     return skip(`${program} runs a program; pass --run-anything to allow that`);
-  const access = await findOutsideAccess(engine, source);
-  if (access) return skip(access);
   if (facts.pools.some(({ pool }) => pool.transport === "public-tls"))
     return skip(`the lab's nodes have no certificate from a public CA; ${testYourself}`);
   const { name } = engine.program;

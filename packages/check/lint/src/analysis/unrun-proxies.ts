@@ -13,7 +13,7 @@ import {
   type SourceText,
   startsWithin,
 } from "@leaderlab/check-model";
-import { proxyEngines, proxyFormats } from "@leaderlab/check-proxies";
+import { proxyEngines, proxyFormats, testYourself } from "@leaderlab/check-proxies";
 
 /** A proxy that the rules were applied to. */
 export interface ReadProxy {
@@ -94,9 +94,6 @@ function toReadProxy(
   };
   return [{ id, name: embedded?.name ?? start.file, kind, position, ...included }];
 }
-
-/** The advice for a proxy that `check` cannot run. */
-export const testYourself = "start it yourself and check it with --url";
 
 function explainUnrun({ name, kind }: ReadProxy): string {
   if (kind === "object")

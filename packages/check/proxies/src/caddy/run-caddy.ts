@@ -1,9 +1,11 @@
 import { checksLeaderProxy, lndPools, type Replacement } from "@leaderlab/check-model";
 import { guessProtocol } from "../common/guess-protocol.ts";
+import { refuseSettings } from "../common/obstacles.ts";
 import type { Admission, ProxyEngine, RewriteTargets } from "../common/proxy-engine.ts";
 import { allDirectives, findDirective } from "../text/read-blocks.ts";
 import { type CaddyPool, type CaddyUpstream, caddyPools } from "./caddy-pools.ts";
 import type { CaddySegment, CaddySite } from "./caddy-site.ts";
+import { isCaddyJson } from "./read-caddy-json.ts";
 import { type Caddyfile, caddyImports, readCaddyfile } from "./read-caddyfile.ts";
 
 /** The global options that affect requests. The others configure the process, its storage and ACME. */
@@ -14,16 +16,18 @@ const droppedDirectives = /^(tls|log|bind)$/;
 /** The directives whose arguments are about requests, so that `/a` is not a file there. */
 const requestDirectives =
   /^(@.*|not|path(_regexp)?|handle\w*|route|reverse_proxy|uri|rewrite|redir|respond|error|abort|encode|method|try_files|request_\w+|header\w*|health_\w+)$/;
+const findOutsideAccess = refuseSettings(
+  /^\s*(health_upstream|forward_proxy_url|network_proxy)\s|^[^#]*(\{file\.)/,
+);
 
 /** Runs Caddy in the foreground, with its data in the temporary folder. */
 export const caddyEngine: ProxyEngine = {
   program: { name: "caddy" },
   fileName: "Caddyfile",
-  outsideAccess: /^\s*(health_upstream|forward_proxy_url|network_proxy)\s|^[^#]*(\{file\.)/,
-  onlyRead: {
-    pattern: /^\s*\{\s*"/,
-    reason: "is Caddy's JSON; check the Caddyfile",
-  },
+  findObstacle: async (source, createCopy) =>
+    isCaddyJson(source.text)
+      ? "it is Caddy's JSON; check the Caddyfile"
+      : findOutsideAccess(source, createCopy),
   // Caddy has one `health_port` for all upstreams. A REST pool can do without it, but a gRPC pool cannot.
   needsSharedPorts: (source) =>
     lndPools(caddyPools(readCaddyfile(source))).some(

@@ -17,24 +17,19 @@ export interface ProxyEngine {
   };
   readonly runsPrograms?: RegExp;
   /**
-   * Captures the settings that use an address or a file which the lab's copy does not replace.
-   * Removing one would change what the proxy does, so such a configuration is not run.
+   * Returns why a configuration must not be run, and what to do: its copy would reach outside the
+   * lab, or would not behave like the original. `createCopy` returns a copy in which the lab's paths
+   * are empty and its ports are 1, or undefined if the configuration does not lead to lnd.
    */
-  readonly outsideAccess?: RegExp;
-  /** Replaces `outsideAccess` for structured formats. In `copy`, the lab's paths are empty and its ports are 1. */
-  findOutsideAccess?(source: SourceText, copy: string): string | undefined;
-  /** Matches configurations that can be linted but not run. `reason` follows the file's name. */
-  readonly onlyRead?: {
-    readonly pattern: RegExp;
-    readonly reason: string;
-    /** Whether a match does no harm in a part that the lab's copy replaces. Default: false. */
-    readonly appliesToCopy?: boolean;
-  };
+  findObstacle(
+    source: SourceText,
+    createCopy: () => Promise<string | undefined>,
+  ): Promise<string | undefined>;
   /** Whether the health checks require every node to listen on the same ports. Default: false. */
   needsSharedPorts?(source: SourceText): boolean;
   /** Lists the arguments that may be files, which are all but those that hold a URL's path. Default: none. */
   listArguments?(source: SourceText): readonly ConfigArgument[];
-  /** Merges the proxy's other files into a configuration, for a proxy that has no includes. */
+  /** Merges the other checked files into a configuration, for a proxy that has no includes. */
   combineFiles?(source: SourceText, others: readonly SourceText[]): SourceText;
   /** Finds what must change for a configuration to use the test cluster. Throws a SourceError. */
   forLab(source: SourceText, targets: RewriteTargets): ConfigAdaptation;
@@ -56,8 +51,6 @@ export interface ConfigAdaptation {
   readonly changes: readonly Replacement[];
   /** The edits that admit the lab's clients, which have no login or known address. Default: none. */
   readonly admissions?: readonly Admission[];
-  /** Why the copy would not behave like the original, and what to do. It is then not run. */
-  readonly obstacle?: string | undefined;
   /** Describes the missing configuration for which the copy uses the proxy's defaults. */
   readonly assumption?: string;
   /** The explanation to show if no frontend leads to lnd. */

@@ -1,7 +1,5 @@
 import {
   checksLeaderProxy,
-  isGrpcPort,
-  isRestPort,
   itemsAt,
   lndPools,
   nodeAt,
@@ -12,8 +10,15 @@ import {
   type SourceText,
   textAt,
   type YamlNode,
+  yamlRoots,
 } from "@leaderlab/check-model";
 import { guessProtocol } from "../common/guess-protocol.ts";
+import {
+  explainOutsideAccess,
+  isLndCheckPort,
+  otherCheckPort,
+  testYourself,
+} from "../common/obstacles.ts";
 import type {
   BackendTarget,
   LabPool,
@@ -26,7 +31,7 @@ import { envoyPools, readDiscoveryType } from "./envoy-pools.ts";
 import { toBootstrap } from "./read-envoy.ts";
 
 const programTypes = /(?<!#.*)\benvoy\.[\w.]*\b(?:lua|wasm|golang|dynamic_modules)\b/;
-/** The extensions that use no address or file, other than through `outsideFields`. */
+/** Matches the extensions that use an address or a file only through `outsideFields`. */
 const localTypes =
   /\/envoy\.extensions\.(?:filters\.(?:network\.(?:tcp_proxy|http_connection_manager)|listener\.\w+_inspector|http\.(?:router|cors|csrf|buffer|fault|health_check|grpc_(?:web|stats|http1_bridge)|(?:de)?compressor|header_(?:mutation|to_metadata)|set_metadata))|transport_sockets\.(?:tls|raw_buffer|proxy_protocol)|upstreams\.(?:http|tcp)|retry|compression|load_balancing_policies|http\.(?:header_formatters|original_ip_detection))\./;
 /** The fields that name a file, an address or a configuration server. */
@@ -41,19 +46,10 @@ export const envoyEngine: ProxyEngine = {
   program: { name: "envoy" },
   fileName: "envoy.json",
   runsPrograms: programTypes,
-  findOutsideAccess(source, copy) {
-    const isKnown = (type: string) =>
-      localTypes.test(type) || (programTypes.test(type) && programTypes.test(source.text));
-    const found: string[] = [];
-    JSON.parse(copy, (key, value) => {
-      if (key === "@type" && !isKnown(String(value))) found.push(String(value).replace(/.*\./, ""));
-      if (key === "type" && /^(?:EDS|ORIGINAL_DST)$/i.test(value)) found.push(`type: ${value}`);
-      if (key === "socket_address" && !placeholderAddress.test(JSON.stringify(value)))
-        found.push(key);
-      if (outsideFields.test(key) && value !== "" && typeof value !== "boolean") found.push(key);
-      return value;
-    });
-    return found[0];
+  async findObstacle(source, createCopy) {
+    const copy = await createCopy();
+    if (copy === undefined) return undefined;
+    return explainDifference(source) ?? explainOutsideAccess(findOutsideAccess(source, copy));
   },
   forLab: adapt,
   validateArgs: (path) => ["--mode", "validate", "--config-path", path, ...commonArgs],
@@ -99,7 +95,7 @@ function adapt(source: SourceText, targets: RewriteTargets) {
     };
     return { pools: reached, listen };
   });
-  // Envoy cannot start from a list of xDS resources, so the copy keeps that field to be refused.
+  // Envoy cannot start from a list of xDS resources, so the copy keeps the field that `outsideFields` rejects.
   const isXds = nodeAt(document.root, "resources") !== undefined;
   const finish = () => JSON.stringify(isXds ? { resources: [] } : copyNode(root, context));
   // A first pass collects the access rules.
@@ -109,23 +105,35 @@ function adapt(source: SourceText, targets: RewriteTargets) {
     fronts,
     changes: [],
     admissions: [...context.accessRules].map((name) => ({ name, from: 0, to: 0, text: "" })),
-    obstacle: findObstacle(source, nodePools),
     hint: "no static listener leads to a cluster that looks like lnd",
     finish,
   };
 }
 
-/** Returns why the copy would work although the user's Envoy may not, if it would. */
-function findObstacle({ text }: SourceText, pools: readonly LabPool[]): string | undefined {
-  const advice = "start Envoy yourself and check it with --url";
-  if (/with_?request_?body/i.test(text)) return `its ext_authz holds back the body; ${advice}`;
-  const asksOtherProgram = ({ check, servers }: LabPool) => {
-    const port = "port" in check ? check.port : undefined;
-    const isLnd = isRestPort(port) || isGrpcPort(port) || port === servers[0]?.port;
-    return port !== undefined && !isLnd && !checksLeaderProxy(check);
-  };
-  if (!pools.some(asksOtherProgram)) return undefined;
-  return `its health check uses a port that is not known to be lnd's; ${advice}`;
+/** Returns the first setting of the copy that uses an address or a file outside the lab. */
+function findOutsideAccess(source: SourceText, copy: string): string | undefined {
+  const isKnown = (type: string) =>
+    localTypes.test(type) || (programTypes.test(type) && programTypes.test(source.text));
+  const found: string[] = [];
+  JSON.parse(copy, (key, value) => {
+    if (key === "@type" && !isKnown(String(value))) found.push(String(value).replace(/.*\./, ""));
+    if (key === "type" && /^(?:EDS|ORIGINAL_DST)$/i.test(value)) found.push(`type: ${value}`);
+    if (key === "socket_address" && !placeholderAddress.test(JSON.stringify(value)))
+      found.push(key);
+    if (outsideFields.test(key) && value !== "" && typeof value !== "boolean") found.push(key);
+    return value;
+  });
+  return found[0];
+}
+
+/** Explains a setting that the copy would hide, so that it could work although the original fails. */
+function explainDifference(source: SourceText): string | undefined {
+  if (/^[^#\n]*with_?request_?body/im.test(source.text))
+    return `its ext_authz holds back the body; ${testYourself}`;
+  const pools = yamlRoots(source).flatMap((root) => lndPools(envoyPools(toBootstrap(root))));
+  const checksOtherPort = ({ check, servers }: ProxiedPool) =>
+    !checksLeaderProxy(check) && servers.some((server) => !isLndCheckPort(server));
+  return pools.some(checksOtherPort) ? otherCheckPort : undefined;
 }
 
 function adaptCluster(
@@ -158,8 +166,9 @@ function adaptCluster(
         toAddress(port, isRefused ? "localhost" : target.host),
       );
       const checkPort = nodeAt(endpoint, "health_check_config", "port_value");
+      const otherPort = (checksLeaderProxy(pool.check) && target.adminPort) || target.restPort;
       if (numberAt(checkPort))
-        overrides.set(checkPort, chooseCheckPort(numberAt(checkPort), pool, target));
+        overrides.set(checkPort, numberAt(checkPort) === ports[index] ? port : otherPort);
       overrides.delete(item);
       copies.push(copyNode(item, context));
       overrides.set(item, items.length === 1 ? copies : copies.at(-1));
@@ -171,9 +180,4 @@ function adaptCluster(
     traffic: guessProtocol({ ports, names: [subject], otherwise: "grpc" }),
     addresses,
   };
-}
-
-function chooseCheckPort(port: number | undefined, { check }: ProxiedPool, target: BackendTarget) {
-  if (isGrpcPort(port)) return target.grpcPort;
-  return (checksLeaderProxy(check) ? target.adminPort : undefined) ?? target.restPort;
 }

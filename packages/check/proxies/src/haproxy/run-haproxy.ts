@@ -5,6 +5,7 @@ import {
   replaceRanges,
 } from "@leaderlab/check-model";
 import { guessProtocol } from "../common/guess-protocol.ts";
+import { refuseSettings } from "../common/obstacles.ts";
 import type {
   BackendTarget,
   ConfigArgument,
@@ -47,8 +48,9 @@ export const haproxyEngine: ProxyEngine = {
   program: { name: "haproxy" },
   fileName: "haproxy.cfg",
   runsPrograms: /^\s*(external-check\s+command|lua-load(-per-thread)?)\s/,
-  outsideAccess:
+  findObstacle: refuseSettings(
     /^\s*(dispatch|option transparent)\b|^\s*(?:default-)?server[^#]*\s(agent-check|socks4)\b/,
+  ),
   needsSharedPorts: (source) => checksTwoPorts(readHaproxy(source)),
   listArguments(source) {
     const file = readHaproxy(source);

@@ -16,6 +16,8 @@ const requestDirectives =
   /^(location|if|rewrite|return|set|map|try_files|index|error_page|health_check|mirror|sub_filter|log_format|\w+_(header|pass|redirect|cookie_path|cache_key))$/;
 /** The directives that only run with `--run-anything`, and then need their real files. */
 const scriptDirectives = /lua|^perl|^js_/;
+/** Matches a variable that envsubst fills in. */
+const variable = /\$\{[A-Z][A-Z0-9_]*\}/;
 const modulesFile = "installed-modules.conf";
 
 /** Runs nginx in the foreground, without privileges. */
@@ -29,10 +31,10 @@ export const nginxEngine: ProxyEngine = {
       (await import("./nginx-modules.ts")).listModuleDirectives(version),
   },
   runsPrograms: /^[^#]*\b(\w+_by_lua(_\w+)?|perl(_\w+)?|js_import|js_include)\s/,
-  onlyRead: {
-    pattern: /\$\{[A-Z][A-Z0-9_]*\}/,
-    reason: "is a template; check the output of envsubst",
-    appliesToCopy: true,
+  async findObstacle({ text }, createCopy) {
+    // A variable does no harm in a part that the copy replaces.
+    const isTemplate = variable.test(text) && variable.test((await createCopy()) ?? text);
+    return isTemplate ? "it is a template; check the output of envsubst" : undefined;
   },
   listArguments: (source) =>
     allDirectives(readNginx(source).directives)

@@ -3,6 +3,7 @@ import {
   isIdleTimeoutTooShort,
   isRestPort,
   lndPools,
+  type SourceText,
 } from "@leaderlab/check-model";
 import type { LabPool, ProxyEngine, RewriteTargets } from "../common/proxy-engine.ts";
 import { parseProxyDuration, scaleTimeout } from "../common/time-span.ts";
@@ -23,7 +24,7 @@ import { traefikPools } from "./traefik-pools.ts";
 import { admissionTypes, findObstacle, listRoutes, type Route } from "./traefik-routes.ts";
 import { guessTraffic } from "./traefik-timeouts.ts";
 
-/** The service of the routers that do not lead to lnd. They stay, because they may take its requests. */
+/** The service for routers that do not lead to lnd. The copy keeps them, because they may match lnd's requests. */
 const otherService = "other-program";
 const closedPort = "127.0.0.1:1";
 /** Traefik builds UDP routers last, so its error about this one shows that it has loaded all others. */
@@ -40,17 +41,13 @@ export const traefikEngine: ProxyEngine = {
       (pool) =>
         pool.traffic === "grpc" && pool.check.kind === "http" && !checksLeaderProxy(pool.check),
     ),
+  async findObstacle(source) {
+    const { config, toLnd, names } = readRouting(source);
+    return findObstacle(config, toLnd, names);
+  },
   forLab(source, targets) {
-    const config = readConfig(source);
     const addresses = new Map<string, string>();
-    const pools = readPools(config, addresses);
-    const routes = listRoutes(config, pools);
-    const toLnd = routes.filter((route) => route.leadsToLnd);
-    const hasStatic = listSections(config, "entrypoints").some(([, item]) => "address" in item);
-    const names = new Set([
-      ...Object.keys(sectionAt(config, "entrypoints")),
-      ...(hasStatic ? [] : routes.flatMap(({ entryPoints }) => entryPoints)),
-    ]);
+    const { config, pools, routes, toLnd, hasStatic, names } = readRouting(source, addresses);
     const ports = new Map<string, number>();
     const turnedOff = toLnd.flatMap(({ middlewares, router }) => [
       ...[...middlewares.values()].flatMap((item) => admissionTypes.filter(isTypeOf(item))),
@@ -60,7 +57,7 @@ export const traefikEngine: ProxyEngine = {
     const usesStatic = toLnd.some(({ protocol }) => protocol === "http");
     return {
       pools,
-      fronts: [...names].map((name) => ({
+      fronts: names.map((name) => ({
         pools: routes.flatMap((route) => (route.entryPoints.includes(name) ? route.pools : [])),
         listen(port) {
           ports.set(name, port);
@@ -69,7 +66,6 @@ export const traefikEngine: ProxyEngine = {
       })),
       changes: [],
       admissions: turnedOff.map((name) => ({ from: 0, to: 0, text: "", name })),
-      obstacle: findObstacle(config, toLnd, [...names]),
       ...(usesStatic &&
         !hasStatic && {
           assumption: "Traefik's static configuration, which is not among the checked files",
@@ -91,6 +87,20 @@ export const traefikEngine: ProxyEngine = {
   },
   runArgs,
 };
+
+/** Reads the routes, and the `names` of the entry points. Without a static configuration, the routers name those. */
+function readRouting(source: SourceText, addresses?: Map<string, string>) {
+  const config = readConfig(source);
+  const pools = readPools(config, addresses);
+  const routes = listRoutes(config, pools);
+  const toLnd = routes.filter((route) => route.leadsToLnd);
+  const hasStatic = listSections(config, "entrypoints").some(([, item]) => "address" in item);
+  const names = new Set([
+    ...Object.keys(sectionAt(config, "entrypoints")),
+    ...(hasStatic ? [] : routes.flatMap(({ entryPoints }) => entryPoints)),
+  ]);
+  return { config, pools, routes, toLnd, hasStatic, names: [...names] };
+}
 
 const isTypeOf = (middleware: Section | undefined) => (type: string) =>
   type.toLowerCase() in (middleware ?? {});
@@ -195,7 +205,7 @@ function writeCopy(config: Section, layout: Layout, targets: RewriteTargets): st
 
 const admitLoopback = { ipallowlist: { sourcerange: ["127.0.0.0/8"] } };
 
-/** Points a health check that has a port of its own at the same API in the lab, or else at its server's port. */
+/** Maps a health check's `port` to the lab's. Without `targets`, or for the server's own port, it removes the setting. */
 function redirectCheck(config: Section, pool: LabPool, targets: RewriteTargets | false) {
   const [protocol = "", name = ""] = pool.subject.split(" service ");
   const check = sectionAt(config, protocol, "services", name, "loadbalancer", "healthcheck");

@@ -6,7 +6,13 @@ import {
   tryParse,
   type YamlNode,
 } from "@leaderlab/check-model";
-import { readDocuments, readFileRoots, readLabelRoots, readStaticRoots } from "./traefik-files.ts";
+import {
+  isRival,
+  readDocuments,
+  readFileRoots,
+  readLabelRoots,
+  readStaticRoots,
+} from "./traefik-files.ts";
 
 /** A section of the configuration. Keys are lowercased, except for user-defined names. */
 export type Section = { [key: string]: unknown };
@@ -110,18 +116,13 @@ const pick = (section: Section, keys: string): Section =>
  */
 export function combineFiles(source: SourceText, others: readonly SourceText[]): SourceText {
   const config = readConfig(source);
-  const otherFiles = others.filter(({ text }) => text !== source.text);
+  const [root] = readFileRoots(source);
+  const toSections = (roots: readonly YamlNode[], suffix?: string) =>
+    roots.filter((item) => !isRival(root, item, suffix)).map((item) => toSection(item, suffix));
   for (const other of [
-    ...otherFiles.flatMap(readFileRoots).map((root) => toSection(root)),
-    ...otherFiles.flatMap(readLabelRoots).map((root) => toSection(root, labelSuffix)),
+    ...toSections(others.flatMap(readFileRoots)),
+    ...toSections(others.flatMap(readLabelRoots), labelSuffix),
   ]) {
-    // A file that defines services of the same names is for another Traefik.
-    const isRival = ["http", "tcp"].some((protocol) =>
-      listSections(other, protocol, "services").some(
-        ([name]) => name in sectionAt(config, protocol, "services"),
-      ),
-    );
-    if (isRival) continue;
     for (const part of ["http", "tcp", "tls"])
       for (const [kind, items] of listSections(other, part)) {
         if (!/^(?:routers|services|middlewares|serverstransports|options)$/.test(kind)) continue;
@@ -135,7 +136,7 @@ export function combineFiles(source: SourceText, others: readonly SourceText[]):
   }
   const combined = {
     ...pick(config, "http tcp tls"),
-    ...readStaticConfig([source, ...otherFiles]),
+    ...readStaticConfig([source, ...others]),
   };
   return { file: source.file, text: JSON.stringify(combined, undefined, 1) };
 }

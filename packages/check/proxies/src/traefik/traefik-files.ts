@@ -144,6 +144,17 @@ export function readStaticRoots(sources: readonly SourceText[]): readonly YamlNo
   return sources.flatMap(listStaticOptions).flatMap((option) => labelsToRoot([option]));
 }
 
+/**
+ * Returns whether another document defines a service of the same name, and so is for another Traefik.
+ * `suffix` is what `root` appends to that document's names.
+ */
+export const isRival = (root: YamlNode | undefined, other: YamlNode, suffix = "") =>
+  ["http", "tcp"].some((protocol) =>
+    entriesAt(other, protocol, "services").some(({ key }) =>
+      nodeAt(root, protocol, "services", key + suffix),
+    ),
+  );
+
 /** Finds a middleware or a transport. */
 export const findDefinition =
   (roots: readonly YamlNode[], ...section: string[]) =>

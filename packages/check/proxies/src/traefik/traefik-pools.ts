@@ -20,7 +20,7 @@ import { type CheckSchedule, computeDetection } from "../common/detection.ts";
 import { parseProxyDuration } from "../common/time-span.ts";
 import { parseHostAddress } from "../text/address.ts";
 import { type Section, sectionAt } from "./traefik-config.ts";
-import { anchorTo, findDefinition } from "./traefik-files.ts";
+import { anchorTo, findDefinition, isRival } from "./traefik-files.ts";
 import { readRequestSettings } from "./traefik-requests.ts";
 import { readTimeouts } from "./traefik-timeouts.ts";
 
@@ -34,17 +34,13 @@ export function traefikPools(
   options: Section,
 ): readonly ProxiedPool[] {
   const roots = [root, ...others];
+  const related = [root, ...others.filter((other) => !isRival(root, other))];
   return (["http", "tcp"] as const).flatMap((protocol) => {
     const findMiddleware = findDefinition(roots, protocol, "middlewares");
     const services = nodeAt(root, protocol, "services");
     if (services?.kind !== "map") return [];
-    // A file that defines services of the same names is for another Traefik.
-    const isRival = (other: YamlNode) =>
-      services.entries.some(({ key }) => nodeAt(other, protocol, "services", key));
     const routersByService = Map.groupBy(
-      [root, ...others.filter((other) => !isRival(other))].flatMap((item) =>
-        entriesAt(item, protocol, "routers"),
-      ),
+      related.flatMap((item) => entriesAt(item, protocol, "routers")),
       ({ value }) => toLocalName(nodeAt(value, "service")),
     );
     return services.entries.flatMap(({ key, keyPosition, value }): readonly ProxiedPool[] => {
@@ -67,12 +63,8 @@ export function traefikPools(
         transport === "tls" &&
         itemsAt(tls, "rootCAs").length === 1 &&
         !booleanAt(tls, "insecureSkipVerify");
-      const defaults = sectionAt(options, "serverstransport");
-      const skipsVerification =
-        transport === "plain" ||
-        (tls
-          ? booleanAt(tls, "insecureSkipVerify")
-          : parseBoolean(String(defaults["insecureskipverify"]))) === true;
+      const named = findDefinition(related, protocol, "serversTransports")(transportName ?? "");
+      const skipsVerification = transport === "plain" || isInsecure(named, protocol, options);
       const routers = serviceRouters.map((router) => router.value);
       const requests = readRequestSettings({ routers, service: value }, servers, findMiddleware);
       const anchor = anchorTo(keyPosition);
@@ -94,6 +86,14 @@ export function traefikPools(
       ];
     });
   });
+}
+
+/** Returns whether a service's transport, or else the static default, has `insecureSkipVerify`. */
+function isInsecure(transport: YamlNode | undefined, protocol: string, options: Section): boolean {
+  if (transport !== undefined)
+    return booleanAt(nodeAt(transport, "tls") ?? transport, "insecureSkipVerify") === true;
+  const path = protocol === "tcp" ? ["tcpserverstransport", "tls"] : ["serverstransport"];
+  return parseBoolean(String(sectionAt(options, ...path)["insecureskipverify"])) === true;
 }
 
 function findBalancers(

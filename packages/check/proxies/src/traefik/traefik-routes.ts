@@ -1,6 +1,8 @@
 /** Resolves the Traefik routers that lead to lnd, and detects settings that the lab cannot run. */
-import { checksLeaderProxy, isRestPort, lndPools, parseBoolean } from "@leaderlab/check-model";
+import { checksLeaderProxy, lndPools, parseBoolean } from "@leaderlab/check-model";
+import { isLndCheckPort, otherCheckPort, testYourself } from "../common/obstacles.ts";
 import type { LabPool } from "../common/proxy-engine.ts";
+import { parseHostAddress } from "../text/address.ts";
 import {
   labelSuffix,
   listEntryPoints,
@@ -11,7 +13,7 @@ import {
   toTexts,
 } from "./traefik-config.ts";
 
-/** A router, with everything that its requests pass. */
+/** A router, with the middlewares and services that handle its requests. */
 export interface Route {
   readonly protocol: string;
   readonly name: string;
@@ -70,7 +72,7 @@ function follow(start: unknown, definitions: Section, path: RegExp) {
   return found;
 }
 
-/** Returns why the lab cannot run these routes to lnd as Traefik's own machine would, if it cannot. */
+/** Returns why these routes would behave differently in the lab, or undefined if they would not. */
 export function findObstacle(
   config: Section,
   routes: readonly Route[],
@@ -113,22 +115,18 @@ function explainMiddleware(name: string, middleware: Section | undefined): strin
     parseBoolean(String(auth["forwardbody"])) === true;
   return (
     changesRequests &&
-    `the forwardAuth of ${name} may remove the macaroon or hold back the body, which depends on its login server; start Traefik yourself and check it with --url`
+    `the forwardAuth of ${name} may remove the macaroon or hold back the body, which depends on its login server; ${testYourself}`
   );
 }
 
 function explainCheck(balancer: Section): string | false {
   const { path = "", port } = sectionAt(balancer, "healthcheck");
-  const isOwnPort = new RegExp(`:${Number(port)}\\b`).test(
-    JSON.stringify(balancer["servers"] ?? ""),
-  );
+  const checksLnd = ({ url, address = url }: Section) =>
+    isLndCheckPort({ ...parseHostAddress(String(address)), checkPort: Number(port) });
   const isInLab =
     port === undefined ||
-    isOwnPort ||
-    isRestPort(Number(port)) ||
+    [balancer["servers"] ?? []].flat().every((server) => checksLnd(sectionAt(server))) ||
     checksLeaderProxy({ kind: "http", path: String(path) });
-  return (
-    (!isInLab || /^[^?]*(?:\/\/|:)/.test(String(path))) &&
-    "its health check asks another program than lnd; start Traefik yourself and check it with --url"
-  );
+  // A path can also be a URL with another host.
+  return (!isInLab || /^[^?]*(?:\/\/|:)/.test(String(path))) && otherCheckPort;
 }

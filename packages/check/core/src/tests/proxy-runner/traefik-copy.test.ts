@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { proxyEngines, proxyFormats } from "@leaderlab/check-proxies";
-import { findOutsideAccess, placeholderTargets } from "@leaderlab/check-proxy-runner";
+import { findObstacle, placeholderTargets } from "@leaderlab/check-proxy-runner";
 
 const engine = proxyEngines.traefik;
 
@@ -23,6 +23,12 @@ tls:
   options: { default: { clientAuth: { caFiles: [/theirs/ca] } } }
 `,
 });
+
+const edit = (source: ReturnType<typeof dynamic>, from: string, to: string) => ({
+  ...source,
+  text: source.text.replace(from, to),
+});
+const onRestPort = (source: ReturnType<typeof dynamic>) => edit(source, ":10009", ":8080");
 
 const staticFile = (timeouts = "") => ({
   file: "traefik.yaml",
@@ -55,7 +61,7 @@ test("Traefik's copy has none of the user's addresses, files or providers", () =
 
 test("Traefik is not run if the copy would not behave like the original", async () => {
   const find = (source: ReturnType<typeof dynamic>, ...others: (typeof source)[]) =>
-    findOutsideAccess(engine, engine.combineFiles?.(source, others) ?? source);
+    findObstacle(engine, engine.combineFiles?.(source, others) ?? source);
   assert.equal(await find(dynamic("forwardAuth: { authResponseHeaders: [X-User] }")), undefined);
   for (const [reason, source, ...others] of [
     [/remove the macaroon/, dynamic("forwardAuth: { authResponseHeaders: [Macaroon] }")],
@@ -65,6 +71,8 @@ test("Traefik is not run if the copy would not behave like the original", async 
     [/is a template/, dynamic(`addPrefix: { prefix: '{{ env "A" }}' }`)],
     [/another program/, dynamic(undefined, "healthCheck: { path: //theirs/up }")],
     [/another program/, dynamic(undefined, "healthCheck: { path: /up, port: 9000 }")],
+    [/another program/, dynamic(undefined, "healthCheck: { path: /up, port: 1000 }")],
+    [/another program/, onRestPort(dynamic(undefined, "healthCheck: { path: /up, port: 8008 }"))],
     [/different values/, dynamic(), staticFile("readTimeout: 0"), staticFile("readTimeout: 9s")],
   ] as const)
     assert.match((await find(source, ...others)) ?? "", reason);
@@ -77,4 +85,38 @@ test("Traefik's timeouts come from its static file, or else from its flags", () 
   assert.deepEqual(read(flags), []);
   assert.deepEqual(read(flags, staticFile()), [60_000]);
   assert.deepEqual(read(staticFile("readTimeout: 0s, writeTimeout: 30")), [30_000]);
+});
+
+test("the health checks of Traefik's other services lose their port", () => {
+  const source = edit(dynamic(), "Servers:", "healthCheck: { path: /, port: 9000 }, Servers:");
+  assert.doesNotMatch(engine.forLab(source, placeholderTargets).finish?.("") ?? "9000", /9000/);
+});
+
+test("a router leads to lnd if it mirrors requests there", () => {
+  const mirror =
+    "  services:\n    both: { mirroring: { service: shop, mirrors: [{ name: lnd }] } }";
+  const source = edit(edit(dynamic(), "  services:", mirror), "service: lnd,", "service: both,");
+  const [front] = engine.forLab(source, placeholderTargets).fronts;
+  assert.ok(front?.pools.some(({ subject }) => subject === "http service lnd"));
+});
+
+test("a file with a service of the same name is for another Traefik", () => {
+  const combine = (service: string) => {
+    const text = `http:\n  routers: { more: { rule: a, service: lnd } }\n  services: { ${service}: {} }`;
+    return engine.combineFiles?.(dynamic(), [{ file: "more.yaml", text }]).text ?? "";
+  };
+  assert.match(combine("blog"), /"more"/);
+  assert.doesNotMatch(combine("lnd"), /"more"/);
+});
+
+test("insecureSkipVerify is found in any of Traefik's files", () => {
+  const skips = (source: typeof flags, text = "") =>
+    proxyFormats.traefik.read(source, [{ file: "a.yaml", text }]).pools[0]?.skipsVerification;
+  const withoutTransport = edit(dynamic(), "serversTransport: lnd, ", "");
+  const withOther = edit(dynamic(), "serversTransport: lnd", "serversTransport: open");
+  const insecure = "{ insecureSkipVerify: true }";
+  assert.equal(skips(dynamic(), `serversTransport: ${insecure}`), false);
+  assert.equal(skips(withoutTransport), false);
+  assert.equal(skips(withoutTransport, `serversTransport: ${insecure}`), true);
+  assert.equal(skips(withOther, `http: { serversTransports: { open: ${insecure} } }`), true);
 });

@@ -4,7 +4,7 @@ import { readSettings } from "@leaderlab/check-lint";
 import { proxyEngines } from "@leaderlab/check-proxies";
 import {
   checkProxy,
-  findOutsideAccess,
+  findObstacle,
   placeholderTargets,
   rewriteForLab,
 } from "@leaderlab/check-proxy-runner";
@@ -14,7 +14,7 @@ const haproxy = (rest: string) => `listen lnd\n  bind :10009\n  server a lnd:100
 const caddy = (line: string, host = "lnd") =>
   `${host}.example.com {\n  reverse_proxy https://${host}:8080 {\n    ${line}\n  }\n}\n`;
 const find = (engine: "haproxy" | "caddy", text: string) =>
-  findOutsideAccess(proxyEngines[engine], { file: "f", text });
+  findObstacle(proxyEngines[engine], { file: "f", text });
 
 test("a setting that the copy would keep, with a real address or file, is named", async () => {
   for (const [engine, text, setting] of [
