@@ -106,7 +106,7 @@ test("a sidecar may mount lnd's certificate at another path", async () => {
     wait("lncli --tlscertpath /certs/tls.crt", "state"),
     `export LNCLI_TLSCERTPATH=/certs/tls.crt\n${wait("lncli", "state")}`,
   ]) {
-    const args = ["--bitcoin.mainnet", "--tlscertpath=/tls/tls.crt", "--tlskeypath=/tls/tls.key"];
+    const args = ["--bitcoin.signet", "--tlscertpath=/tls/tls.crt", "--tlskeypath=/tls/tls.key"];
     const containers = [
       { name: "lnd", image: "lightninglabs/lnd:v0.19.0-beta", args },
       { name: "helper", image: "tools", command: ["sh", "-c", script] },

@@ -74,6 +74,8 @@ function* checkMigration(node: DeclaredNode): Iterable<RuleMatch> {
 }
 
 function* checkDataDirectory(node: DeclaredNode, { deployment }: Facts): Iterable<RuleMatch> {
+  // A cluster needs a shared database, which a volume cannot replace.
+  if (node.effective?.election === "yes") return;
   const found = findUnpersistedData(node, deployment.infrastructure);
   if (found === undefined) return;
   const { dataDir = "its data directory" } = found;
