@@ -181,7 +181,8 @@ export function servicePool(service: TraefikService): ProxiedPool {
       // A standby answers /v1/state with 200 too, so only /v1/getinfo can find the leader.
       PROXY006: { advice: checkAdvice, ...(hasMacaroon && replaceField("path", '"/v1/getinfo"')) },
       PROXY007: {
-        advice: "Use https:// and a serversTransport with lnd's tls.cert in `rootCAs`.",
+        advice:
+          "Use https:// and a serversTransport with lnd's tls.cert in `rootCAs`, and `serverName: localhost`.",
       },
     },
   };
