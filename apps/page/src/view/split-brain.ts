@@ -125,7 +125,9 @@ function findKeyLoss({ name, lease }: NodeState, history: StateHistory): KeyLoss
     const mayEndObstacle = /^(resumed|faultUndone|etcdStarted|member)/.test(
       events[index]?.kind ?? "",
     );
-    if (index < end && !mayEndObstacle) continue;
+    // Members that start one after another lack a quorum at first, which is still the same outage.
+    const isMidStart = events[index - 1]?.kind === "memberStarted";
+    if (index < end && (!mayEndObstacle || isMidStart)) continue;
     const state = history.after(index);
     const node = state.nodes.find((each) => each.name === name);
     const obstacle = node && obstacles.find(({ affects }) => affects(node, state));

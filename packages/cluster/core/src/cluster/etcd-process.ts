@@ -11,7 +11,7 @@ import { EtcdServer } from "./etcd-server.ts";
  * external etcd they reject with a FaultError.
  */
 export interface EtcdProcess {
-  /** Whether etcd is running. Always true for an external etcd. */
+  /** Whether etcd, or any of its members, is running. Always true for an external etcd. */
   readonly isRunning: boolean;
   /** Stops etcd abruptly, like a crash, and keeps its data. Does nothing if it is already stopped. */
   stop(): Promise<void>;
@@ -47,7 +47,7 @@ export function createEtcdProcess(
     if (!hasExternalEtcd) throw new FaultError("this lab has no etcd: it needs two or more nodes");
     throw new FaultError("this cluster uses an external etcd: stop and start it there");
   };
-  const server = new EtcdServer(requireManaged, timeline);
+  const server = new EtcdServer(requireManaged, timeline, () => etcd?.members);
   return {
     server,
     get store() {

@@ -1,5 +1,5 @@
 import { FaultError } from "@leaderlab/cluster-faults";
-import type { ManagedEtcd } from "../runtimes/cluster-runtime.ts";
+import type { ManagedEtcd, ManagedMember } from "../runtimes/cluster-runtime.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { Server } from "./cluster-process.ts";
 import { createSerializer } from "./create-serializer.ts";
@@ -7,18 +7,29 @@ import { createSerializer } from "./create-serializer.ts";
 /** Signals etcd as a whole, and records its changes. Concurrent calls run one at a time, in order. */
 export class EtcdServer implements Server {
   readonly name = "etcd";
-  /** Whether etcd accepts connections, which ends when a graceful shutdown begins. */
-  isListening = true;
   isPaused = false;
   /** Returns the etcd, or throws a FaultError if it is not the built-in one. */
   readonly #requireManaged: () => ManagedEtcd;
   readonly #timeline: Timeline;
+  readonly #getMembers: () => readonly ManagedMember[] | undefined;
   readonly #serialize = createSerializer();
   #isDraining = false;
+  /** Whether etcd was last stopped as a whole. Some of its members may have been started since. */
+  #wasStopped = false;
 
-  constructor(requireManaged: () => ManagedEtcd, timeline: Timeline) {
+  constructor(
+    requireManaged: () => ManagedEtcd,
+    timeline: Timeline,
+    getMembers: () => readonly ManagedMember[] | undefined,
+  ) {
     this.#requireManaged = requireManaged;
     this.#timeline = timeline;
+    this.#getMembers = getMembers;
+  }
+
+  /** Whether etcd, or any of its members, accepts connections. A graceful shutdown ends that at once. */
+  get isListening(): boolean {
+    return this.#getMembers()?.some(({ isRunning }) => isRunning) ?? !this.#wasStopped;
   }
 
   get isRunning(): boolean {
@@ -70,9 +81,9 @@ export class EtcdServer implements Server {
 
   async #stop(isGraceful: boolean): Promise<void> {
     const etcd = this.#requireManaged();
-    if (!this.isListening) return;
+    if (this.#wasStopped && !this.isListening) return;
     if (isGraceful && this.isPaused) await this.#setPaused(false);
-    this.isListening = false;
+    this.#wasStopped = true;
     this.isPaused = false;
     this.#isDraining = isGraceful;
     this.#timeline.append({ kind: "etcdStopped", endpoint: etcd.endpoint.address });
@@ -85,9 +96,9 @@ export class EtcdServer implements Server {
 
   async #start(): Promise<void> {
     const etcd = this.#requireManaged();
-    if (this.isListening) return;
+    if (!this.#wasStopped && this.isListening) return;
     await etcd.start();
-    this.isListening = true;
+    this.#wasStopped = false;
     this.#timeline.append({ kind: "etcdStarted", endpoint: etcd.endpoint.address });
   }
 

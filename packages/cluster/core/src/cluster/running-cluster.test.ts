@@ -4,6 +4,7 @@ import { createVirtualClock } from "@leaderlab/clock";
 import { toBytes } from "@leaderlab/election-core";
 import type { ClusterRuntime } from "../runtimes/cluster-runtime.ts";
 import type { RuntimeProxyOptions } from "../runtimes/runtime-proxy.ts";
+import { StateHistory } from "../timeline/state/state-history.ts";
 import { createTimeline } from "../timeline/timeline.ts";
 import type { Cluster } from "./cluster-api.ts";
 import type { ClusterNode } from "./cluster-node.ts";
@@ -23,6 +24,25 @@ const withoutNodes = (etcdMembers: number) =>
   startMemoryCluster({ seed: 0, nodes: 0, etcdMembers });
 const kindsOf = ({ timeline }: Cluster, pattern: RegExp) =>
   timeline.events.map(({ kind }) => kind).filter((kind) => pattern.test(kind));
+
+test("etcd runs while any of its members does, however they were stopped and started", async () => {
+  await using cluster = await withoutNodes(3);
+  const { etcd, timeline } = cluster;
+  const assertRunning = (expected: boolean) => {
+    const derived = new StateHistory(timeline.events).last.isEtcdRunning;
+    assert.deepEqual([cluster.snapshot().isEtcdRunning, derived], [expected, expected]);
+  };
+  await etcd.stop();
+  assertRunning(false);
+  await etcd.member("etcd-2").start();
+  assertRunning(true);
+  await etcd.start();
+  assert.ok(etcd.members.every(({ isRunning }) => isRunning));
+  for (const member of etcd.members) await member.kill();
+  assertRunning(false);
+  await etcd.start();
+  assertRunning(true);
+});
 
 test("a snapshot shows the leader, the queue with its leases, and each fault with its remaining time", async () => {
   await using cluster = await serving({ namespace: "ns/", electionPrefix: "vote" });

@@ -204,7 +204,7 @@ test("dry runs begin with a leader, measure in the lab's time, and pause while t
       return "target" in event ? [`${event.isDryRun} ${event.target} ${event.hungMs}`] : [];
     });
   await simulated.node("lnd-1").start();
-  await simulated.time.advance(500);
+  await simulated.time.advance(1000);
   await simulated.link("client", "lnd-1").blackhole();
   await simulated.time.advance(4000);
   for (const speed of [0, 0, 1]) {
@@ -214,7 +214,23 @@ test("dry runs begin with a leader, measure in the lab's time, and pause while t
   stop();
   timeline.append({ kind: "timeChanged", speed: 1 });
   await simulated.time.advance(5000);
-  assert.deepEqual(seen(), ["true lnd-1 undefined", "true lnd-1 6000", "paused", "paused"]);
+  const success = "true lnd-1 undefined";
+  assert.deepEqual(seen(), [success, success, "true lnd-1 6000", "paused", "paused"]);
+});
+
+test("a dry run that hangs on a frozen leader is given up when a standby serves", async () => {
+  await using simulated = await startMemoryCluster({ seed: 1, nodes: 2, ttl: 3 });
+  const { timeline, nodes, clock, time } = simulated;
+  await time.advance(1000);
+  const stop = startDryRuns({ timeline, nodes, time: { speed: 1 } } as Cluster, clock);
+  await time.advance(1500);
+  await simulated.node("lnd-1").pause();
+  await time.advance(15_000);
+  stop();
+  const [failover] = filterEvents(timeline, "failover");
+  const recovery = filterEvents(timeline, "invoiceAdded").find(({ target }) => target === "lnd-2");
+  assert.ok(filterEvents(timeline, "invoiceFailed").length > 0);
+  assert.ok(Number(recovery?.atMs) - Number(failover?.atMs) < 100);
 });
 
 test("dry runs on a leader that has lost its key succeed, and do not count as writes", async () => {

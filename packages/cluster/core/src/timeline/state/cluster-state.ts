@@ -1,7 +1,7 @@
 import type { FaultSpec } from "@leaderlab/cluster-faults";
 import type { WalletState } from "@leaderlab/lnd-node";
 import type { NodeStatus } from "../node-status.ts";
-import type { TimelineEvent } from "../timeline-event.ts";
+import type { MemberEvent, TimelineEvent } from "../timeline-event.ts";
 import type { WindowName } from "../window-table.ts";
 import { type ChannelBalances, nextChannels } from "./ledger-events.ts";
 import { type MemberState, nextMembers } from "./member-state.ts";
@@ -69,6 +69,7 @@ export interface ClusterState {
   readonly queue: readonly KeyState[];
   /** Whether the timeline has `queued` events. Recordings before simulation revision 3 do not. */
   readonly hasQueuedEvents: boolean;
+  /** Whether etcd, or any of its members, is running. */
   readonly isEtcdRunning: boolean;
   /** Whether Postgres answers. Undefined unless the nodes keep their data there. */
   readonly isPostgresRunning?: boolean;
@@ -140,7 +141,7 @@ function getChanges(before: ClusterState, event: TimelineEvent): Partial<Cluster
     case "memberPaused":
     case "memberResumed":
     case "memberFollows":
-      return { members: nextMembers(before.members, event) };
+      return getMemberChanges(before, event);
     case "faultInjected": {
       const { fault: id, spec, atMs: sinceMs } = event;
       return { faults: [...faults, { id, spec, sinceMs }] };
@@ -186,6 +187,13 @@ function getChanges(before: ClusterState, event: TimelineEvent): Partial<Cluster
     default:
       return "node" in event ? getProcessChanges(before, event) : getLedgerChanges(before, event);
   }
+}
+
+function getMemberChanges(before: ClusterState, event: MemberEvent): Partial<ClusterState> {
+  const members = nextMembers(before.members, event);
+  // `etcdStopped` precedes the stops of the members, so only a start can bring etcd back.
+  const mayRun = before.isEtcdRunning || event.kind === "memberStarted";
+  return { members, isEtcdRunning: mayRun && members.some(({ isRunning }) => isRunning) };
 }
 
 function getLedgerChanges(before: ClusterState, event: TimelineEvent): Partial<ClusterState> {
