@@ -1,3 +1,4 @@
+import { basename } from "node:path";
 import { parseTimeline } from "@leaderlab/cluster-core";
 import { isReport, parseReport, summarizeComparison } from "@leaderlab/experiments/comparison";
 import { decodeText } from "@leaderlab/files";
@@ -27,7 +28,7 @@ export async function showRecording(
   try {
     const text = decodeText(readInputFile(path, maxBytes));
     const summary = summarize(text, path, terminal);
-    await using page = await startRecordingPage(text, port);
+    await using page = await startRecordingPage(text, basename(path), port);
     if (isJson) terminal.out(`${JSON.stringify({ kind: "ready", webUrl: page.url })}\n`);
     else terminal.out(`${summary} at ${page.url}\nPress Ctrl-C to stop.\n`);
     await stopped;

@@ -39,6 +39,24 @@ test("a recording is shown as it was at a moment", async () => {
   assert.match((await replay("--at", "15s", file)).out, /lnd-1 {2}killed, no key in etcd/);
 });
 
+test("a server that is down is named, in the text and in the JSON", async () => {
+  const bodies = [
+    { kind: "postgresStarted", dsn: "" },
+    { kind: "postgresStopped" },
+    { kind: "bitcoindStopped" },
+  ] as const;
+  const file = join(folder, "outage.jsonl");
+  const events = bodies.map((body, index) => {
+    return { ...body, seq: index + 1, atMs: 1000 * index, unixMs: 0 };
+  });
+  writeFileSync(file, writeTimeline(events));
+  assert.doesNotMatch((await replay("--at", "500ms", file)).out, /Postgres|down/);
+  const { out } = await replay("--at", "2s", file);
+  assert.match(out, /events:\n {2}Postgres is not answering\n {2}bitcoind is down\n$/);
+  const json = JSON.parse((await replay("--at", "2s", "--json", file)).out);
+  assert.deepEqual([json.isPostgresRunning, json.isBitcoindDown], [false, true]);
+});
+
 test("an invalid moment and a file that is not a recording are refused", async () => {
   const file = join(folder, "none.jsonl");
   writeFileSync(file, "hello\n");

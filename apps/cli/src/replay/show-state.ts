@@ -37,10 +37,10 @@ export function showState({ path, atMs, isJson }: StateOptions, terminal: Termin
     const count = history.countUntil(atMs);
     const state = escapeStrings(history.after(count));
     const heading = `After ${formatSeconds(atMs)}, ${count} of ${events.length} events:`;
+    const hasEtcd = events.some(({ kind }) => kind === "etcdStarted" || kind === "etcdStopped");
     // Describing the state also validates it, so it is done for JSON too.
-    const text = `${[heading, ...describeState(state, atMs)].join("\n")}\n`;
-    const { nodes, queue, isEtcdRunning, faults, windows } = history.after(count);
-    const json = { atMs, events: count, nodes, queue, isEtcdRunning, faults, windows };
+    const text = `${[heading, ...describeState(state, atMs, hasEtcd)].join("\n")}\n`;
+    const json = { atMs, events: count, ...selectFields(history.after(count)) };
     terminal.out(
       isJson
         ? formatJsonReport({ ...json, ...(omitted.length > 0 && { omitted }) })
@@ -56,11 +56,30 @@ export function showState({ path, atMs, isJson }: StateOptions, terminal: Termin
   }
 }
 
-function describeState(state: ClusterState, atMs: number): readonly string[] {
+/** Returns what the JSON report has of a state. A server that the cluster lacks is left out. */
+function selectFields(state: ClusterState) {
+  const { nodes, queue, isEtcdRunning, members, isPostgresRunning, isBitcoindDown } = state;
+  const { faults, windows } = state;
+  const servers = { ...(members.length > 0 && { members }), isPostgresRunning, isBitcoindDown };
+  return { nodes, queue, isEtcdRunning, ...servers, faults, windows };
+}
+
+function listOutages(state: ClusterState, hasEtcd: boolean): readonly string[] {
+  const members = state.members
+    .filter(({ isRunning, isPaused }) => !isRunning || isPaused)
+    .map(({ name, isPaused }) => `${name} is ${isPaused ? "paused" : "down"}`);
+  return [
+    ...(hasEtcd && !state.isEtcdRunning ? ["etcd is down"] : members),
+    ...(state.isPostgresRunning === false ? ["Postgres is not answering"] : []),
+    ...(state.isBitcoindDown ? ["bitcoind is down"] : []),
+  ];
+}
+
+function describeState(state: ClusterState, atMs: number, hasEtcd: boolean): readonly string[] {
   const rows = state.nodes.map((node) => [node.name, describeNode(node, state)]);
   return [
     ...formatTable([], rows).map((line) => `  ${line}`),
-    ...(state.isEtcdRunning ? [] : ["  etcd is down"]),
+    ...listOutages(state, hasEtcd).map((outage) => `  ${outage}`),
     ...state.faults.map(({ spec }) => `  ${describeFault(spec)}`),
     ...state.windows.map(({ window, nodes, sinceMs }) => {
       const duration = `for ${formatSeconds(atMs - sinceMs, 2)}`;

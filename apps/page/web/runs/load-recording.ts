@@ -23,10 +23,11 @@ export async function loadRecording(
   simulation: SimulationClient | undefined,
   signal: AbortSignal,
 ): Promise<Recording> {
-  const name = typeof source === "string" ? source : source.name;
+  let name = typeof source === "string" ? source : source.name;
   const player = new Player();
   try {
     const file = typeof source === "string" ? await download(source, signal) : source;
+    name = file.name;
     const batches = new TimelineBatches();
     const summary = await (simulation?.request("timeline", { file, name }) ??
       batches.read(await file.text(), name));
@@ -56,8 +57,10 @@ export async function loadRecording(
   }
 }
 
-async function download(name: string, signal: AbortSignal): Promise<Blob> {
+async function download(name: string, signal: AbortSignal): Promise<File> {
   const response = await fetch(name, { signal });
-  if (response.ok) return response.blob();
+  // `leaderlab replay` serves every file under one path, and names it in a header.
+  const ownName = decodeURIComponent(response.headers.get("Leaderlab-File-Name") ?? name);
+  if (response.ok) return new File([await response.blob()], ownName);
   throw new Error(`${name} could not be loaded (HTTP ${response.status}). Check the link.`);
 }

@@ -40,14 +40,19 @@ export interface RecordingPage extends AsyncDisposable {
 }
 
 /**
- * Serves the web page with a recorded timeline. Rejects with Node's error (such as EADDRINUSE) if
+ * Serves the web page with a recorded timeline, which it calls `name`. Rejects with Node's error (such as EADDRINUSE) if
  * it cannot listen.
  */
-export async function startRecordingPage(text: string, port: number): Promise<RecordingPage> {
+export async function startRecordingPage(
+  text: string,
+  name: string,
+  port: number,
+): Promise<RecordingPage> {
   const app = express();
   app.disable("x-powered-by");
   app.use(securityHeaders);
   app.get("/recording.jsonl", (_request, response) => {
+    response.set("Leaderlab-File-Name", encodeURIComponent(name.toWellFormed()));
     response.type("application/jsonl").send(text);
   });
   app.use(express.static(pageFolder, { cacheControl: false }));
