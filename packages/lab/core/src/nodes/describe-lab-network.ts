@@ -12,7 +12,11 @@ import type { LabNodes } from "./lab-nodes.ts";
  * Describes a running lab's network, with the invoices and payments of the node `name`. That may be
  * any node of the cluster, and defaults to the cluster or else the first peer.
  */
-export function describeLabNetwork(lab: LabNodes, name: string | undefined): NetworkStatus {
+export function describeLabNetwork(
+  lab: LabNodes,
+  name: string | undefined,
+  { omitsOldMisses = false } = {},
+): NetworkStatus {
   const { cluster, deps } = lab;
   const names = new Map(lab.names);
   const nodes: NamedNode[] = lab.peers.map((peer) => ({
@@ -39,5 +43,5 @@ export function describeLabNetwork(lab: LabNodes, name: string | undefined): Net
   const { lightning, clock } = deps;
   const nowUnixMs = clock.unixNow();
   const options = { lightning, nodes, names, chosen: chosen?.pubkey ?? "", nowUnixMs };
-  return { ...describeNetwork(options), isReal: deps.real !== undefined };
+  return { ...describeNetwork({ ...options, omitsOldMisses }), isReal: deps.real !== undefined };
 }

@@ -78,11 +78,15 @@ export class DeliveryLog {
   }
 
   /** Describes the changes that have not been sent, by default even those in their grace period. */
-  listUnsent(onlyOverdue = false): MissedEvent[] {
+  listUnsent(onlyOverdue = false, hashes?: ReadonlySet<string>): MissedEvent[] {
+    const isWanted = (hash: string) => hashes?.has(hash) ?? true;
     return this.#listJudged()
+      .filter(({ hash }) => isWanted(hash))
       .filter((item) => !onlyOverdue || this.#isOverdue(item))
       .flatMap((item) => (item.change ? explainMiss(item, item.change, this.#clock) : []))
-      .concat(this.deposits.listUnsent(onlyOverdue))
+      .concat(
+        this.deposits.listUnsent(onlyOverdue).filter(({ paymentHash }) => isWanted(paymentHash)),
+      )
       .sort((a, b) => a.unixMs - b.unixMs);
   }
 
@@ -91,12 +95,13 @@ export class DeliveryLog {
     return [...this.#unsent.values().map(({ hash }) => hash), ...this.deposits.listUnsentTxids()];
   }
 
-  report(): DeliveryReport {
+  /** With `hashes`, only the missed events of those invoices, payments and deposits are listed. */
+  report(hashes?: ReadonlySet<string>): DeliveryReport {
     const ignoredCount = this.#unsent.size - this.#listJudged().length;
     // The pending ones are counted first, so that one that expires meanwhile is not left out.
     return {
       pendingCount: this.pending.length,
-      missed: this.listUnsent(true),
+      missed: this.listUnsent(true, hashes),
       sentCount: this.#sentCount + this.deposits.sentCount,
       unresolvedCount: this.unresolvedCount,
       spontaneousCount: this.#unjudgedCounts.spontaneous + ignoredCount,

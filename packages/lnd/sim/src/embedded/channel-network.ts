@@ -14,6 +14,7 @@ import {
 import * as lnd from "@leaderlab/proto/lnd";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import { formatInput } from "@leaderlab/text";
+import { checkPush, mayPushTooMuch } from "./check-push.ts";
 
 /** A node in a lab that can be called over gRPC. */
 export interface CallableNode {
@@ -238,16 +239,22 @@ export abstract class ChannelNetwork {
     if (!this.nodes.some(({ name }) => name === from)) throw this.#unknownNode(from);
     if (from === to) throw new TypeError(`${from} cannot open a channel to itself`);
     const identity = await readPubkey(to, callNode);
+    const order = { node_pubkey: Buffer.from(identity, "hex"), push_sat: pushed };
+    const request = {
+      ...order,
+      local_funding_amount: capacity,
+      private: isPrivate,
+      ...(fees.baseFeeMsat !== undefined && { use_base_fee: true, base_fee: fees.baseFeeMsat }),
+      ...(fees.feeRatePpm !== undefined && { use_fee_rate: true, fee_rate: fees.feeRatePpm }),
+    };
+    if (mayPushTooMuch(capacity, pushed)) {
+      await this.#connect(from, identity, callNode);
+      await callNode(from, (client, metadata) =>
+        checkPush(client, metadata, { from, pushed, request }),
+      ).catch(ignoreLackOfFunds);
+    }
     const open = async () => {
       await this.#connect(from, identity, callNode);
-      const order = { node_pubkey: Buffer.from(identity, "hex"), push_sat: pushed };
-      const request = {
-        ...order,
-        local_funding_amount: capacity,
-        private: isPrivate,
-        ...(fees.baseFeeMsat !== undefined && { use_base_fee: true, base_fee: fees.baseFeeMsat }),
-        ...(fees.feeRatePpm !== undefined && { use_fee_rate: true, fee_rate: fees.feeRatePpm }),
-      };
       return callNode(from, (client, metadata) =>
         client.unary(lnd.lightning.methods.OpenChannelSync, request, { metadata }),
       );

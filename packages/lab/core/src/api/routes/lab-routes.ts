@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { conflict, invalid } from "../../messages/refusals.ts";
+import { describeLabNetwork } from "../../nodes/describe-lab-network.ts";
 import type { NodeChanges } from "../../nodes/lab-status.ts";
 import type { LabNode } from "../../running/lab.ts";
 import type { RunningLab } from "../../running/running-lab.ts";
@@ -35,7 +36,7 @@ export const labRoutes = [
   }),
   route("GET /api/network", {
     summary:
-      "The nodes with their balances in satoshis, the channels that are not fully closed, and a node's latest invoices and payments.",
+      "The nodes with their balances in satoshis, the channels that are not fully closed, and a node's latest invoices and payments, with the missed events of only those.",
     query: z.object({
       node: z
         .string()
@@ -47,7 +48,8 @@ export const labRoutes = [
     async handle({ lab, response }, { node }) {
       response.setHeader("Cache-Control", "no-store");
       await lab?.nodes.deps.real?.refresh();
-      return requireLab(lab).describeNetwork(node);
+      // The web UI polls this route, so its reply must not grow with the lab's age.
+      return describeLabNetwork(requireLab(lab).nodes, node, { omitsOldMisses: true });
     },
   }),
   route("POST /api/lab/stop", {

@@ -24,7 +24,10 @@ const channel = object({
   from: described(text, "The side that opened it."),
   to: text,
   capacity: number,
-  fromBalance: number,
+  fromBalance: described(
+    number,
+    "A share is 0 once the close has paid it into that side's wallet.",
+  ),
   toBalance: number,
   inFlight: number,
   htlcs: described(

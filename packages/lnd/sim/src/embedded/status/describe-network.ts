@@ -22,17 +22,27 @@ export interface DescribeNetworkOptions {
   /** The public key of the node whose invoices and payments are listed. */
   readonly chosen: string;
   readonly nowUnixMs: number;
+  /** Whether to leave out the missed events of what is too old to be listed. Default: false. */
+  readonly omitsOldMisses?: boolean;
 }
 
 /** Describes a lab's network from memory, in a time that does not grow with its invoices. */
 export function describeNetwork(options: DescribeNetworkOptions): NetworkStatus {
   const { graph, failures, deliveries, activity } = options.lightning;
-  const report = deliveries?.logs.get(options.chosen)?.report();
+  const { invoices, payments } = listActivity(options);
+  const deposits = activity?.get(options.chosen)?.listDeposits?.() ?? [];
+  const listed = new Set([
+    ...[...invoices, ...payments].map(({ paymentHash }) => paymentHash),
+    ...deposits.map(({ txid }) => txid),
+  ]);
+  const log = deliveries?.logs.get(options.chosen);
+  const report = log?.report(options.omitsOldMisses ? listed : undefined);
   return {
     nodes: options.nodes.map((node) => describeNode(node, options)),
     channels: graph ? listChannels(graph, options) : [],
-    ...listActivity(options),
-    deposits: activity?.get(options.chosen)?.listDeposits?.() ?? [],
+    invoices,
+    payments,
+    deposits,
     missedEvents: report ? escapeReport(report).missed : [],
     eventCounts: {
       sent: report?.sentCount ?? 0,
@@ -100,8 +110,8 @@ function describeChannel(
     from: getName(terms.funder),
     to: getName(terms.fundee),
     capacity: Number(terms.capacity),
-    fromBalance: toSatoshis(channel.balanceOf(terms.funder)),
-    toBalance: toSatoshis(channel.balanceOf(terms.fundee)),
+    fromBalance: getShare(channel, terms.funder),
+    toBalance: getShare(channel, terms.fundee),
     inFlight: htlcs.reduce((sum, { satoshis }) => sum + satoshis, 0),
     htlcs,
     isActive: status === "open" && channel.isActive,
@@ -110,6 +120,18 @@ function describeChannel(
     confirmations,
     blocksLeft: countBlocksLeft(channel, confirmations, height),
   };
+}
+
+/** Returns the satoshis that a side still has in a channel. They are gone once its wallet has them. */
+function getShare(channel: Channel, side: string): number {
+  const { closing } = channel;
+  const isPaidOut = closing?.isForced
+    ? channel.isResolvedFor(side) ||
+      closing.contracts?.some(
+        ({ owner, type, isRecovered }) => owner === side && type === "COMMIT" && isRecovered,
+      )
+    : closing?.height !== undefined;
+  return isPaidOut ? 0 : toSatoshis(channel.balanceOf(side));
 }
 
 /** A force-closed channel keeps its HTLCs, also those that have been resolved on chain since. */

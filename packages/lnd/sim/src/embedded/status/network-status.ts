@@ -30,6 +30,7 @@ export interface NetworkChannel {
   readonly from: string;
   readonly to: string;
   readonly capacity: number;
+  /** A share is 0 once the close has paid it into that side's wallet. */
   readonly fromBalance: number;
   readonly toBalance: number;
   /** The amount that is locked in HTLCs. */
