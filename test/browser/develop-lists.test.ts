@@ -148,7 +148,7 @@ describe("the Develop view's lists", options, () => {
     assert.equal((await send(invoice)).failure_reason, "FAILURE_REASON_TIMEOUT");
     await see("Failed: timeout.", row("Payment to erin"));
     await send(invoice);
-    await see("Failed: no route. erin has no channel.", row("Payment to erin"));
+    await see("Failed: no route. Right now: erin has no channel.", row("Payment to erin"));
     await button("Open a channel to erin").waitFor();
 
     // The failures stay among the calls' errors while the app polls.

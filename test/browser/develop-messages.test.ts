@@ -109,7 +109,7 @@ describe("a message in Develop changes with its cause", options, () => {
     await lab.see("lnd-1 would be the side that closes it.");
     await button("Close").click();
     await lab.see(
-      /^Cannot close the channel between .{3,5} and alice: bitcoind is stopped \(start it\)\.$/,
+      /^Cannot close the channel between lnd-1 and alice: bitcoind is stopped \(start it\)\.$/,
     );
     await button("Mine 1 block").click();
     await lab.see("Cannot mine");

@@ -183,7 +183,9 @@ test("a payment without a route names what is in its way, and nothing if the way
   ];
   for (const [changes, expected] of cases) {
     const rows = list({ payments, ...changes }).payments;
-    assert.deepEqual(rows.map(summarize), [`Failed: no route.${expected}`]);
+    assert.deepEqual(rows.map(summarize), [
+      `Failed: no route.${expected && " Right now:"}${expected}`,
+    ]);
   }
 });
 

@@ -222,6 +222,7 @@ function describeFailedPayment(payment: NetworkPayment, network: NetworkStatus):
   const isUnrouted = /NO_ROUTE|INSUFFICIENT_BALANCE/.test(code);
   const obstacle = isUnrouted ? explainNoRoute(payment, network) : undefined;
   if (obstacle === undefined) return { state, tone: "bad" };
-  const { text: detail, remedy } = obstacle;
-  return { state, detail, tone: "bad", actions: remedy ? [remedy] : [] };
+  // lnd does not record the cause, and the network may have changed since.
+  const { text, remedy } = obstacle;
+  return { state, detail: `Right now: ${text}`, tone: "bad", actions: remedy ? [remedy] : [] };
 }

@@ -5,7 +5,7 @@ import { describePayment, describeTerms } from "./format.ts";
 
 /** What following a payment needs to know about the lab. */
 export interface FollowContext {
-  readonly network: Pick<NetworkStatus, "nodes" | "channels" | "invoices" | "payments">;
+  readonly network: Pick<NetworkStatus, "nodes" | "channels" | "invoices" | "payments" | "isReal">;
   readonly isOffline: boolean;
 }
 
@@ -25,10 +25,13 @@ export function followInterruptedPayment(lab: FollowContext, text: string): stri
   }
   if (invoice === undefined || lab.isOffline)
     return `${start}, and its result is unknown. Look up the invoice before you pay again.`;
-  const { nodes, channels, payments } = lab.network;
+  const { nodes, channels, payments, isReal } = lab.network;
   const own = payments.find(({ paymentHash }) => paymentHash === invoice.paymentHash);
-  // The lab does not list a peer's payments, so any HTLC may be this one.
-  const isInFlight = own ? own.status !== "failed" : channels.some(({ inFlight }) => inFlight > 0);
+  // The lab names a running, simulated peer as the payer. Otherwise, any HTLC may be this one.
+  const knowsPayer = !isReal && nodes.every(({ isPeer, isOnline }) => isOnline || !isPeer);
+  const isInFlight = own
+    ? own.status !== "failed"
+    : invoice.payer !== null || (!knowsPayer && channels.some(({ inFlight }) => inFlight > 0));
   if (invoice.state === "held" || invoice.state === "released" || isInFlight)
     return `${start}, and may still go through. Don’t pay again yet.`;
   const absent = nodes.find(

@@ -104,6 +104,14 @@ test("a node that does not serve is named, with what to do about it", () => {
   assert.match(problem, /^bob is stopped/);
 });
 
+test("the command that unfreezes a node names it", () => {
+  const lab = createLab({ lnd: active, bob: active });
+  const [own = assert.fail()] = lab.view.nodes;
+  const instances = own.instances.map((each) => ({ ...each, name: "lnd-2", isPaused: true }));
+  const view = { ...lab.view, nodes: [{ ...own, instances, status: "frozen" as const }] };
+  assert.match(planIncomingPayment({ ...lab, view }).problem ?? "", / resume lnd-2”\.$/);
+});
+
 test("an invoice whose payment has failed gives way to the next, except a test invoice", () => {
   const invoices = [
     invoice("test", { memo: "Test invoice" }),

@@ -101,8 +101,10 @@ function explainNotReady(node: NodeView | undefined): string | undefined {
   if (node === undefined || node.instances.some(isServing)) return undefined;
   const { name, status } = node;
   if (status === "stopped") return `${name} is stopped. Select it in the network, and click Start.`;
-  if (status === "frozen")
-    return `${name} is frozen. Unfreeze it in Live, or with “${program} resume”.`;
+  if (status === "frozen") {
+    const frozen = node.instances.find(({ state }) => state === "SERVER_ACTIVE")?.name;
+    return `${name} is frozen. Unfreeze it in Live, or with “${program} resume ${frozen}”.`;
+  }
   if (status === "locked")
     return `${name} is locked. Unlock it from your app, or with “${program} lncli --node ${name} unlock”.`;
   if (status === "no wallet") return `${name} has no wallet. Create one from your app.`;

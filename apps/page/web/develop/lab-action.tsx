@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
+import { toPageWords } from "../../src/develop/display-names.ts";
 import { toSentence } from "../../src/view/to-sentence.ts";
 import type { ApiError } from "../runs/lab-api.ts";
 import { classes } from "../ui/classes.ts";
@@ -35,11 +36,14 @@ export function useLabAction(initialError?: ApiError): LabAction {
   const { isBusy = false, report = "" } = outcome;
   const error = outcome.conditions === conditions ? outcome.error : undefined;
   const result = typeof report === "string" ? report : report(lab);
-  const message = error ? toSentence(error.message, lab.parties) : result;
+  const message = error
+    ? toSentence(toPageWords(error.message, lab.connections), lab.parties)
+    : result;
   const clear = () => setOutcome((current) => (current.isBusy ? current : {}));
   // A message that has gone must not return if the lab gets back to the same state.
   useLayoutEffect(() => {
     if (message === "" && (outcome.error || outcome.report)) clear();
+    else if (outcome.error && !error) setOutcome({ report });
   }, [message, outcome]);
   return {
     isBusy,
@@ -51,7 +55,7 @@ export function useLabAction(initialError?: ApiError): LabAction {
       setOutcome({ isBusy: true });
       const next: Outcome = await command().then(
         (report) => ({ report }),
-        (error: ApiError) => ({ error }),
+        (error: ApiError) => ({ error, report: error.aftermath ?? "" }),
       );
       setOutcome({ ...next, conditions: await refresh() });
       return next.error === undefined;
@@ -69,7 +73,12 @@ export function ActionResult(props: { action: LabAction; children?: ComponentChi
         <div class={classes("result", error && "problem")}>
           <p>{text}</p>
           {props.children}
-          {error?.code && <code>{error.code}</code>}
+          {error?.code && !text.includes(error.code) && (
+            <span>
+              {error.reason && "lnd’s code: "}
+              <code>{error.code}</code>
+            </span>
+          )}
         </div>
       )}
     </div>

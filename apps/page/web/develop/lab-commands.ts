@@ -1,13 +1,9 @@
 /** The requests that change the lab's network. Most resolve with a confirmation. */
 
 import { formatSatoshis } from "@leaderlab/cluster-core/state";
-import type { Payment } from "@leaderlab/lnd-sim";
-import { withDisplayNames } from "../../src/develop/display-names.ts";
-import { followHeldPayment, followInterruptedPayment } from "../../src/develop/follow-payment.ts";
-import { describePayment } from "../../src/develop/format.ts";
 import type { ChannelView, NodeView } from "../../src/develop/network-view.ts";
 import { parseSatoshis } from "../../src/develop/parse-satoshis.ts";
-import { type ApiError, request } from "../runs/lab-api.ts";
+import { request } from "../runs/lab-api.ts";
 import type { Report } from "./lab-action.tsx";
 import type { Lab } from "./use-lab.ts";
 
@@ -21,8 +17,15 @@ export interface ChannelDraft {
   readonly isConfirmed: boolean;
 }
 
-export async function mine(blocks: number): Promise<string> {
-  const { height } = await request<{ readonly height: number }>("chain/mine", { blocks });
+/** The lab mines at most this many blocks in one request, and a force close can need 2,016. */
+const maxBlocksPerRequest = 1000;
+
+export async function mine(count: number): Promise<string> {
+  let height = 0;
+  for (let left = count; left > 0; left -= maxBlocksPerRequest) {
+    const blocks = Math.min(left, maxBlocksPerRequest);
+    ({ height } = await request<{ readonly height: number }>("chain/mine", { blocks }));
+  }
   return `Mined block ${height}.`;
 }
 
@@ -37,24 +40,6 @@ export async function fund(to: string, amount: string, confirmed: boolean): Prom
     (lab) => lab.connections.height === height,
     `${sent}. Mine a block to confirm it.`,
   );
-}
-
-/**
- * Pays an invoice. Without `from`, the lab chooses the payer. `payment` is missing if the payment was
- * interrupted, which is no failure: it may have gone through, or may yet.
- */
-export async function payInvoice(
-  order: { invoice: string; from?: string | undefined; satoshis?: number | undefined },
-  { connections }: Lab,
-): Promise<{ readonly payment?: Payment; readonly report: Report }> {
-  try {
-    const payment = withDisplayNames(await request<Payment>("invoices/pay", order), connections);
-    if (payment.status === "settled") return { payment, report: describePayment(payment) };
-    return { payment, report: (lab) => followHeldPayment(lab, payment) };
-  } catch (error) {
-    if (!(error as ApiError).isInterrupted) throw error;
-    return { report: (lab) => followInterruptedPayment(lab, order.invoice) };
-  }
 }
 
 export async function openChannel(draft: ChannelDraft): Promise<Report> {

@@ -9,9 +9,9 @@ import {
 import { ApiError, request } from "../runs/lab-api.ts";
 import { Button } from "../ui/button.tsx";
 import { ActionResult, useLabAction } from "./lab-action.tsx";
-import { payInvoice } from "./lab-commands.ts";
 import { type PaymentFix, suggestFix } from "./lists/suggest-fix.ts";
 import { useLab } from "./use-lab.ts";
+import { usePayInvoice } from "./use-pay-invoice.ts";
 
 type Direction = "incoming" | "outgoing";
 
@@ -65,9 +65,16 @@ export function TestPayments() {
   );
 }
 
+/** Says that nothing was paid, also after a failover has removed the error's cause. */
+function markUnpaid(error: ApiError, cause: string): ApiError {
+  const message = `nothing was paid: ${error.message}`;
+  return Object.assign(error, { message, aftermath: `Nothing was paid, because ${cause}.` });
+}
+
 function useTestPayments() {
   const lab = useLab();
   const action = useLabAction();
+  const payInvoice = usePayInvoice();
   const [attempt, setAttempt] = useState<PaymentPlan>();
   const [refused, setRefused] = useState<Direction>();
   const [failed, setFailed] = useState<readonly string[]>([]);
@@ -83,13 +90,21 @@ function useTestPayments() {
     const { from, to, satoshis, memo, needsAmount } = plan;
     const { invoice, payee } =
       plan.invoice === undefined
-        ? await request<Invoice>("invoices", { payee: to, satoshis, memo })
+        ? await request<Invoice>("invoices", { payee: to, satoshis, memo }).catch(
+            (error: ApiError) => {
+              throw markUnpaid(error, "the invoice could not be created");
+            },
+          )
         : { invoice: plan.invoice, payee: to };
     setAttempt({ ...plan, invoice, to: to ?? payee ?? undefined });
     const order = { invoice, from, satoshis: needsAmount ? satoshis : undefined };
     try {
-      return (await payInvoice(order, lab)).report;
+      return (await payInvoice(order)).report;
     } catch (error) {
+      const ownReason = to === lab.appNode ? "payee_offline" : "payer_offline";
+      // The invoice is not at fault, so the next click tries it again.
+      if ((error as ApiError).reason === ownReason)
+        throw markUnpaid(error as ApiError, `${lab.appNode} was not serving`);
       setFailed((earlier) => [...earlier, invoice]);
       throw error;
     }

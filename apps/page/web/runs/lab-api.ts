@@ -20,6 +20,8 @@ export class ApiError extends Error {
   code: string | undefined;
   /** Whether the lab may still have carried out the request. */
   isInterrupted = false;
+  /** What to say once the cause is gone. By default, the error then just disappears. */
+  aftermath: string | undefined;
   /** Why no reply arrived, if none did. */
   noReply: "timeout" | "disconnected" | undefined;
 }

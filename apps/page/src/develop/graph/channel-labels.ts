@@ -55,27 +55,31 @@ export function labelChannels(
     ) === 0 && !spot.cells.some((cell) => taken.some((rect) => overlaps(cell, rect)));
   // Long level figures between several steep lines could belong to either.
   const mayBeLevel = !isExact || highlighted.length === 1;
-  for (const kind of ["near", "note", "far"] as const) {
+  const findSpots = (line: ChannelLine, kind: ChannelLabel["kind"], text: string) =>
+    listSpots(line, text, stations[isExact ? kind : "note"], mayBeLevel)
+      .filter((each) => isFree(each, line))
+      .sort((a, b) => countCovered(a, lines) - countCovered(b, lines))
+      .map((spot) => ({ ...spot, text }));
+  // A channel's state comes first, because nothing else in the graph spells it out.
+  for (const kind of ["note", "near", "far"] as const) {
     for (const line of highlighted) {
-      const text = getText(line, kind, isExact);
-      if (text === "") continue;
-      const [spot] = listSpots(line, text, stations[isExact ? kind : "note"], mayBeLevel)
-        .filter((each) => isFree(each, line))
-        .sort((a, b) => countCovered(a, lines) - countCovered(b, lines));
+      const [spot] = listTexts(line, kind, isExact).flatMap((text) => findSpots(line, kind, text));
       if (spot === undefined) continue;
       const { cells, ...position } = spot;
       taken.push(...cells);
-      labels.push({ channelPoint: line.channel.channelPoint, kind, text, ...position });
+      labels.push({ channelPoint: line.channel.channelPoint, kind, ...position });
     }
   }
   return labels;
 }
 
-function getText({ channel, near }: ChannelLine, kind: ChannelLabel["kind"], isExact: boolean) {
-  if (kind === "note") return Object.values(channel.note ?? {}).join(", ");
+/** Returns the wordings of a label, longest first. */
+function listTexts({ channel, near }: ChannelLine, kind: ChannelLabel["kind"], isExact: boolean) {
+  const { note } = channel;
+  if (kind === "note") return note ? [Object.values(note).join(", "), note.title] : [];
   const { balance } = orderSides(channel, near)[kind === "near" ? 0 : 1];
-  if (isExact) return formatSatoshis(balance);
-  return kind === "near" ? compact.format(balance).replace("K", "k") : "";
+  if (isExact) return [formatSatoshis(balance)];
+  return kind === "near" ? [compact.format(balance).replace("K", "k")] : [];
 }
 
 /** Text runs along its line, except beside a steep one, where it may stay level. */

@@ -165,3 +165,15 @@ test("a selection that is gone falls back to its node, and then to the app's", (
   assert.deepEqual(resolveSelection(twelve, { node: "n3", channel: "closed" }), { node: "n3" });
   assert.deepEqual(resolveSelection(twelve, { node: "removed" }), { node: "n0" });
 });
+
+test("a closing channel keeps its note beside a parallel one", () => {
+  const note = { title: "Force-closing", detail: "1199 blocks" };
+  const { nodes, channels } = buildNetwork(2, "0-1 0-1");
+  const boxes = new Map(
+    nodes.map((node, index) => [node.name, { ...measureNode(node), x: 330 * index, y: 0 }]),
+  );
+  const closing = channels.with(0, { ...(channels[0] as ChannelView), note });
+  const lines = layOutChannels(closing, boxes, { node: "n0" });
+  const labels = labelChannels(lines, [...boxes.values()], true);
+  assert.match(labels.find(({ kind }) => kind === "note")?.text ?? "", /^Force-closing/);
+});

@@ -28,7 +28,7 @@ interface PayDialogProps extends PayRequest {
 export function PayDialog({ invoice, error, payer, onPayer, onClose }: PayDialogProps) {
   const lab = useLab();
   const action = useLabAction(error);
-  const { bind, decoded, satoshis, preimage, pay, expire } = usePayment(invoice);
+  const { bind, decoded, needsAmount, satoshis, preimage, pay, expire } = usePayment(invoice);
   const typed = bind("invoice").value;
   const [subject, setSubject] = useState(invoice);
   /** A result is shown only under the invoice that it is about. */
@@ -54,7 +54,7 @@ export function PayDialog({ invoice, error, payer, onPayer, onClose }: PayDialog
           placeholder="lnbcrt… or lightning:…"
           {...bind("invoice")}
         />
-        {decoded?.satoshis === null && (
+        {needsAmount && (
           <TextField
             ref={focusOnMount}
             label="Amount to pay, sat"

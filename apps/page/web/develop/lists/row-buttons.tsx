@@ -4,8 +4,8 @@ import { type ApiError, request } from "../../runs/lab-api.ts";
 import { Button } from "../../ui/button.tsx";
 import { classes } from "../../ui/classes.ts";
 import type { LabAction, Report } from "../lab-action.tsx";
-import { payInvoice } from "../lab-commands.ts";
 import { type Lab, useLab } from "../use-lab.ts";
+import { type PayInvoice, usePayInvoice } from "../use-pay-invoice.ts";
 import type { PayRequest } from "./pay-dialog.tsx";
 
 /** What a row asks of the rest of the view. */
@@ -40,12 +40,13 @@ const collectOutcomes = { collect: "all", lose: "none" };
 /** The actions of an invoice or a payment. */
 export function RowButtons({ row, handlers, progress, focusTarget }: RowButtonsProps) {
   const lab = useLab();
+  const payInvoice = usePayInvoice();
   const run = (action: RowAction) => {
     focusTarget.current?.focus();
     handlers.onAct(row.key);
     void progress.run(() =>
       action.kind === "pay"
-        ? pay(row, handlers, lab)
+        ? pay(row, handlers, lab, payInvoice)
         : perform(action, row, handlers).then(() => ""),
     );
   };
@@ -67,13 +68,14 @@ async function pay(
   { invoice, satoshis }: ActivityRow,
   handlers: RowHandlers,
   lab: Lab,
+  payInvoice: PayInvoice,
 ): Promise<Report> {
   if (satoshis === null) {
     handlers.onUnpaid({ invoice });
     return "";
   }
   try {
-    const { payment, report } = await payInvoice({ invoice }, lab);
+    const { payment, report } = await payInvoice({ invoice });
     return payment ? "" : report;
   } catch (error) {
     // The dialog shows the error for as long as the lab stays as it is now.

@@ -3,11 +3,11 @@ import { useCallback, useLayoutEffect, useState } from "preact/hooks";
 import { withDisplayNames } from "../../../src/develop/display-names.ts";
 import { findInvoice } from "../../../src/develop/follow-payment.ts";
 import { parseSatoshis } from "../../../src/develop/parse-satoshis.ts";
-import { request } from "../../runs/lab-api.ts";
+import { type ApiError, request } from "../../runs/lab-api.ts";
 import { useFields } from "../../ui/use-fields.ts";
 import { useLatest } from "../../ui/use-latest.ts";
-import { payInvoice } from "../lab-commands.ts";
 import { useLab } from "../use-lab.ts";
+import { usePayInvoice } from "../use-pay-invoice.ts";
 
 /** Shorter text cannot be an invoice, so it is not decoded while the user types. */
 const minInvoiceLength = 100;
@@ -15,12 +15,16 @@ const minInvoiceLength = 100;
 /** Holds an invoice as it is typed, decodes it, and has the commands that pay or expire it. */
 export function usePayment(initialInvoice: string) {
   const lab = useLab();
+  const payInvoice = usePayInvoice();
   const [{ invoice, amount }, bind] = useFields({ invoice: initialInvoice, amount: "" });
   const [decoded, setDecoded] = useState<Invoice>();
   const [attempt, setAttempt] = useState<{
     satoshis?: number | undefined;
     preimage?: string | null;
   }>({});
+  /** Text that is no invoice, such as a node's name, but which the lab can pay if given an amount. */
+  const [amountless, setAmountless] = useState<string>();
+  const needsAmount = decoded?.satoshis === null || amountless === invoice;
   const typed = useLatest(invoice);
   const decode = useCallback(async () => {
     if (invoice.length < minInvoiceLength) return;
@@ -35,13 +39,20 @@ export function usePayment(initialInvoice: string) {
 
   const pay = async (from: string) => {
     if (invoice.trim() === "") throw new RangeError("Paste the invoice that you want to pay.");
-    const needsAmount = decoded?.satoshis === null;
     const satoshis = needsAmount ? parseSatoshis(amount) : undefined;
     if (needsAmount && !satoshis)
-      throw new RangeError("This invoice has no amount. Enter how much to pay.");
+      throw new RangeError(
+        `This ${decoded ? "invoice" : "payment"} has no amount. Enter how much to pay.`,
+      );
     setAttempt({ satoshis });
     const body = { invoice, from: from || undefined, satoshis };
-    const { payment, report } = await payInvoice(body, lab).finally(decode);
+    const { payment, report } = await payInvoice(body)
+      .catch((error: ApiError) => {
+        if (error.reason !== "no_amount") throw error;
+        setAmountless(invoice);
+        throw new RangeError("Enter the amount to pay.");
+      })
+      .finally(decode);
     setAttempt({ preimage: payment?.preimage ?? null });
     return report;
   };
@@ -57,6 +68,7 @@ export function usePayment(initialInvoice: string) {
       ...withDisplayNames(decoded, lab.connections),
       state: findInvoice(lab, invoice)?.state ?? decoded.state,
     },
+    needsAmount,
     satoshis,
     preimage: attempt.preimage,
     pay,

@@ -14,11 +14,14 @@ interface ChannelListProps {
 export function ChannelList({ node, onSelect }: ChannelListProps) {
   const { name, channels, isOwn } = node;
   if (channels.length === 0) return null;
+  const canClose = channels.some(({ status }) => status !== "closing");
   return (
     <div class={classes("channel-list", isOwn && "own")}>
       <div class="heading">
         <h3>{pluralize(channels.length, "channel")}</h3>
-        <span class="quiet">Select {channels.length === 1 ? "it" : "one"} to close it</span>
+        <span class="quiet">
+          Select {channels.length === 1 ? "it" : "one"} {canClose ? "to close it" : "for details"}
+        </span>
       </div>
       {channels.map((channel) => {
         const { channelPoint, capacity, inFlight, state, note } = channel;
