@@ -21,6 +21,7 @@ import {
   type TimingSettings,
   timingCaveats,
   timingOf,
+  toConfLines,
   toleratedOutageMs,
 } from "@leaderlab/lnd-timing";
 import { formatCommand } from "@leaderlab/text";
@@ -222,15 +223,6 @@ function renderChanges(
     ...label("Limit", showsLimit ? [explainAdviceLimit(suggestion.settings)] : []),
     ...label("Note", notes).map((line) => style.dim(line)),
   ].map((line) => `  ${line}`);
-}
-
-/** Writes lnd's flags as sections of an lnd.conf, and changes to the probe as comments. */
-function toConfLines(changes: readonly string[]): string[] {
-  const lines = changes.flatMap((change) => {
-    const [, option, section] = /^--((\w+)\..*)$/.exec(change) ?? [];
-    return option === undefined ? `; also set the readiness ${change}` : [`[${section}]`, option];
-  });
-  return [...new Set(lines)];
 }
 
 /** Lists what a suggestion improves, so that the reader can weigh it against its costs. */

@@ -26,10 +26,11 @@ test("a reader who has only answered the opening question starts at lesson 0", (
   assert.equal(nextOnPath(new Set(["two-leaders"]), "two-leaders"), "basics");
 });
 
-test("a score is six binary digits", () => {
+test("a score is up to six binary digits", () => {
   const score = parseScore("101011") ?? [];
   assert.deepEqual([describeScore(score), formatScore(score)], ["4 of 6", "101011"]);
-  for (const text of ["", "10101", "1010112", "10101x"]) assert.equal(parseScore(text), undefined);
+  for (const text of ["", "1010111", "1010112", "10101x"])
+    assert.equal(parseScore(text), undefined);
 });
 
 test("each term is marked once, the longest first, and never inside a name", () => {

@@ -115,7 +115,7 @@ export function nextOnPath(finished: ReadonlySet<string>, current?: string): str
   return later.find(isOpen) ?? questions.find(isOpen);
 }
 
-/** Whether each question of the core path was guessed correctly on the first attempt. */
+/** Whether each first guess on the core path was correct. A skipped question is left out. */
 export type Score = readonly boolean[];
 
 /** Formats a score for a link, such as `101011`. */
@@ -125,7 +125,7 @@ export function formatScore(score: Score): string {
 
 /** Parses the result of `formatScore`. Returns undefined if the text is not a score. */
 export function parseScore(text: string): Score | undefined {
-  if (text.length !== coreQuestions.length || !/^[01]+$/.test(text)) return undefined;
+  if (text.length > coreQuestions.length || !/^[01]+$/.test(text)) return undefined;
   return [...text].map((digit) => digit === "1");
 }
 

@@ -63,8 +63,9 @@ export function listPreviews(
   }
   for (const [name, successor] of mergedLessons)
     previews.set(`lesson=${name}`, previews.get(`lesson=${successor}`) ?? sitePreview);
-  for (let bits = 0; bits < 2 ** coreQuestions.length; bits++) {
-    const digits = bits.toString(2).padStart(coreQuestions.length, "0");
+  // Without their leading 1, these numbers are all scores of every length.
+  for (let bits = 2; bits < 2 ** (coreQuestions.length + 1); bits++) {
+    const digits = bits.toString(2).slice(1);
     const title = `How clusters fail: I got ${describeScore(parseScore(digits) ?? [])}. Your turn.`;
     previews.set(`score=${digits}`, { ...sitePreview, title });
   }

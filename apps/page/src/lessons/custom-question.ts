@@ -1,5 +1,13 @@
-import { measureService, StateHistory, type TimelineEvent } from "@leaderlab/cluster-core/state";
+import {
+  initialState,
+  measureService,
+  nextState,
+  StateHistory,
+  type TimelineEvent,
+} from "@leaderlab/cluster-core/state";
 import { type EventPattern, matches } from "@leaderlab/experiments/scenarios";
+import { formatDuration } from "../view/format-time.ts";
+import { storyLine } from "../view/story.ts";
 import type { GuessValue, QuestionRun, QuestionWithRun } from "./prompt.ts";
 
 /** The maximum length of the description in a question's link. */
@@ -83,9 +91,10 @@ export function buildQuestion(
   const events = run.events.filter(({ atMs }) => atMs <= nowMs);
   const ask = `${sentence} ${topic.ask}`.trim();
   // The diagram hides the leases until the guess is made.
-  const text = run.isStandalone
+  const lease = run.isStandalone
     ? ""
     : `A lease expires ${run.ttlMs / 1000} s after its last renewal.`;
+  const text = `${describeComingActions(events, stopMs, answerEvent)} ${lease}`.trim();
   const withAnswer = (answer: GuessValue) => ({ text, run: { ...run, events, nowMs, answer } });
   if (topic.answerIsNode && "node" in answerEvent) {
     const choices = new StateHistory(events).last.nodes.map((node) => node.name);
@@ -93,6 +102,28 @@ export function buildQuestion(
   }
   const time = { closeMs: Math.max(1000, elapsedMs / 5) };
   return { prompt: { ask, choices: [], time }, ...withAnswer(elapsedMs) };
+}
+
+const maxNamedActions = 5;
+
+/** Names what the author does between a question and its answer, which nobody could guess. */
+function describeComingActions(
+  events: readonly TimelineEvent[],
+  stopMs: number,
+  answer: TimelineEvent,
+): string {
+  const actions: string[] = [];
+  let state = initialState();
+  for (const event of events.filter(({ seq }) => seq < answer.seq)) {
+    const before = state;
+    state = nextState(before, event);
+    const line = event.atMs > stopMs ? storyLine(event, state, before) : undefined;
+    if (line?.isAction) actions.push(`${line.caption} (in ${formatDuration(event.atMs - stopMs)})`);
+  }
+  if (actions.length === 0) return "";
+  const more = actions.length - maxNamedActions;
+  const named = [...actions.slice(0, maxNamedActions), ...(more > 0 ? [`and ${more} more`] : [])];
+  return `Still to come: ${named.join("; ")}.`;
 }
 
 /**

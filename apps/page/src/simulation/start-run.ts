@@ -7,7 +7,7 @@ import {
   type TimedStep,
 } from "@leaderlab/experiments/memory";
 import type { Expectation, ExpectationResult } from "@leaderlab/experiments/scenarios";
-import { lndStates } from "@leaderlab/lnd-timing";
+import { lndStates, recommendedProbe } from "@leaderlab/lnd-timing";
 import type { LessonExpectation, LessonScenario } from "../lessons/lesson.ts";
 import { defaultProbe } from "../view/probe-request.ts";
 import { type Recordings, type RunHandle, TimelineRun } from "./run-handle.ts";
@@ -62,6 +62,9 @@ export async function startRun(
 
 type State = (typeof lndStates)[number];
 
+/** A probe that takes longer than the timeout which the course recommends fails. */
+const { timeoutMs } = recommendedProbe.timings;
+
 /** The last evaluation, because callers ask several questions about one probe. */
 let evaluated: { readonly probe: string; readonly judgements: readonly ProbeVerdict[] } | undefined;
 
@@ -69,7 +72,7 @@ let evaluated: { readonly probe: string; readonly judgements: readonly ProbeVerd
 async function evaluateProbe(probe: string): Promise<readonly ProbeVerdict[]> {
   const { judgeIn } = await import("@leaderlab/check-shell/judge-in");
   if (evaluated?.probe !== probe)
-    evaluated = { probe, judgements: await judgeIn(lndStates, probe) };
+    evaluated = { probe, judgements: await judgeIn(lndStates, probe, { timeoutMs }) };
   return evaluated.judgements;
 }
 
@@ -130,7 +133,7 @@ async function judgeLiveness(
   { liveness = "" }: LessonScenario,
 ): Promise<ExpectationResult> {
   const { judgeIn } = await import("@leaderlab/check-shell/judge-in");
-  const passes = (await judgeIn(states, liveness)).includes("yes");
+  const passes = (await judgeIn(states, liveness, { timeoutMs })).includes("yes");
   return {
     expectation: `the liveness probe fails in ${states.join(" and ")}`,
     ...(passes && { problem: "it passes" }),

@@ -33,6 +33,7 @@ export interface Answer {
 }
 
 const missingProgramRule = "PROBE004";
+const missingTimeoutRule = "PROBE017";
 
 /** `check` may advise wget to fit a short timeout. The page advises the probe that the course teaches. */
 const lncliAdvice = `Use lncli, which the image has: ${recommendedProbe.command}. Set timeoutSeconds: ${recommendedProbe.timings.timeoutMs / 1000}.`;
@@ -59,11 +60,24 @@ export function answerProbe(probe: ProbeVerdict | undefined): Answer {
   };
 }
 
+function chooseFix({ finding, ownLimitSeconds, usesWget }: ProbeVerdict): string | undefined {
+  if (finding?.rule === missingTimeoutRule && ownLimitSeconds !== undefined)
+    return `Set timeoutSeconds: ${ownLimitSeconds + 1}, so that the probe's own limit ends it first.`;
+  const advisesWget = !usesWget && /\bwget\b/.test(finding?.advice ?? "");
+  return finding?.rule === missingProgramRule || advisesWget ? lncliAdvice : finding?.advice;
+}
+
 function describeVerdict(probe: ProbeVerdict): Answer {
   const { outcome, finding } = probe;
   const states = selectStates(probe);
-  const reason = finding && `The reason: ${finding.message} (${finding.rule}).`;
-  const fix = finding?.rule === missingProgramRule ? lncliAdvice : finding?.advice;
+  // The page has none of the command's flags.
+  const message = finding?.message.replace(/, so that is an error only if you pass --.*/, "");
+  const reason = finding && `The reason: ${message} (${finding.rule}).`;
+  const fix = chooseFix(probe);
+  if (probe.ignoresLnd) {
+    const rest = "It has no command that queries lnd, so it can't tell the leader from a standby.";
+    return { lead: "No", rest, isProblem: true, fix: lncliAdvice };
+  }
   if (outcome === "broken") {
     const passesOnStandby = states.some((row) => row.state === "WAITING_TO_START" && row.isWrong);
     const lead = passesOnStandby ? "No, it sends clients to standbys" : "No";

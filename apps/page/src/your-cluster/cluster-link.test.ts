@@ -27,3 +27,11 @@ test("a link keeps the kind of tables, on which the failover's caveat depends", 
   const conf = "db.backend=postgres\ndb.use-native-sql=true";
   assert.equal(readClusterLink(writeClusterLink({ ...exampleForm, conf })).conf, conf);
 });
+
+test("a link keeps the section of each of its lines, and no other", () => {
+  const conf = "[bitcoin]\nbitcoin.mainnet=1\n[db]\ncluster.enable-leader-election=true\n[tor]";
+  assert.equal(
+    readClusterLink(writeClusterLink({ ...exampleForm, conf })).conf,
+    "[db]\ncluster.enable-leader-election=true",
+  );
+});

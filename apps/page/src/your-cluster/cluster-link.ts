@@ -44,9 +44,12 @@ const shareableLinePattern =
 
 /** Returns the URL fragment for a form or a run. */
 export function writeClusterLink(values: ClusterForm | RunLink): string {
+  const isHeader = (line: string) => /^\s*\[[\w ]*\]\s*$/.test(line);
+  // lnd rejects an option in the wrong section, so each line keeps its header.
   const conf = values.conf
     .split(/\r?\n/)
-    .filter((line) => shareableLinePattern.test(line))
+    .filter((line) => isHeader(line) || shareableLinePattern.test(line))
+    .filter((line, index, lines) => !isHeader(line) || !isHeader(lines[index + 1] ?? line))
     .join("\n");
   return `cluster&${new URLSearchParams({ ...values, conf })}`;
 }

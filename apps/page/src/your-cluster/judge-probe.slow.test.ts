@@ -29,3 +29,11 @@ test("a curl command keeps its own caveat, which is no reason for a yes", async 
   );
   assert.equal(lead, "Yes, with a caveat, if your image has curl");
 });
+
+test("the advice is something that the page can take", async () => {
+  const { fix } = await answer(asYaml("timeout 4 lncli state | grep -q SERVER_ACTIVE"));
+  assert.match(fix ?? "", /^Set timeoutSeconds: 5,/);
+  assert.match((await answer("lncli getinfo")).rest, /from SERVER_ACTIVE \(PROBE010\)\.$/);
+  assert.match((await answer("true")).rest, /no command that queries lnd/);
+  assert.equal((await answer("my-check")).lead, "Unknown");
+});

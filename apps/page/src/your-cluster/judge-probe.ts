@@ -25,6 +25,11 @@ export interface ProbeVerdict {
   readonly syntaxError?: string | undefined;
   /** Whether it is a command that calls curl. Unlike YAML, a command is judged without an image. */
   readonly assumesCurl?: boolean;
+  /** Whether it is a command that the shell can run, but which never calls lnd. */
+  readonly ignoresLnd?: boolean;
+  readonly usesWget?: boolean;
+  /** The limit that it sets itself with `timeout`, in seconds. */
+  readonly ownLimitSeconds?: number | undefined;
 }
 
 /** Whether a finding says that the image lacks `pipefail` or a program that the probe needs. */
@@ -72,13 +77,18 @@ async function check(text: string, release: LndRelease): Promise<ProbeVerdict> {
     report.findings.filter((item) => item.severity === severity),
   );
   const rows = report.tables[0]?.rows ?? [];
+  const problems = report.problems.join("\n");
+  const ownLimit = /\btimeout["', ]+(\d+)\b/.exec(text)?.[1];
   return {
     outcome: outcomeOf(report),
     finding: report.findings.find(isImageError) ?? mostSevere,
     states: rows.map((row) => ({ state: row.state, verdict: row.verdict, isWrong: breaks(row) })),
     timings: report.probes[0]?.timings,
-    syntaxError: /the script is not understood \((.*?)\); /.exec(report.problems.join("\n"))?.[1],
+    syntaxError: /the script is not understood \((.*?)\); /.exec(problems)?.[1],
     assumesCurl: !isYaml && /\bcurl\b/.test(text),
+    ignoresLnd: /no reachable command that queries lnd.*with --command/.test(problems),
+    usesWget: /\bwget\b/.test(text),
+    ownLimitSeconds: ownLimit === undefined ? undefined : Number(ownLimit),
   };
 }
 

@@ -12,7 +12,7 @@ const [attempts, timeout] = ["healthcheck.leader.attempts", "healthcheck.leader.
 for (const [title, lines, withHandover, withoutHandover] of [
   ["lnd's defaults get both profiles", [], short, long],
   ["the profile with the handover needs no change", [postgres, ...short], [], long],
-  ["the profile with the handover is untested on etcd", short, short, long],
+  ["a move to Postgres needs no other lease", short, [], long],
   ["the profile without the handover needs no change", long, short, []],
   [
     "a leader check that is off is turned on",

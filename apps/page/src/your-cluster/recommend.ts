@@ -19,12 +19,8 @@ export type RecommendedOptions = Readonly<Record<keyof typeof profiles, readonly
 export function recommendOptions(settings: TimingSettings): RecommendedOptions {
   const { withHandover, withoutHandover } = profiles;
   const guarded = { ...settings, database: "postgres", watchdog: true, handover: true } as const;
-  const options = listOptions(withHandover, guarded);
-  // The handover has been tested only on Postgres.
-  const needsPostgres = settings.database !== "postgres";
   return {
-    withHandover:
-      options.length === 0 && needsPostgres ? listProfileOptions(withHandover) : options,
+    withHandover: listOptions(withHandover, guarded),
     withoutHandover: listOptions(withoutHandover, settings),
   };
 }

@@ -49,10 +49,10 @@ export function CourseScreen({ course, friendsScore }: CourseProps) {
               </section>
             )}
             {score ? (
-              <>
-                <WhatToDeploy course={course} />
+              <div class="ending">
                 <ScoreLine course={course} score={score} />
-              </>
+                <WhatToDeploy course={course} />
+              </div>
             ) : (
               <ol class="path" aria-label="Core path">
                 {corePath.map((name) => (
@@ -124,7 +124,7 @@ function PathHeading({ formerScore }: { formerScore: Score | undefined }) {
     <>
       <h1>{sitePreview.title}</h1>
       <p class="quiet">
-        {formerScore
+        {formerScore?.length
           ? `You got ${describeScore(formerScore)} on the earlier core path. It now builds one cluster, and ends with what to deploy.`
           : "Your shop's payment servers have a bad week. Fix one failure a day, and end with a cluster to deploy."}
       </p>

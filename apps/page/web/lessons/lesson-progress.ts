@@ -50,6 +50,13 @@ export class LessonProgress {
     return corePath.filter((name) => firstGuesses.get(name) === false && !answered.includes(name));
   }
 
+  /** The lessons of the core path that were solved from the landing page or a link to the result. */
+  get toGuess(): readonly string[] {
+    const { firstGuesses, solved } = this;
+    const names = coreQuestions.map(({ lesson }) => lesson);
+    return names.filter((name) => solved.has(name) && !firstGuesses.has(name));
+  }
+
   /** The finished lessons of the core path whose task is not solved. */
   get toFix(): readonly string[] {
     const { finished, solved } = this;
@@ -104,7 +111,7 @@ export class LessonProgress {
   #scoreOn(questions: readonly string[]): Score | undefined {
     const { finished, firstGuesses } = this;
     if (!questions.every((name) => finished.has(name))) return undefined;
-    return questions.map((name) => firstGuesses.get(name) === true);
+    return questions.flatMap((name) => firstGuesses.get(name) ?? []);
   }
 
   get #missedLessons(): Map<string, number> {

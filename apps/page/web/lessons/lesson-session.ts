@@ -1,4 +1,4 @@
-import type { CustomSettings } from "../../src/lessons/custom-settings.ts";
+import { type CustomSettings, readTimings } from "../../src/lessons/custom-settings.ts";
 import type { Lesson } from "../../src/lessons/lesson.ts";
 import {
   type Choices,
@@ -73,6 +73,16 @@ export class LessonSession extends QuestionSession {
   get fix(): ReturnType<typeof compareWithSolution> {
     const hasOwn = (this.custom.conf + this.custom.probe).trim() !== "";
     return hasOwn ? "other" : compareWithSolution(this.lesson, this.chosen);
+  }
+
+  /** The fix's trade-off. It also holds for the reader's own value of the setting that the fix changes. */
+  get cost(): string | undefined {
+    const { change, solution, cost } = this.lesson.task;
+    const flags = Object.entries(change).map(([path, setting]) =>
+      path in solution && "flag" in setting ? setting.flag : undefined,
+    );
+    const setsFlag = readTimings(this.custom.conf).some(({ name }) => flags.includes(name));
+    return this.fix !== "other" || setsFlag ? cost : undefined;
   }
 
   /** Whether the displayed run meets every goal. */

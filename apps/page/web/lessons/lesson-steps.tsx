@@ -124,9 +124,9 @@ function RerunStep({ session, lanes }: LessonStepProps) {
 
 /** The final step. Advice and commands appear only here, because they give away the fix. */
 function SolvedStep({ session, lanes }: LessonStepProps) {
-  const { lesson, displayedRun, fix } = session;
-  // These texts describe the lesson's own fix.
-  const { cost, result } = fix === "other" ? {} : lesson.task;
+  const { lesson, displayedRun, fix, cost } = session;
+  // This text describes the lesson's own fix.
+  const result = fix === "other" ? undefined : lesson.task.result;
   const isPhone = useStepLayout() === "phone";
   const isOnPath = corePath.includes(lesson.lesson);
   const changes = (

@@ -9,7 +9,7 @@ import { Choices, hasChoices, TimeField } from "./guess-fields.tsx";
 import { MomentList } from "./moment-list.tsx";
 import { Prose, Sentence, Unbroken } from "./prose.tsx";
 import type { QuestionSession } from "./question-session.ts";
-import { Step, type StepButton } from "./step.tsx";
+import { Step, type StepButton, StepDiagram } from "./step.tsx";
 import { type StepLayout, useStepLayout } from "./step-context.ts";
 
 interface QuestionStepProps {
@@ -35,6 +35,14 @@ export function QuestionStep(props: QuestionStepProps) {
 function GuessStep({ session, lanes }: QuestionStepProps) {
   const { guess, prompt, text } = session;
   const layout = useStepLayout();
+  const fields = hasChoices(session, layout) ? (
+    <Choices session={session} />
+  ) : (
+    <>
+      {lanes}
+      <TimeField session={session} />
+    </>
+  );
   return (
     <Step
       heading={<Unbroken text={prompt.ask} />}
@@ -45,13 +53,13 @@ function GuessStep({ session, lanes }: QuestionStepProps) {
       others={[{ caption: "Skip the guess", onClick: () => session.watch(undefined) }]}
     >
       <Prose blocks={text.before} />
-      {hasChoices(session, layout) ? (
-        <Choices session={session} />
+      {layout === "phone" ? (
+        <div class="guess-area">
+          <StepDiagram />
+          {fields}
+        </div>
       ) : (
-        <>
-          {lanes}
-          <TimeField session={session} />
-        </>
+        fields
       )}
     </Step>
   );

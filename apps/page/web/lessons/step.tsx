@@ -42,8 +42,8 @@ export function Step(props: StepProps) {
   useShortcuts({ N: shortcutButton?.onClick });
   const isOnStage = narration !== undefined && layout !== "phone";
   const isButtonOnStage = isOnStage && layout === "panel";
-  // The steps of a task place the diagram themselves, with `StepDiagram`.
-  const placesDiagram = phase === "repair" || phase === "solved";
+  // The guess and the steps of a task place the diagram themselves, with `StepDiagram`.
+  const placesDiagram = phase === "guess" || phase === "repair" || phase === "solved";
   const heading = <StepHeading {...props} as={isOnStage || layout === "phone" ? "h1" : "h2"} />;
   const mainButton = (
     <button type="submit" form="step" class="main" data-part="next-step" disabled={!next.onClick}>

@@ -1,3 +1,4 @@
+import { toConfLines } from "@leaderlab/lnd-timing";
 import { coreQuestions, lessonHash } from "../../src/course/curriculum.ts";
 import { deployment, deploymentGuides, deploymentLimits } from "../../src/course/deployment.ts";
 import { hasManual } from "../screens/host.ts";
@@ -59,7 +60,7 @@ function Setup() {
         This command writes all six parts for Kubernetes, on the test network signet. You provide
         etcd, Postgres and a Bitcoin node (bitcoind).
       </Snippet>
-      <Snippet name="the settings" text={deployment.options.join("\n")}>
+      <Snippet name="the settings" text={toConfLines(deployment.options).join("\n")}>
         It sets the lease, and the leader check that backs up the watchdog. Don't use them without
         the other parts.
       </Snippet>
@@ -83,7 +84,7 @@ function Snippet({ name, text, children }: { name: string; text: string; childre
   return (
     <div class="snippet-row">
       <p>{children}</p>
-      <pre>
+      <pre class={text.includes("\n[") ? "sections" : undefined}>
         {/* A line break inside a flag would make it look like two. */}
         {text.split(/(\s)/).map((word, index) => (
           <span key={index} class={index % 2 === 0 ? "term" : undefined}>

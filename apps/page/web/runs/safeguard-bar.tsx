@@ -7,6 +7,7 @@ import {
 import { program } from "@leaderlab/text";
 import { allowsWatchdog } from "../../src/run-link.ts";
 import { describeChange, safeguardNames, tradeOffs } from "../../src/setting-change.ts";
+import { formatFigure } from "../../src/view/harm.ts";
 import { areSafeguardsRelevant, describeInterventions } from "../../src/view/safeguards.ts";
 import { Command } from "../ui/copy-button.tsx";
 import { SelectField } from "../ui/fields.tsx";
@@ -71,6 +72,13 @@ export function ReplayComparison({ run: { comparison, spec } }: { run: Simulated
   const { title, labels, tradeOff } = describeChange(before.settings, after.settings, active);
   return (
     <HarmBars title={title} labels={labels} harms={[before.harm, after.harm]}>
+      {before.harmOnEtcd && (
+        <p>
+          The fence needs Postgres, so both runs use it. With the data in etcd, the downtime was{" "}
+          {formatFigure(before.harmOnEtcd.downtime)} (split brain:{" "}
+          {formatFigure(before.harmOnEtcd.splitBrain)}).
+        </p>
+      )}
       <p>
         <b>{tradeOff.name}:</b> {tradeOff.gain} <b>Trade-off:</b> {tradeOff.cost}
         {isUnguardedEtcd && ` ${timingCaveats.simulation}`}

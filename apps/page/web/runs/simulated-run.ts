@@ -11,6 +11,7 @@ import {
 import { changeSettings, type ReplaySettings } from "../../src/setting-change.ts";
 import type { RunSpec } from "../../src/simulation/start-run.ts";
 import { type Harm, measureHarm } from "../../src/view/harm.ts";
+import type { Run } from "../../src/view/run.ts";
 import { listActiveSafeguards, type Safeguards } from "../../src/view/safeguards.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
 import { Player } from "../player/player.ts";
@@ -33,6 +34,13 @@ interface Outcome {
   readonly harm: Harm;
   /** The safeguards that intervened. */
   readonly active: readonly (keyof Safeguards)[];
+  /** What the user saw on etcd, if the run was simulated again on Postgres for the comparison. */
+  readonly harmOnEtcd?: Harm;
+}
+
+function measure(settings: ReplaySettings, events: Run["events"], endMs: number): Outcome {
+  const harm = measureHarm(events, endMs, { isFenced: settings.fence === true });
+  return { settings, harm, active: listActiveSafeguards(events) };
 }
 
 /**
@@ -138,21 +146,40 @@ export class SimulatedRun extends Store implements RunSource {
     // An outage that never ends would look longer in the run that was simulated further.
     const lastMs = Math.max(0, ...steps.map(({ atMs }) => atMs));
     const untilMs = lastMs + Math.max(maxComparedMs, getLookaheadMs(previous));
-    const before = steps.length > 0 ? this.#measure(untilMs) : undefined;
-    const scenario = { ...this.#spec.scenario, ...changeSettings(this.#spec.scenario, change) };
+    const endMs = Math.min(this.player.knownMs, untilMs);
+    let before = steps.length > 0 ? this.#measure(endMs) : undefined;
+    const scenario = {
+      ...previous.scenario,
+      // The fence needs Postgres. The data stays there, so that the switch changes only the fence.
+      ...(previous.scenario.fence && { database: "postgres" as const }),
+      ...changeSettings(previous.scenario, change),
+    };
     // The switch moves at once, while the run is still being simulated.
-    this.#spec = { ...this.#spec, scenario };
+    this.#spec = { ...previous, scenario };
     this.player.setPlaying(false);
+    if (before && scenario.fence && scenario.database !== "postgres")
+      before = await this.#measureOnPostgres(previous, endMs, before);
     await this.#play(this.#spec, steps[0]?.atMs, before);
     this.#keep(previous);
   }
 
-  #measure(untilMs = Number.POSITIVE_INFINITY): Outcome {
-    const { knownEvents: events, knownMs } = this.player;
-    const settings = this.#spec.scenario;
-    const endMs = Math.min(knownMs, untilMs);
-    const harm = measureHarm(events, endMs, { isFenced: settings.fence === true });
-    return { settings, harm, active: listActiveSafeguards(events) };
+  #measure(endMs = this.player.knownMs): Outcome {
+    return measure(this.#spec.scenario, this.player.knownEvents, endMs);
+  }
+
+  /** Simulates a run on etcd again on Postgres, so that the fence gets no credit for the database. */
+  async #measureOnPostgres(
+    run: RunSpec,
+    untilMs: number,
+    onEtcd: Outcome,
+  ): Promise<Outcome | undefined> {
+    const spec = { ...run, scenario: { ...run.scenario, database: "postgres" as const } };
+    let outcome: Outcome | undefined;
+    await this.#compute(async () => {
+      const { events } = await this.#simulation.request("run", { spec, untilMs });
+      outcome = { ...measure(run.scenario, events, untilMs), harmOnEtcd: onEtcd.harm };
+    });
+    return outcome;
   }
 
   #compareWith(before: Outcome | undefined): void {

@@ -73,7 +73,10 @@ function QuizForm({ player, run, link, onClose }: QuizDialogProps & { run: QuizR
       getContent={() => buildQuestion(question, run) as QuestionWithRun}
       onClose={onClose}
     >
-      <p class="quiet">The quiz opens paused at this moment and asks for a guess.</p>
+      <p class="quiet">
+        The quiz opens paused at this moment and asks for a guess. It names any later action that
+        precedes the answer.
+      </p>
       <TextField
         label="What has happened, in one sentence"
         maxlength={maxSentenceLength}

@@ -1,4 +1,9 @@
-import { profileCaveat, safeguardCaveat, type TimingSettings } from "@leaderlab/lnd-timing";
+import {
+  profileCaveat,
+  safeguardCaveat,
+  type TimingSettings,
+  toConfLines,
+} from "@leaderlab/lnd-timing";
 import { recommendOptions } from "../../src/your-cluster/recommend.ts";
 
 /** What to run and what to set, for the settings that the user has entered. */
@@ -12,7 +17,11 @@ export function Recommendation({ settings }: { settings: TimingSettings }) {
         that {safeguardCaveat}.
       </p>
       <dl class="profiles">
-        <ProfileOptions title="With the handover" options={withHandover} />
+        <ProfileOptions
+          title="With the handover"
+          options={withHandover}
+          needsPostgres={settings.database !== "postgres"}
+        />
         <ProfileOptions title="Without the handover" options={withoutHandover} />
       </dl>
       <p class="quiet">
@@ -23,14 +32,21 @@ export function Recommendation({ settings }: { settings: TimingSettings }) {
   );
 }
 
-function ProfileOptions({ title, options }: { title: string; options: readonly string[] }) {
+interface ProfileOptionsProps {
+  readonly title: string;
+  readonly options: readonly string[];
+  /** Whether the data must move first. The handover has been tested only on Postgres. */
+  readonly needsPostgres?: boolean;
+}
+
+function ProfileOptions({ title, options, needsPostgres }: ProfileOptionsProps) {
   return (
     <div>
       <dt>{options.length === 0 ? title : `${title}, set`}</dt>
       <dd>
         {options.length === 0
-          ? "Your lease and leader check are already the tested ones."
-          : options.map((option) => <code key={option}>{option}</code>)}
+          ? `Your lease and leader check are already the tested ones${needsPostgres ? ", but the data must be in Postgres" : ""}.`
+          : toConfLines(options).map((line) => <code key={line}>{line}</code>)}
       </dd>
     </div>
   );

@@ -19,8 +19,8 @@ export function SettingsForm({ onSubmit, ...form }: SettingsFormProps) {
     <Form class="settings-form" onSubmit={onSubmit}>
       <h1>Your cluster</h1>
       <p class="quiet">
-        What you paste stays in your browser. Shared links contain only the probe, the release and
-        the election settings.
+        What you paste stays in this browser tab. Shared links contain only the probe, the release
+        and the election settings.
       </p>
       <Field {...form} name="conf" label="lnd.conf" rows={9} />
       <Field

@@ -1,6 +1,6 @@
 import { program } from "@leaderlab/text";
 import type { ComponentChildren } from "preact";
-import { useLayoutEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import {
   type Answer,
   answerFailover,
@@ -8,7 +8,7 @@ import {
   answerSplitBrain,
   selectStates,
 } from "../../src/your-cluster/answers.ts";
-import { readClusterLink, writeClusterLink } from "../../src/your-cluster/cluster-link.ts";
+import { writeClusterLink } from "../../src/your-cluster/cluster-link.ts";
 import type { ProbeVerdict } from "../../src/your-cluster/judge-probe.ts";
 import { Screen } from "../screens/screen.tsx";
 import { copyLink } from "../screens/share-link.ts";
@@ -20,6 +20,7 @@ import { LeaseSlider } from "./lease-slider.tsx";
 import { Recommendation } from "./recommendation.tsx";
 import { WorstRun } from "./recorded-run.tsx";
 import { SettingsForm } from "./settings-form.tsx";
+import { restoreForm, storeForm } from "./stored-form.ts";
 import { useReview } from "./use-review.ts";
 
 const name = "Your cluster";
@@ -37,11 +38,12 @@ const previews = {
 
 /** "Your cluster": recommends settings, and answers three questions about the user's lnd.conf and probe. */
 export function YourClusterScreen({ hash }: { hash: string }) {
-  const [form, bind] = useFields(readClusterLink(hash));
+  const [form, bind] = useFields(useMemo(() => restoreForm(hash), [hash]));
   const [{ cluster, worst, refusal, error, isWorking }, review, isOutdated] = useReview(form);
   const answers = useRef<HTMLElement>(null);
   const start = () => {
     history.replaceState(null, "", `#${writeClusterLink(form)}`);
+    storeForm(form);
     void review();
   };
   useWindowEvent(

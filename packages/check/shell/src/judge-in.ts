@@ -11,6 +11,8 @@ export interface CheckAtOptions {
   readonly spaces?: 1 | 2;
   /** The environment variables that are known. */
   readonly env?: ReadonlyMap<string, string> | undefined;
+  /** A run that takes this long fails, as under a kubelet. Default: no limit. */
+  readonly timeoutMs?: number;
 }
 
 /**
@@ -23,7 +25,7 @@ export interface CheckAtOptions {
 export async function judgeIn(
   states: readonly HeldState[],
   check: string | readonly string[],
-  { spaces = 2, env }: CheckAtOptions = {},
+  { spaces = 2, env, timeoutMs }: CheckAtOptions = {},
 ): Promise<readonly ProbeVerdict[]> {
   const isText = typeof check === "string";
   const evaluation = await ScriptEvaluation.read(isText ? ["sh"] : check, {
@@ -33,7 +35,7 @@ export async function judgeIn(
     ...(isText && { text: check }),
   });
   await evaluation.runInStates(states);
-  return states.map((state) => evaluation.judgement(state, spaces));
+  return states.map((state) => evaluation.judgement(state, spaces, timeoutMs));
 }
 
 /** Returns the shell's message if it cannot parse a script. */

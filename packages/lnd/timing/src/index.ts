@@ -75,6 +75,7 @@ export {
   recommendedReleases,
   safeguardCaveat,
   timingAdvice,
+  toConfLines,
 } from "./recommendations.ts";
 export {
   type Suggestion,

@@ -55,6 +55,15 @@ export const listProfileOptions = ({ ttlSeconds, checkSeconds }: Profile) =>
     `healthcheck.leader.interval=${checkSeconds}s`,
   ] as const;
 
+/** Writes lnd's options or flags as sections of an lnd.conf, and changes to the probe as comments. */
+export function toConfLines(changes: readonly string[]): string[] {
+  const lines = changes.flatMap((change) => {
+    const [, option, section] = /^(?:--)?((\w+)\..*)$/.exec(change) ?? [];
+    return option === undefined ? `; also set the readiness ${change}` : [`[${section}]`, option];
+  });
+  return [...new Set(lines)];
+}
+
 const formatProfile = (profile: Profile) => listProfileOptions(profile).join(" and ");
 
 /** The clause that accompanies every recommendation of the watchdog or the fence. */
