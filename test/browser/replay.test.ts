@@ -65,7 +65,10 @@ describe("the replay of a recording", { ...needs(parts.chromium), timeout: 600_0
           await page.locator("[data-part=past]").waitFor();
         });
         await button(page, "Play").waitFor();
+        const ending = await page.locator("[data-part=title], .source > span").allInnerTexts();
+        assert.deepEqual(ending, ["run.jsonl", "lnd-2 is the leader."]);
         const steps = await listSteps(page);
+        assert.match(steps, /lnd-1 started \|/);
         assert.match(steps, /lnd-1 was killed \| No leader: the service is down/);
         assert.match(steps, /\| \d+\.\d s before “lnd-1 was killed”/);
       },

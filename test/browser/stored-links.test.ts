@@ -34,6 +34,6 @@ describe("what the web UI of 0.10.0 stored", { ...needs(parts.chromium), timeout
   test("a saved run opens, and doesn't claim to know a lease's end that it lacks", async () => {
     await using replay = await serveReplay(storedPath("0.10.0", "web-ui/run.jsonl"));
     await site.page.goto(replay.url);
-    assert.match(await readDiagram(site.page, "frozen"), /watchdog.*lease \? s left.*fenced/);
+    assert.match(await readDiagram(site.page, "frozen"), /watchdog.*lease ≤ \d+ s left.*fenced/);
   });
 });

@@ -141,9 +141,12 @@ export function findShortcut(shortcuts: readonly AvailableAction[], { verb, on }
 /** Returns the action that stops or starts etcd as a whole, if the lab has one. */
 export function listEtcdActions(state: DisplayedState): readonly AvailableAction[] {
   if (state.isStandalone) return [];
+  // Members that were killed one by one leave no fault to undo.
+  const hasFault = state.faults.some(({ spec }) => spec.kind === "etcdDown" && !spec.member);
+  const startVerb = state.members.length > 0 && !hasFault ? "start" : "heal";
   const [verb, caption, effect] = state.isEtcdRunning
     ? (["cut", "Stop etcd", "leases can't be renewed"] as const)
-    : (["heal", "Start etcd", ""] as const);
+    : ([startVerb, "Start etcd", ""] as const);
   return [{ action: { verb, on: "etcd" }, caption, effect, key: "E" }];
 }
 

@@ -16,6 +16,7 @@ import {
   waits,
 } from "../testing/timelines.ts";
 import { minLockedMs } from "../view/lanes.ts";
+import { listJustLocked } from "../view/node-view.ts";
 import { findLeasesAtRisk, suggestAction } from "./suggest-action.ts";
 
 test("the suggested action repairs what is broken, and otherwise kills the leader", () => {
@@ -54,9 +55,15 @@ test("a leader that waits for its password can be killed, unlike one that is jus
   const alone: Script = [{ kind: "nodeStarted", node }];
   for (const start of [inCluster, alone]) {
     const locked = stateAfter(...start, { kind: "state", node, state: "LOCKED" });
-    const button = suggestAction(locked, new Set(), locked);
+    const button = suggestAction(locked, new Set());
     assert.deepEqual([button?.caption, button?.isDisabled], ["Kill lnd-2", false]);
-    assert.equal(suggestAction(locked, new Set(), stateAfter(...start))?.isDisabled, true);
+    assert.equal(
+      suggestAction(
+        { ...locked, justLocked: listJustLocked(locked, () => stateAfter(...start)) },
+        new Set(),
+      )?.isDisabled,
+      true,
+    );
   }
 });
 
@@ -79,9 +86,13 @@ async function openLab(seed: number, ttlSeconds: number, etcdMembers = 1) {
     advance,
     suggest: () =>
       suggestAction(
-        history.last,
+        {
+          ...history.last,
+          justLocked: listJustLocked(history.last, () =>
+            history.at(cluster.clock.now() - minLockedMs),
+          ),
+        },
         findLeasesAtRisk(history, cluster.clock.now(), ttlSeconds * 1000),
-        history.at(cluster.clock.now() - minLockedMs),
       ) ?? assert.fail(),
     [Symbol.asyncDispose]: () => cluster.stop(),
   };
@@ -161,3 +172,10 @@ for (let seed = 1; seed <= Number(process.env["LEADERLAB_SEEDS"] ?? 24); seed++)
     }
   });
 }
+
+test("a kill during an etcd outage is explained, and the repair is still offered", () => {
+  const state = stateAfter(leads("a"), waits("b"), etcdStops);
+  const { caption, detour } = suggestAction(state, new Set(["a", "b"])) ?? assert.fail();
+  assert.deepEqual([caption, detour?.repair.caption], ["Kill b", "Start etcd"]);
+  assert.match(detour?.reason ?? "", /^b may lose its lease/);
+});

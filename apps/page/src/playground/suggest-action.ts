@@ -13,29 +13,34 @@ import {
   listPostgresButtons,
 } from "../available-actions.ts";
 import { getFaultId } from "../faults.ts";
+import { etcdStatus } from "../view/etcd-status.ts";
 import {
   actsAsLeader,
   type DisplayedState,
   isSilent,
   type NodeView,
+  staysLocked,
   viewNodes,
 } from "../view/node-view.ts";
 
 /** The time from seeing a repair offered to its taking effect. */
 const reactionMs = 2000;
 
+/** The playground's main action. */
+export interface SuggestedAction extends FaultButton {
+  /** Set if the action kills a node before etcd is repaired: why, and the repair that it puts off. */
+  readonly detour?: { readonly reason: string; readonly repair: FaultButton };
+}
+
 /**
  * Returns the playground's main action: the next step towards a healthy cluster, or else killing the
  * leader. A node that could lead without a key is killed before anything is repaired or started.
  * `effect` is the reason for such a kill, and otherwise empty.
- * `earlier` is the state of a moment ago. Every start passes through `LOCKED`, so a locked node
- * counts as the leader only if it was locked then too.
  */
 export function suggestAction(
   state: DisplayedState,
   leasesAtRisk: ReadonlySet<string>,
-  earlier?: ClusterState,
-): FaultButton | undefined {
+): SuggestedAction | undefined {
   const nodes = viewNodes(state);
   const kill = (node: NodeView | undefined, effect: string) => {
     const [button] = listFaultButtons(state, node?.name ?? "");
@@ -60,11 +65,13 @@ export function suggestAction(
     // A frozen leader serves nobody, so its split brain is yet to come.
     const isServingTwice = running.filter(actsAsLeader).length > 1;
     const effect = isServingTwice ? "to end the split brain" : "to recover without split brain";
-    return kill(victim, effect);
+    const button = kill(victim, effect);
+    const detour = isServingTwice ? undefined : explainDetour(victim, state);
+    return button && { ...button, ...(detour && { detour }) };
   }
   const repair = suggestRepair(state);
   if (repair) return { ...repair, effect: "" };
-  const locked = running.find(({ name }) => isLocked(name, state) && isLocked(name, earlier));
+  const locked = running.find((node) => staysLocked(node, state));
   const target = leader ?? locked;
   const isSettling =
     state.nodes.some(isShuttingDown) ||
@@ -73,8 +80,11 @@ export function suggestAction(
   return button && { ...button, isDisabled: !target || isSettling };
 }
 
-function isLocked(name: string, state: ClusterState | undefined): boolean {
-  return state?.nodes.find((node) => node.name === name)?.state === "LOCKED";
+function explainDetour({ name }: NodeView, state: DisplayedState): SuggestedAction["detour"] {
+  const hasQuorum = state.members.length > 0 ? etcdStatus(state).hasMajority : state.isEtcdRunning;
+  const repair = hasQuorum ? undefined : suggestRepair(state);
+  const reason = `${name} may lose its lease unnoticed in this outage, and lead without a key once etcd is back.`;
+  return repair && !repair.isDisabled ? { reason, repair } : undefined;
 }
 
 function suggestRepair(state: DisplayedState): FaultButton | undefined {

@@ -20,7 +20,7 @@ export interface PlaygroundFacts {
   /** Whether nobody has broken anything yet. */
   readonly isUntouched: boolean;
   readonly isOffline: boolean;
-  /** The last action on this page. A fault may also come from the terminal or a script. */
+  /** The last action, if it was taken on this page, and not in the terminal or by a script. */
   readonly lastAction: Action | undefined;
 }
 
@@ -94,7 +94,10 @@ function describeCost(
   if (keyLoss === "resigned")
     return `${cost}${node} deleted its own key, so nobody had to wait for its lease.`;
   // A lease is renewed after each third of its TTL, so at least 60 s of the default are left.
-  const isShorterThanDefault = keyLoss === "expired" && failure?.isOver && ttlMs < 60_000;
+  const isShorterThanDefault =
+    keyLoss === "expired" &&
+    failure?.isOver &&
+    Math.max(ttlMs, failure.toMs - failure.failedMs) < 60_000;
   if (!isShorterThanDefault) return `${cost}${takeover.node} had the oldest remaining key.`;
   return `${cost}With lnd’s default lease of ${leaderDefaults.ttlSeconds}\u00a0s, it would be over a minute.`;
 }

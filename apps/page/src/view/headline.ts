@@ -4,7 +4,6 @@ import {
   isShuttingDown,
   type MemberAppearance,
   type Outage,
-  roleNames,
   type StateHistory,
   viewMembers,
 } from "@leaderlab/cluster-core/state";
@@ -16,6 +15,7 @@ import {
   losesKeepAlives,
   type NodeView,
   servesWithoutElection,
+  staysLocked,
   viewNodes,
 } from "./node-view.ts";
 import { explainExits, explainSplitBrain } from "./split-brain.ts";
@@ -74,7 +74,7 @@ function describeService(state: DisplayedState, atMs: number, history: StateHist
   if (actingLeaders.length > 1)
     return { ...describeLeaders(actingLeaders, state), ...explainSplitBrain(state, history) };
   const [leader] = actingLeaders;
-  const locked = nodes.find(({ caption }) => caption === roleNames.locked);
+  const locked = nodes.find((node) => staysLocked(node, state));
   if (leader === undefined && locked !== undefined) return describeLocked(locked, downtime);
   const isFailing = leader !== undefined && state.failingNodes?.includes(leader.name) === true;
   if (state.isStandalone && nodes[0] !== undefined && (leader === undefined || isFailing)) {

@@ -87,8 +87,8 @@ export const shortCaptions: Readonly<Record<string, readonly string[]>> = {
 
 const notMeasured = "not measured";
 
-/** A node that stays in `LOCKED` for this long is waiting for its password. */
-export const minLockedMs = 2000;
+/** A node that stays in `LOCKED` for longer than an ordinary takeover lasts is waiting for its password. */
+export const minLockedMs = 5000;
 
 /** Builds the lanes of a run from its events. */
 export class Lanes {

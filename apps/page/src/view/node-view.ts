@@ -7,6 +7,7 @@ import {
   type Outage,
   placeOf,
   reachesEtcd,
+  roleNames,
 } from "@leaderlab/cluster-core/state";
 import { selectsEtcdLink } from "@leaderlab/cluster-faults";
 import type { Safeguards } from "./safeguards.ts";
@@ -19,6 +20,8 @@ export type DisplayedState = ClusterState & {
   readonly outage?: Outage | undefined;
   /** The nodes that failed their latest request. A leader is not to blame for those of others. */
   readonly failingNodes?: readonly string[];
+  /** The nodes that have only just become `LOCKED`, a state that every start passes through. */
+  readonly justLocked?: readonly string[];
   /** The user's programs that have their own link to a live lab's etcd. */
   readonly programs?: readonly string[];
   /** Whether the lab runs a single node without an election, and so without etcd. */
@@ -46,6 +49,23 @@ export interface NodeView {
 /** Returns the view of each node. */
 export function viewNodes(state: DisplayedState): readonly NodeView[] {
   return state.nodes.map((node) => viewNode(state, node));
+}
+
+/** Returns the nodes that are `LOCKED`, but were not in the state of a moment ago. */
+export function listJustLocked(
+  { nodes }: ClusterState,
+  getEarlier: () => ClusterState,
+): readonly string[] {
+  const isLocked = ({ state }: NodeState) => state === "LOCKED";
+  return nodes
+    .filter(isLocked)
+    .map(({ name }) => name)
+    .filter((name) => !getEarlier().nodes.some((node) => node.name === name && isLocked(node)));
+}
+
+/** Whether a node waits for its password, and is not just passing through `LOCKED`. */
+export function staysLocked({ name, caption }: NodeView, state: DisplayedState): boolean {
+  return caption === roleNames.locked && !state.justLocked?.includes(name);
 }
 
 /** Whether a node acts as the leader, legitimately or not. */

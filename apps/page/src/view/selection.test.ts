@@ -22,6 +22,8 @@ const nodesAfter = (...script: Script) =>
   viewNodes(stateAfter(leads("a"), waits("b"), waits("c"), ...script));
 
 function selectedAfter(selection: Selection, ...script: Script): string {
+  // A new selection first finds the healthy cluster's leader.
+  if (selection.name === "lnd-1") selection.update(["a", "b", "c"], nodesAfter());
   selection.update(["a", "b", "c"], nodesAfter(...script));
   return selection.name;
 }
@@ -41,4 +43,17 @@ test("a chosen node stays selected until it has died and lost its key, unless it
   assert.equal(selectedAfter(selection, killed("c"), expires("c")), "a");
   selection.choose("c", nodesAfter(killed("c")));
   assert.equal(selectedAfter(selection, killed("c"), expires("c")), "c");
+});
+
+test("a member is selected only while the user has chosen it, or there is no node", () => {
+  const selection = new Selection();
+  const select = (nodes = nodesAfter()) => {
+    selection.update([...nodes.map(({ name }) => name), "etcd-1"], nodes);
+    return selection.name;
+  };
+  assert.deepEqual([select([]), select()], ["etcd-1", "a"]);
+  selection.choose("etcd-1", nodesAfter());
+  assert.equal(select(), "etcd-1");
+  selection.release();
+  assert.equal(select(), "a");
 });

@@ -21,16 +21,20 @@ export class Selection {
 
   /** Forgets the user's choice, and follows the leader again. */
   release(): void {
-    this.#chosenWhile = undefined;
+    this.#follow("");
   }
 
   /** Moves on to the leader if it is due. `names` is everything that can be selected. */
   update(names: readonly string[], nodes: readonly NodeView[]): void {
-    if (!names.includes(this.#name)) this.#follow(names[0] ?? this.#name);
+    const leader = nodes.find(({ appearance }) => ["leads", "failing"].includes(appearance));
+    // While a lab starts, its members appear before its nodes.
+    const isStandIn =
+      this.#chosenWhile === undefined && !nodes.some(({ name }) => name === this.#name);
+    if (!names.includes(this.#name) || (isStandIn && nodes.length > 0))
+      this.#follow(leader?.name ?? names[0] ?? this.#name);
     const node = nodes.find(({ name }) => name === this.#name);
     if (node === undefined) return;
     if (this.#chosenWhile === "dead" && node.appearance !== "dead") this.#chosenWhile = "running";
-    const leader = nodes.find(({ appearance }) => ["leads", "failing"].includes(appearance));
     if (leader !== undefined && this.#isDue(node)) this.#follow(leader.name);
   }
 

@@ -70,8 +70,6 @@ function describe(
       return event.code === "OK"
         ? [`${event.node} answered ${event.method}`]
         : [`${event.method} failed on ${event.node}: ${event.message ?? event.code}`, "problem"];
-    case "memberStopped":
-      return [`${event.member} went down`, "action"];
     case "memberPaused":
       return [`${event.member} was frozen`, "action"];
     case "memberResumed":
@@ -116,6 +114,9 @@ function describeServer(event: TimelineEvent, before: ClusterState): Description
   if (event.kind === "postgresStarted" && before.isPostgresRunning === false)
     return ["Postgres is back", "action"];
   if (event.kind === "etcdStopped") return ["etcd went down", "action"];
+  // Stopping etcd stops each of its members, which is still one action.
+  if (event.kind === "memberStopped" && before.isEtcdRunning)
+    return [`${event.member} went down`, "action"];
   if (event.kind === "bitcoindStopped") return ["bitcoind went down", "action"];
   if (event.kind === "bitcoindStarted") return ["bitcoind is back up", "action"];
   if (event.kind === "etcdStarted" && event.cause !== undefined)

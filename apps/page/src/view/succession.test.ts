@@ -12,3 +12,13 @@ test("with the handover, a dead leader's lease is not expected to expire", () =>
   assert.match(describe({ kind: "killed", node: "a" }), /until its lease is revoked or expires/);
   assert.match(describe({ kind: "paused", node: "a" }), /until its lease expires/);
 });
+
+test("standbys that could not open the database are named as such", () => {
+  const exits = (message: string) =>
+    stateAfter(waits("b"), { kind: "exited", node: "b", code: 1, message });
+  assert.equal(
+    describeSuccessor(exits("unable to open databases: connection refused")),
+    "No standby is running: b could not open the database, and exited.",
+  );
+  assert.equal(describeSuccessor(exits("unable to start server")), "No standby is running.");
+});

@@ -4,15 +4,14 @@ import {
   type KeyState,
   type NodeAppearance,
   reachesEtcd,
-  roleNames,
 } from "@leaderlab/cluster-core/state";
 import { etcdStatus } from "./etcd-status.ts";
-import { actsAsLeader, type DisplayedState, viewNodes } from "./node-view.ts";
+import { actsAsLeader, type DisplayedState, staysLocked, viewNodes } from "./node-view.ts";
 
 /** Says what threatens the next failover, if anything does. */
-export function describeThreat(state: ClusterState): string | undefined {
+export function describeThreat(state: DisplayedState): string | undefined {
   const starting = findNode(state, "starting");
-  if (starting?.caption === roleNames.locked && starting.queuePosition > 0)
+  if (starting && staysLocked(starting, state) && starting.queuePosition > 0)
     return `${starting.name} is elected, but its wallet is locked.`;
   if (starting !== undefined) {
     return `${starting.name} is taking over${starting.queuePosition === 0 ? " without a key" : ""}.`;
@@ -41,7 +40,7 @@ export function describeSuccessor(state: DisplayedState): string {
   const hasCandidate = viewNodes(state).some(
     (node) => node.appearance !== "dead" && !actsAsLeader(node),
   );
-  if (!hasCandidate) return "No standby is running.";
+  if (!hasCandidate) return describeDatabaseExits(state) ?? "No standby is running.";
   if (first === undefined) return emptyLine;
   const problem = describeOwnerProblem(first, state);
   const isDown = state.nodes.some((node) => node.lease === first.lease && node.state === null);
@@ -49,6 +48,16 @@ export function describeSuccessor(state: DisplayedState): string {
   return problem
     ? `${first.node}'s key stays first in line until its lease ${end}, although ${problem}.`
     : `${first.node} is first in line.`;
+}
+
+/** Names the nodes that exited with an error of their database, if any did. */
+function describeDatabaseExits({ nodes }: ClusterState): string | undefined {
+  const names = nodes
+    .filter(({ status, exit }) => status === "exited" && /open database/.test(exit?.message ?? ""))
+    .map(({ name }) => name);
+  if (names.length === 0) return undefined;
+  const who = names.length > 2 ? `${names.length} nodes` : names.join(" and ");
+  return `No standby is running: ${who} could not open the database, and exited.`;
 }
 
 const emptyLine = "No standby is in line.";

@@ -53,10 +53,13 @@ function summarize(
   const ttl = sessionTtlSeconds ?? ttlSeconds;
   const lastMs = events.at(-1)?.atMs ?? 0;
   const readTime = (ms: unknown) => (Number.isFinite(ms) ? Number(ms) : undefined);
-  const presentMs = readTime(header.position?.presentMs) ?? findShutdownMs(events) ?? lastMs;
+  const savedMs = readTime(header.position?.presentMs);
+  // A lab's shutdown is no outage, so playback ends before it.
+  const endMs = savedMs === undefined ? (findShutdownMs(events) ?? lastMs) : lastMs;
+  const presentMs = savedMs ?? endMs;
   return {
     count: events.length,
-    nowMs: Math.max(lastMs, presentMs),
+    nowMs: Math.max(endMs, presentMs),
     presentMs,
     cursorMs: readTime(header.position?.cursorMs) ?? presentMs,
     ttlMs: typeof ttl === "number" ? ttl * 1000 : defaultTtlMs,

@@ -12,8 +12,8 @@ import { createMechanism } from "../../src/mechanism/create-mechanism.ts";
 import type { Mechanism } from "../../src/mechanism/mechanism-view.ts";
 import { ClientCast } from "../../src/scene/client-cast.ts";
 import type { Cast } from "../../src/scene/scene.ts";
-import { Lanes, type TimelineLane } from "../../src/view/lanes.ts";
-import type { DisplayedState } from "../../src/view/node-view.ts";
+import { Lanes, minLockedMs, type TimelineLane } from "../../src/view/lanes.ts";
+import { type DisplayedState, listJustLocked } from "../../src/view/node-view.ts";
 import type { Run } from "../../src/view/run.ts";
 import type { Safeguards } from "../../src/view/safeguards.ts";
 import { outageLine, recoveryLine, type StoryLine, storyLine } from "../../src/view/story.ts";
@@ -133,6 +133,7 @@ export class Player extends Store {
     return {
       ...state,
       failingNodes: listFailingNodes({ state, events: this.events }),
+      justLocked: listJustLocked(state, () => this.#history.at(this.#cursorMs - minLockedMs)),
       programs: this.programs,
       isStandalone: this.isStandalone,
       safeguards: this.safeguards,
@@ -354,9 +355,6 @@ export class Player extends Store {
   }
 
   #toStoryLine(event: TimelineEvent, before: ClusterState): StoryLine | undefined {
-    // Stopping etcd stops each of its members, which is still one action.
-    if (event.kind === "memberStopped" && this.#actions.at(-1)?.event.kind === "etcdStopped")
-      return undefined;
     if (event.kind !== "invoiceAdded") return storyLine(event, this.#history.last, before);
     const endedOutage = this.#serviceMeter.at(event.atMs - 0.001);
     return endedOutage && recoveryLine(event);

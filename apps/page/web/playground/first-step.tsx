@@ -1,19 +1,32 @@
 import { findShortcut } from "../../src/available-actions.ts";
-import { findLeasesAtRisk, suggestAction } from "../../src/playground/suggest-action.ts";
-import { minLockedMs } from "../../src/view/lanes.ts";
+import type { SuggestedAction } from "../../src/playground/suggest-action.ts";
 import { FaultButtons } from "../runs/fault-buttons.tsx";
 import type { RunView } from "../runs/use-run.ts";
 import { Button } from "../ui/button.tsx";
 import { Menu } from "../ui/menu.tsx";
 
-/** The one filled button, which kills the leader or repairs the cluster, and the other faults. */
-export function FirstStep({ view }: { view: RunView }) {
-  const { state, player, run, shortcuts, onAction } = view;
-  const suggestion = suggestAction(
-    state,
-    findLeasesAtRisk(player.history, player.cursorMs, run.ttlMs),
-    player.history.at(player.cursorMs - minLockedMs),
+interface FirstStepProps {
+  readonly view: RunView;
+  readonly suggestion: SuggestedAction | undefined;
+}
+
+/** Says why the main button kills a node while etcd is down, and offers the repair all the same. */
+export function DetourNotice({ view: { onAction }, suggestion }: FirstStepProps) {
+  if (onAction === undefined || suggestion?.detour === undefined) return null;
+  const { reason, repair } = suggestion.detour;
+  return (
+    <p class="lab-notice" role="status">
+      {reason}
+      <Button data-deed={repair.caption} onClick={() => onAction(repair.action)}>
+        {repair.caption} anyway
+      </Button>
+    </p>
   );
+}
+
+/** The one filled button, which kills the leader or repairs the cluster, and the other faults. */
+export function FirstStep({ view, suggestion }: FirstStepProps) {
+  const { shortcuts, onAction } = view;
   if (onAction === undefined || suggestion === undefined) return null;
   const { action, caption, effect, isDisabled } = suggestion;
   const key = findShortcut(shortcuts, action);

@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import { type FailoverStory, findFailover } from "../../src/playground/failover-story.ts";
+import { findLeasesAtRisk, suggestAction } from "../../src/playground/suggest-action.ts";
 import { type Clause, tellPlayground } from "../../src/playground/tell-playground.ts";
 import { Diagram } from "../drawing/diagram.tsx";
 import { stalledLab } from "../runs/lab-api.ts";
@@ -18,7 +19,7 @@ import { Button } from "../ui/button.tsx";
 import { classes } from "../ui/classes.ts";
 import { useStoredFlag } from "../ui/use-stored-flag.ts";
 import { FailoverStrip } from "./failover-strip.tsx";
-import { FirstStep } from "./first-step.tsx";
+import { DetourNotice, FirstStep } from "./first-step.tsx";
 import { LabClock, LabControls } from "./lab-controls.tsx";
 
 /** A live lab with one step to take. Its panel and its full timeline are one click away. */
@@ -31,15 +32,7 @@ export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
   const hasPanel =
     isPanelWanted || view.choice !== undefined || view.channel.selected !== undefined;
   const story = player.isStandalone ? undefined : findFailover(player, player.cursorMs);
-  const headline = tellPlayground({
-    status: view.isOffline && run.isStalled ? { ...view.headline, ...stalledLab } : view.headline,
-    state,
-    story,
-    ttlMs,
-    isUntouched: player.actions.length === 0,
-    isOffline: view.isOffline,
-    lastAction: view.lastAction,
-  });
+  const headline = getHeadline(run, view, story);
   const closePanel = () => {
     document.querySelector<HTMLElement>('.cluster [aria-pressed="true"]')?.focus();
     setPanelWanted(false);
@@ -47,7 +40,9 @@ export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
     view.channel.select(undefined);
   };
   const tools = <Tools run={run} onDetails={() => setPanelWanted(true)} />;
-  const aside = player.isPast ? <PastNotice view={view} /> : <FirstStep view={view} />;
+  const suggestion = suggestAction(state, findLeasesAtRisk(player.history, player.cursorMs, ttlMs));
+  const step = { view, suggestion };
+  const aside = player.isPast ? <PastNotice view={view} /> : <FirstStep {...step} />;
   return (
     <Screen name="Live" layout="run" title={headline.title} tools={tools}>
       <div class={classes("playground", hasPanel && "has-panel", isFull && "is-full")}>
@@ -60,6 +55,7 @@ export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
           aside={aside}
         >
           {run.canAct && run.snapshot && <LabNotices snapshot={run.snapshot} send={run.send} />}
+          <DetourNotice {...step} />
           <SafeguardStatus run={run} />
           {!hasPanel && <RunProblem message={run.problem} />}
           <Diagram
@@ -90,6 +86,18 @@ export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
       </div>
     </Screen>
   );
+}
+
+function getHeadline(run: LiveRun, view: RunView, story: FailoverStory | undefined) {
+  return tellPlayground({
+    status: view.isOffline && run.isStalled ? { ...view.headline, ...stalledLab } : view.headline,
+    state: view.state,
+    story,
+    ttlMs: run.ttlMs,
+    isUntouched: view.player.actions.length === 0,
+    isOffline: view.isOffline,
+    lastAction: view.lastAction,
+  });
 }
 
 /** Whether the panel starts open. Without a cluster, its payments and programs are all there is to control. */

@@ -168,7 +168,7 @@ export class LiveRun extends Store implements RunSource {
   }
 
   async act({ verb, on }: Action): Promise<void> {
-    if (on === "etcd" && (verb === "cut" || verb === "heal")) {
+    if (on === "etcd" && (verb === "cut" || verb === "heal" || verb === "start")) {
       return this.send("POST", `etcd/${verb === "cut" ? "stop" : "start"}`);
     }
     if (verb === "heal") {
@@ -218,8 +218,10 @@ export class LiveRun extends Store implements RunSource {
         readonly events: readonly TimelineEvent[];
       };
       // The last event can be a second old, by which a running downtime would jump back.
-      const { atMs } = await request<LiveSnapshot>("snapshot");
-      this.#begin(events, before, atMs);
+      const snapshot = await request<LiveSnapshot>("snapshot");
+      this.#begin(events, before, snapshot.atMs);
+      // The main button depends on the lease's TTL, so the first frame must not guess it.
+      this.#onSnapshot(snapshot);
     } catch {
       // The run then begins with whatever the event stream replays.
       this.#lastSeq = 0;

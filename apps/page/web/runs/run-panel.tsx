@@ -74,21 +74,28 @@ export function RunProblem({ message }: { message: string }) {
   );
 }
 
-/** The last action, followed by its consequences. */
-function WhatHappened({ run }: { run: RunSource }) {
-  const { anchor, story, outages, cursorMs, jump } = run.player;
-  const anchorMs = anchor?.event.atMs;
-  const scrolled = useRef({ anchorMs, from: 0 });
-  const own = story
-    .filter(({ event }) => anchorMs !== undefined && event.atMs >= anchorMs)
-    .map(({ event: { atMs }, caption }) => ({ atMs, caption }));
+/** Returns the lines from the last action on. Before the first action, it returns every line. */
+function listLines(run: RunSource): readonly { atMs: number; caption: string }[] {
+  const { anchor, story, outages, cursorMs, recordedMs } = run.player;
+  const anchorMs = anchor?.event.atMs ?? Number.POSITIVE_INFINITY;
   // Downtime counts from the last success, which usually precedes the action.
   const starts = outages
-    .filter(
-      ({ fromMs, failedMs, toMs = Infinity }) => fromMs < failedMs && toMs > (anchorMs ?? Infinity),
-    )
+    .filter(({ fromMs, failedMs, toMs = Infinity }) => fromMs < failedMs && toMs > anchorMs)
     .map(({ fromMs }) => ({ atMs: fromMs, caption: "Last success before the downtime" }));
-  const all = [...own, ...starts, ...(run.story ?? [])].sort((a, b) => a.atMs - b.atMs);
+  const isEarly = cursorMs < Math.min(anchorMs, starts[0]?.atMs ?? anchorMs);
+  const listsAll = isEarly && (anchor !== undefined || recordedMs !== undefined);
+  const own = story
+    .filter(({ event }) => listsAll || event.atMs >= anchorMs)
+    .map(({ event: { atMs }, caption }) => ({ atMs, caption }));
+  return [...own, ...starts, ...(run.story ?? [])].sort((a, b) => a.atMs - b.atMs);
+}
+
+/** The last action, followed by its consequences. */
+function WhatHappened({ run }: { run: RunSource }) {
+  const { anchor, cursorMs, jump } = run.player;
+  const anchorMs = anchor?.event.atMs;
+  const scrolled = useRef({ anchorMs, from: 0 });
+  const all = listLines(run);
   if (all.length === 0) return null;
   const reached = all.findLastIndex(({ atMs }) => atMs <= cursorMs);
   // The list scrolls only to keep the current line in view, so a click on a line does not move it.

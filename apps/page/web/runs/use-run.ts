@@ -16,9 +16,9 @@ export function useRun(run: RunSource, time?: VisibleTime) {
   const playback = usePlayback(player, { ttlMs, isLive, time, onFrame: () => run.prefetch?.() });
   const selection = useSelection(player);
   const [channelPoint, selectChannel] = useState<string>();
-  const [lastAction, setLastAction] = useState<Action>();
+  const [taken, setTaken] = useState<{ action: Action; version: number; index: number }>();
   const act = async (action: Action) => {
-    setLastAction(action);
+    setTaken({ action, version: player.version, index: player.actions.length });
     await run.act?.(action);
     playback.setUserTime(undefined);
   };
@@ -27,6 +27,8 @@ export function useRun(run: RunSource, time?: VisibleTime) {
   const shortcuts = run.canAct ? listShortcuts(state, selected, choice?.name === selected) : [];
   useShortcuts(Object.fromEntries(shortcuts.map(({ key, action }) => [key, () => act(action)])));
   const latestLine = player.story.findLast(({ event }) => event.atMs <= player.cursorMs);
+  const lastIndex = player.actions.findLastIndex(({ event }) => event.atMs <= player.cursorMs);
+  const isLastOwn = taken?.version === player.version && taken.index === lastIndex;
   return {
     ...selection,
     run,
@@ -34,7 +36,8 @@ export function useRun(run: RunSource, time?: VisibleTime) {
     state,
     playback,
     shortcuts,
-    lastAction,
+    /** The last action before the cursor, if it was taken on this page. */
+    lastAction: isLastOwn ? taken.action : undefined,
     /** Undefined while the run cannot be changed. */
     onAction: run.canAct ? act : undefined,
     channel: { selected: channelPoint, select: selectChannel },

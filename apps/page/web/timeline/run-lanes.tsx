@@ -141,7 +141,7 @@ export function ActionMarks(props: {
   onJump: Jump;
 }) {
   const { actions, scale, onJump } = props;
-  const label = createLabelRow(10, "strong small", scale);
+  const label = createLabelRow(8, "strong small", scale);
   let lastMarkX = Number.NEGATIVE_INFINITY;
   return visibleItems(actions, ({ event }) => event.atMs, scale).map(({ event, caption }) => {
     const centreX = scale.x(event.atMs);

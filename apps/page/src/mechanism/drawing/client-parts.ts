@@ -29,7 +29,9 @@ export function viewRequest(name: string, input: DrawingInput): RequestPart | un
   const broken = { shows: `${name}.request`, states: ["failed", "broken"], isProblem: true };
   const sender = input.state.proxyTarget === undefined ? "client" : "proxy";
   if (findLinkCut(input.state, sender, name)) return { ...broken, text: "partitioned" };
-  if (!listTargets(input).includes(name)) return undefined;
+  // A client can also call a node directly, and that link can be cut while the proxy's works.
+  const direct = findLinkCut(input.state, "client", name) && { text: "no direct calls" };
+  if (!listTargets(input).includes(name)) return direct && { ...broken, ...direct };
   if (isNodeDown(name, input)) return { ...broken, text: "failing" };
   const result = (input.isGuessing ? undefined : findLastRequest(name, input)) ?? "routed";
   return {
@@ -38,6 +40,7 @@ export function viewRequest(name: string, input: DrawingInput): RequestPart | un
     text: { succeeded: "served", failed: "failing", routed: "" }[result],
     isProblem: result === "failed",
     packet: findRequest(name, input),
+    ...(result !== "failed" && direct),
   };
 }
 

@@ -108,6 +108,24 @@ function getReportedLeftMs({ lease }: KeyState, { live, leases, atMs }: DrawingI
 /** A lease whose deadline is unknown, or would give away an answer. */
 const unknownLease = { states: [], text: "? s left" };
 
+/** The events that can end a node's renewals, or make etcd restart every lease. */
+const leaseDisturbance = /^(faultInjected|killed|paused|exited|nodeStarted|etcd(St|Res)|member)/;
+
+/** Describes a lease whose renewals have stopped, but which is not known to expire. */
+function boundLease({ node }: KeyState, { state, events, leases, atMs }: DrawingInput) {
+  // If only the responses are lost, etcd still renews the lease.
+  const mayBeRenewed = state.faults.some(
+    ({ spec }) =>
+      ("direction" in spec && spec.direction !== "both") || spec.kind === "dropKeepAlives",
+  );
+  const disturbance = events.findLast(
+    (event) => leaseDisturbance.test(event.kind) && (!("node" in event) || event.node === node),
+  );
+  const maxLeftMs = leases.ttlMs - (atMs - (disturbance?.atMs ?? Number.NEGATIVE_INFINITY));
+  if (mayBeRenewed || maxLeftMs <= 0) return unknownLease;
+  return { text: `≤ ${formatLeft(maxLeftMs)} left`, fraction: maxLeftMs / leases.ttlMs };
+}
+
 /** Describes a lease without a trace. Unless a live lab reports its deadline, it is drawn full until renewals stop. */
 function viewUntracedLease(key: KeyState, isRenewed: boolean, input: DrawingInput) {
   const { state, leases, isGuessing } = input;
@@ -119,7 +137,7 @@ function viewUntracedLease(key: KeyState, isRenewed: boolean, input: DrawingInpu
   const reportedMs = getReportedLeftMs(key, input);
   const leftMs = reportedMs ?? getLeftMs(key, input);
   if (reportedMs === undefined && isRenewed) return held;
-  if (leftMs > leases.ttlMs) return { ...unknownLease, states: held.states };
+  if (leftMs > leases.ttlMs) return { ...boundLease(key, input), states: held.states };
   return { ...held, text: `${formatLeft(leftMs)} left`, fraction: leftMs / leases.ttlMs };
 }
 
