@@ -1,6 +1,6 @@
 // Builds the npm package `leaderlab` into dist/. Without the development dependencies, it skips the
 // declarations. A step that is up to date is skipped.
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { runIfChanged } from "./build-stamp.mjs";
 import { bundle } from "./bundle.mjs";
@@ -45,6 +45,8 @@ export async function buildLab() {
     listOutputs: () => listEntries(dist).filter((path) => !/[\\/](types|executable)$/.test(path)),
     async run() {
       await bundle();
+      // The command's compile cache has an entry for each chunk of every earlier build.
+      rmSync(join(root, "node_modules", ".cache", "leaderlab"), { recursive: true, force: true });
       await buildSite();
     },
   });

@@ -77,10 +77,9 @@ export const skipDescriptors = {
   name: "skip-descriptors",
   setup({ onLoad }) {
     onLoad({ filter: /[\\/]proto-loader[\\/]build[\\/]src[\\/]index\.js$/ }, ({ path }) => ({
-      contents: readFileSync(path, "utf8").replaceAll(
-        /\w+\.toDescriptor\('proto3'\)/g,
-        "({ file: [], $$type: { toObject() {} } })",
-      ),
+      contents: readFileSync(path, "utf8")
+        .replace('require("protobufjs/ext/descriptor")', "{}")
+        .replaceAll(/\w+\.toDescriptor\('proto3'\)/g, "({ file: [], $$type: { toObject() {} } })"),
     }));
   },
 };

@@ -45,8 +45,7 @@ export const npmHomes: { readonly [name: string]: RegExp } = {
   "@grpc/proto-loader": /^packages\/shared\/proto\//,
   "@grpc/grpc-js": /^packages\/shared\/rpc\/|\/channel-factories\.ts$/,
   "@scure/btc-signer": /^packages\/bitcoin\/ledger\/|^test\//,
-  // rpc also declares this package's peers, because Yarn builds a git dependency without installing peers.
-  "@peculiar/x509": /\/rpc\/src\/certificate\.ts$/,
+  asn1js: /\/encode-certificate\.ts$/,
   ws: /\/(web-socket-gateway|app-client)\.ts$|\.test\.ts$|^test\//,
   yaml: /\/(read-yaml|read-document|worst-run-file|yaml-document|judge-probe|scenario-schema\.test)\.ts$|^test\//,
   "@exodus/bytes": /\/(files\/src\/text|files\/source-of|worker\/simulation)\.ts$/,

@@ -117,7 +117,7 @@ async function attemptStart(
       stopping: cleanup.started,
       stop: () => cleanup.run(),
     });
-    const api = await serveLabApi(lab);
+    const api = await serveLabApi(lab, context.isUnattended);
     cleanup.defer(api.stop);
     cleanup.defer(() => lab.lifecycle.close());
     lab.apiUrl = api.url;

@@ -54,3 +54,11 @@ test("key usage and basic constraints are critical extensions, as in Go's certif
   assert.match(hex, /0603551d0f0101ff040403020122/, "bits 2 and 6");
   assert.match(hex, /0603551d130101ff040530030101ff/, "an authority");
 });
+
+test("every form of IP address is encoded, and a name must be ASCII", async () => {
+  const ipAddresses = ["::", "::1", "1::", "fe80::a:1", "::ffff:1.2.3.4", "2001:db8:1:2:3:4:5:6"];
+  const certificate = await create({ ipAddresses, notAfter: Date.UTC(2050, 0, 1) });
+  for (const address of ipAddresses) assert.equal(certificate.checkIP(address), address);
+  assert.equal(certificate.validToDate.getUTCFullYear(), 2050);
+  await assert.rejects(create({ dnsNames: ["bücher.example"] }), /Punycode/);
+});

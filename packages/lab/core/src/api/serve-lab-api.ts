@@ -3,7 +3,7 @@ import type { RunningLab } from "../running/running-lab.ts";
 import { type ApiServer, startApiServer } from "./api-server.ts";
 
 /** Serves a lab's HTTP API and page. Rejects with Node's error if it cannot listen. */
-export async function serveLabApi(lab: RunningLab): Promise<ApiServer> {
+export async function serveLabApi(lab: RunningLab, isLazy: boolean): Promise<ApiServer> {
   const { cluster, nodes, settings, deps } = lab;
   const { webPort, hasWeb: hasPage, apiListen: host, listen, isTransient, given } = settings;
   const { dir } = nodes.deps;
@@ -21,6 +21,7 @@ export async function serveLabApi(lab: RunningLab): Promise<ApiServer> {
     hasPage,
     host,
     connection,
+    isLazy,
   };
   try {
     return await startApiServer({ ...options, port: isTransient ? 0 : webPort });

@@ -4,7 +4,8 @@ import { get, type IncomingMessage } from "node:http";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
 import { startCluster } from "@leaderlab/cluster-core";
-import { type ApiServerOptions, startApiServer } from "../api-server.ts";
+import { startApiServer } from "../api-server.ts";
+import type { ApiServerOptions } from "../api-server-options.ts";
 
 /** Serves a lab, and returns the status of a request with each `Host` header. */
 async function requestAs(

@@ -1,6 +1,5 @@
-import { createServer } from "node:http";
+import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
-import type { Express } from "express";
 
 /** A listening HTTP server. */
 export interface ListeningServer {
@@ -13,7 +12,11 @@ export interface ListeningServer {
  * Starts an HTTP server for `app`. Port 0 picks a free port. Rejects with Node's error (such as
  * EADDRINUSE) if it cannot listen.
  */
-export async function serveApp(app: Express, host: string, port: number): Promise<ListeningServer> {
+export async function serveApp(
+  app: RequestListener,
+  host: string,
+  port: number,
+): Promise<ListeningServer> {
   const server = createServer(app);
   await new Promise<void>((resolve, reject) => {
     // Keep this listener attached, so that a later accept error (such as EMFILE) is not fatal.

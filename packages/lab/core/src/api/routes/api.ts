@@ -6,7 +6,6 @@ import { parseBody, readText } from "../http/read-body.ts";
 import { readInput } from "../http/read-input.ts";
 import { unknownRoute } from "../http/unknown-route.ts";
 import { chainRoutes } from "./chain-routes.ts";
-import { collectMetrics } from "./cluster-metrics.ts";
 import { clusterRoutes } from "./cluster-routes.ts";
 import { counterpartyRoutes } from "./counterparty-routes.ts";
 import { createEventStreams } from "./event-stream.ts";
@@ -53,7 +52,6 @@ export function createApi(deps: ApiDeps): Api {
     programs: new Map(),
     dumpLoads: { pending: 0, queue: pLimit(1) },
     sweep: { id: 0 },
-    renderMetrics: collectMetrics(cluster),
   };
   const router = express.Router();
   for (const route of routes) {

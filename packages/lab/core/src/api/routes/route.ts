@@ -21,6 +21,7 @@ export interface ApiDeps {
   readonly connection?: ConnectionOptions | undefined;
   readonly lab?: RunningLab | undefined;
   describeApi(): object;
+  renderMetrics(): string;
 }
 
 /** The dependencies and the state that the routes of one server share. */
@@ -32,7 +33,6 @@ export interface ApiContext extends ApiDeps {
   readonly dumpLoads: { pending: number; readonly queue: LimitFunction };
   /** The latest sweep that a client has started. */
   readonly sweep: { id: number; current?: RemoteSweep };
-  renderMetrics(): string;
 }
 
 interface RequestContext<Param extends string> extends ApiContext {
