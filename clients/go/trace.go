@@ -1,13 +1,19 @@
 package leaderlab
 
-import "fmt"
+import (
+	"bytes"
+	"fmt"
+	"runtime/debug"
+)
 
 const maxTestNameRunes = 1000
 
 // explainFailure logs what the app and lnd said to each other if the test has failed. The lab saves that as a trace.
 func (lab *LightningLab) explainFailure() {
 	lab.t.Helper()
-	if !lab.t.Failed() || lab.hasNamedTrace {
+	// A test that panics runs its cleanups before it counts as failed.
+	isPanicking := bytes.Contains(debug.Stack(), []byte("\npanic("))
+	if !(lab.t.Failed() || isPanicking) || lab.hasNamedTrace {
 		return
 	}
 	var report struct{ Text string }
@@ -16,7 +22,7 @@ func (lab *LightningLab) explainFailure() {
 		return nil
 	})
 	if err != nil {
-		report.Text = fmt.Sprintf("leaderlab got no trace from the lab: %v", err)
+		report.Text = fmt.Sprintf("leaderlab got no trace: %v", err)
 	}
 	lab.t.Log(report.Text)
 }

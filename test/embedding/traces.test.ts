@@ -35,8 +35,8 @@ async function post({ apiUrl }: Lab, action: string, body: object) {
   return (await reply.json()) as { text: string; path: string };
 }
 
-async function save(name = "a test") {
-  const { text, path } = await post(lab, "save", { name });
+async function save(name = "a test", durationMs = 0) {
+  const { text, path } = await post(lab, "save", { name, durationMs });
   const content = readFileSync(path, "utf8");
   // Times and hashes differ from run to run.
   const lines = text
@@ -89,6 +89,12 @@ test("the summary leaves out earlier tests, and the file keeps them", async () =
     "Your node's funds have not changed.",
   ]);
   assert.match(content, /"method":"GetInfo"/);
+});
+
+test("a test that ends meanwhile hides no call from a longer one", async () => {
+  await client.unary(GetInfo, {}, settings);
+  await post(lab, "mark", {});
+  assert.match((await save("a long test", 3_600_000)).lines.join(), /GetInfo\(\)/);
 });
 
 test("every message of a stream is kept, and routine lines do not displace a fault", async () => {

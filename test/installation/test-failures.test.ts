@@ -27,8 +27,8 @@ before(async () => {
 }, options);
 after(() => copy?.[Symbol.dispose]());
 
-const suite = (imports: string, afterEach = "afterEach") =>
-  `${imports}\nimport { defineTests } from "./failing-suite.mjs";\ndefineTests(test, ${afterEach});`;
+const suite = (imports: string, args = "afterEach") =>
+  `${imports}\nimport { defineTests } from "./failing-suite.mjs";\ndefineTests(test, ${args});`;
 const jest = [
   "node_modules/jest/bin/jest.js",
   "--testTimeout=60000",
@@ -59,7 +59,12 @@ const runners: Readonly<Record<string, Runner>> = {
     command: ["--test", "orders.spec.mjs"],
   },
   Vitest: {
-    files: { "orders.spec.mjs": suite('import { afterEach, test } from "vitest";') },
+    files: {
+      "orders.spec.mjs": suite(
+        'import { afterEach, onTestFinished, test } from "vitest";',
+        "afterEach, (lab) => onTestFinished(lab.stop)",
+      ),
+    },
     command: ["node_modules/vitest/vitest.mjs", "run", "--testTimeout=60000", "orders.spec"],
   },
   "Jest with ES modules": {

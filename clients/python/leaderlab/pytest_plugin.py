@@ -5,7 +5,7 @@ from collections.abc import Generator, Iterator
 import pytest
 
 from leaderlab import Lab, UnsupportedError
-from leaderlab._trace import needs_trace, running_labs, save_trace, start_test
+from leaderlab._trace import needs_trace, running_labs, save_trace, settle_traces, start_test
 from leaderlab.lightning import LightningLab
 
 
@@ -52,4 +52,5 @@ def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) ->
                 add_section("leaderlab", text)
             else:
                 report.sections.append(("leaderlab", text))
+    settle_traces(has_failed=report.failed)
     return report

@@ -22,6 +22,10 @@ def test_each_failure_has_one_trace(pytester, monkeypatch):
                 lab.rest("/v1/invoices", {"memo": "cake"})
                 assert 0 == 1
 
+        def test_expected_error():
+            with pytest.raises(KeyError), LightningLab():
+                raise KeyError
+
         def test_passes(shared):
             shared.rest("/v1/invoices", {"memo": "tea"})
 
@@ -34,7 +38,7 @@ def test_each_failure_has_one_trace(pytester, monkeypatch):
             assert 0 == 530000
     """)
     result = pytester.runpytest("-p", "leaderlab.pytest_plugin", "--tb=short")
-    result.assert_outcomes(passed=1, failed=2, xfailed=1)
+    result.assert_outcomes(passed=2, failed=2, xfailed=1)
     result.stdout.fnmatch_lines(["*AddInvoice(memo=cake)*", "*Trace: *", "*AddInvoice(memo=coffee*", "*530 sat from alice to lnd*", "Trace: *"])
     result.stdout.no_fnmatch_line("*memo=tea*")
     names = sorted(path.name.rsplit("-", 1)[0] for path in (pytester.path / "leaderlab-traces").glob("*.jsonl"))

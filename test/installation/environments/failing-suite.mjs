@@ -16,16 +16,17 @@ function addInvoice({ LND_REST_URL, LND_CERT_BASE64, LND_MACAROON_HEX }, memo) {
   });
 }
 
-async function order(memo) {
+async function order(memo, stop = (lab) => lab.stop()) {
   if (process.env.LEADERLAB_API) return addInvoice(process.env, memo);
   const lab = await startLab();
   await addInvoice(lab.env, memo);
-  await lab.stop();
+  await stop(lab);
 }
 
-export function defineTests(test, afterEach) {
+/** `stopLater` stops a lab after the hooks of its test, as a fixture does. */
+export function defineTests(test, afterEach, stopLater) {
   explainFailures(afterEach);
-  test("an order passes", () => order("tea"));
+  test("an order passes", () => order("tea", stopLater));
   test("an order fails", async () => {
     await order("coffee");
     throw new Error("the balance is wrong");

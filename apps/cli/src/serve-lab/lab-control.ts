@@ -112,7 +112,8 @@ async function readBody(request: IncomingMessage): Promise<string> {
   let body = "";
   for await (const chunk of request) {
     body += String(chunk);
-    if (body.length > maxBodyBytes) throw new UsageError("the request body is too large");
+    if (body.length > maxBodyBytes)
+      throw new UsageError(`the request body is too large; the limit is ${maxBodyBytes} bytes`);
   }
   return body;
 }

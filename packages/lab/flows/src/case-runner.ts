@@ -165,6 +165,12 @@ function attachTrace(error: unknown, { lab, seen }: Session, { name }: PlannedFl
   const trace = seen.failedTrace ?? (lab && captureTrace(lab));
   if (trace === undefined || !(error instanceof Error) || error instanceof AdapterError) return;
   const { message, stack } = error;
-  error.message = `${message}\n${saveTrace(trace, `flow ${name}`)}`;
-  if (stack !== undefined) error.stack = stack.replace(message, () => error.message);
+  const value = `${message}\n${saveTrace(trace, `flow ${name}`)}`;
+  // An adapter's error may be frozen, or have a getter for its message, as a DOMException does.
+  Reflect.defineProperty(error, "message", { value });
+  Reflect.set(
+    error,
+    "stack",
+    stack?.replace(message, () => value),
+  );
 }

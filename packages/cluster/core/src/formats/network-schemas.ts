@@ -16,5 +16,5 @@ export const channelSchema = z.strictObject({
   pushed: satoshis.exactOptional().describe("the other side's initial balance"),
   private: z.boolean().exactOptional().describe("keeps it unannounced"),
   baseFeeMsat: fee.describe("what `from` charges to forward a payment; default 1000"),
-  feeRatePpm: fee.describe("and in millionths of the amount; default 1"),
+  feeRatePpm: fee.describe("the funder's fee rate, in parts per million; default 1"),
 });

@@ -25,7 +25,7 @@ test("a network file takes fees, `private`, and the names that `peers` takes", (
   writeFileSync(given.file, JSON.stringify({ peers: ["corner_shop"], channels }));
   assert.deepEqual(buildNetworkPlan(given).channels, channels);
   writeFileSync(given.file, JSON.stringify({ peers: ["a".repeat(32)] }));
-  assert.throws(() => buildNetworkPlan(given), /up to 31 of a-z, 0-9, _ and -/);
+  assert.throws(() => buildNetworkPlan(given), /up to 31 characters from a-z, 0-9, _ and -/);
 });
 
 test("a network file adds to the peers and channels of the options", (t) => {

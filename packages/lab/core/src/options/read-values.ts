@@ -19,7 +19,7 @@ export function readPeers(names: readonly string[]): readonly string[] {
   if (invalid !== undefined) {
     throw new OptionError(
       (spell) =>
-        `${spell("peers")} takes names made of ${peerNameAdvice}: ${quoteInput(invalid)}. Choose another name; it need not match a container's.`,
+        `${spell("peers")} takes names of ${peerNameAdvice}: ${quoteInput(invalid)}. Choose another name; it need not match a container's.`,
     );
   }
   if (names.length > maxPeers)

@@ -127,6 +127,9 @@ function summarize(
     failoverCount > 0 && pluralize(failoverCount, isCluster ? "failover" : "lnd restart"),
     otherCount > 0 && pluralize(otherCount, failoverCount > 0 ? "other fault" : "fault"),
   ].filter(Boolean);
-  const restarts = lateCount === 0 ? "" : `, but needed ${pluralize(lateCount, "restart")}`;
+  const restarts =
+    lateCount === 0
+      ? ""
+      : `, but needed ${pluralize(lateCount, "restart")}${isCluster ? "" : " of its own"}`;
   return `Your app survived ${counts.join(" and ")}, at ${points.size} of its ${pluralize(total, "point")}${restarts}.`;
 }

@@ -9,6 +9,7 @@ import { namesTrace, type TraceReport } from "./save-trace.ts";
 import { type EndedTest, endTest, hasOwnLabs, readNodeTest } from "./test-labs.ts";
 
 const requestTimeoutMs = 3000;
+const clock = createRealClock();
 
 /** A test as its runner shows it to a hook. */
 interface RunnerTest extends EndedTest {
@@ -27,11 +28,16 @@ interface RunnerError {
 interface VitestTask {
   readonly name: string;
   readonly fails?: boolean;
-  readonly result?: { readonly state: string; readonly errors?: RunnerError[] };
+  readonly result?: {
+    readonly state: string;
+    readonly startTime?: number;
+    readonly errors?: RunnerError[];
+  };
 }
 
 interface PlaywrightInfo {
   readonly title: string;
+  readonly duration: number;
   readonly status: string;
   readonly expectedStatus: string;
   readonly errors: RunnerError[];
@@ -40,7 +46,11 @@ interface PlaywrightInfo {
 
 interface JestState {
   /** An error may be paired with the place of its test. */
-  readonly currentlyRunningTest: { readonly name: string; readonly errors: unknown[] };
+  readonly currentlyRunningTest: {
+    readonly name: string;
+    readonly startedAt: number;
+    readonly errors: unknown[];
+  };
 }
 
 /**
@@ -55,8 +65,14 @@ export function explainFailures(afterEach: (hook: () => Promise<void>) => unknow
   is.callback(afterEach, "explainFailures: your test runner's afterEach");
   const hook = async (...args: unknown[]) => {
     const test = readTest(afterEach, args);
-    const own = test.isAutomatic ? [] : endTest(test);
-    for (const report of hasOwnLabs() ? own : await endRemoteTest(test)) await test.show(report);
+    try {
+      const own = test.isAutomatic ? [] : endTest(test);
+      for (const report of hasOwnLabs() ? own : await endRemoteTest(test)) await test.show(report);
+    } catch (error) {
+      // An error in a hook would fail a test that has passed, and keep the other hooks from running.
+      const text = `leaderlab got no trace: ${(error as Error).message}`;
+      if (test.errors !== undefined) await test.show({ text, path: null });
+    }
   };
   // Vitest and Playwright read a hook's source to see which fixtures it needs.
   afterEach(Object.assign(hook, { toString: () => "async ({}) => {}" }));
@@ -80,6 +96,7 @@ function readPlaywrightTest(info: PlaywrightInfo): RunnerTest {
   const hasFailed = ["failed", "timedOut"].includes(info.status);
   return {
     name: info.title,
+    startUnixMs: clock.unixNow() - info.duration,
     errors:
       hasFailed && info.status !== info.expectedStatus ? listMessages(info.errors) : undefined,
     async show({ text, path }) {
@@ -92,6 +109,7 @@ function readPlaywrightTest(info: PlaywrightInfo): RunnerTest {
 function readVitestTest({ name, fails, result }: VitestTask): RunnerTest {
   return {
     name,
+    startUnixMs: result?.startTime ?? 0,
     errors: result?.state === "fail" && !fails ? listMessages(result.errors) : undefined,
     show: ({ text }) => result?.errors?.push({ name: "leaderlab", message: text }),
   };
@@ -108,31 +126,32 @@ function readJestTest(afterEach: object): RunnerTest {
       "explainFailures: this test runner is not supported. Pass the afterEach of Vitest, Jest, Playwright or node:test.",
     );
   }
-  const { name, errors } = (sandbox[key] as JestState).currentlyRunningTest;
+  const { name, startedAt, errors } = (sandbox[key] as JestState).currentlyRunningTest;
   // A snapshot that differs does not throw.
   const all = [...errors, ...(sandbox.expect?.getState().suppressedErrors ?? [])];
   return {
     name,
+    startUnixMs: startedAt,
     errors: all.length > 0 ? listMessages(all) : undefined,
     show: ({ text }) => errors.push({ message: text, stack: text }),
   };
 }
 
 /** Does what `endTest` does, for a lab in another process. */
-async function endRemoteTest({ name, errors }: EndedTest): Promise<readonly TraceReport[]> {
+async function endRemoteTest({
+  name,
+  startUnixMs,
+  errors,
+}: EndedTest): Promise<readonly TraceReport[]> {
   const url = process.env["LEADERLAB_LAB_URL"] || process.env["LEADERLAB_API"];
   if (!url) return [];
   const saves = errors !== undefined && !errors.some(namesTrace);
-  try {
-    const route = new URL(`api/trace/${saves ? "save" : "mark"}`, url.replace(/\/?$/, "/"));
-    const reply = await withTimeout(createRealClock(), requestTimeoutMs, (signal) =>
-      post(route, saves ? { name: name.slice(0, 1000) } : {}, signal),
-    );
-    return saves ? [reply as TraceReport] : [];
-  } catch (error) {
-    const text = `leaderlab got no trace from the lab at LEADERLAB_API: ${(error as Error).message}`;
-    return saves ? [{ text, path: null }] : [];
-  }
+  const route = new URL(`api/trace/${saves ? "save" : "mark"}`, url.replace(/\/?$/, "/"));
+  const test = { name: name.slice(0, 1000), durationMs: clock.unixNow() - startUnixMs };
+  const reply = await withTimeout(clock, requestTimeoutMs, (signal) =>
+    post(route, saves ? test : {}, signal),
+  );
+  return saves ? [reply as TraceReport] : [];
 }
 
 /** A test's environment may have replaced `fetch`. */

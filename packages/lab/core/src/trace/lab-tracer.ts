@@ -3,10 +3,13 @@ import { getLastCallOrder } from "@leaderlab/lnd-sim";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 import type { Trace, TraceMark } from "./trace.ts";
 
+/** A test that outlasts this many others gets a summary from the start of the lab. */
+const maxMarks = 1000;
+
 /** What a tracer reads from your node. */
 export interface TracedBooks {
   readonly gainedMsat: number;
-  listMissed(): readonly { readonly message: string; readonly unixMs: number }[];
+  listMissed(): Trace["missed"];
 }
 
 /** Takes traces of a lab. It records nothing itself, since the timeline and the call logs do. */
@@ -14,41 +17,41 @@ export class LabTracer {
   readonly #nodes: LabNodes;
   readonly #books: TracedBooks;
   readonly #realClock: Clock;
-  #start: { readonly mark: TraceMark; readonly gainedMsat: number; readonly realUnixMs: number };
+  readonly #marks: [TraceMark, ...TraceMark[]];
 
   constructor(nodes: LabNodes, books: TracedBooks, realClock: Clock) {
     this.#nodes = nodes;
     this.#books = books;
     this.#realClock = realClock;
-    this.#start = this.#readStart();
+    this.#marks = [this.#readMark()];
   }
 
-  /** Notes that a test has ended, so that the next summary leaves it out. */
+  /** Notes that a test has ended, so that the summaries of later tests leave it out. */
   mark(): void {
-    this.#start = this.#readStart();
+    if (this.#marks.push(this.#readMark()) > maxMarks) this.#marks.splice(1, 1);
   }
 
   capture(): Trace {
-    const { cluster, program } = this.#nodes;
-    const { mark, gainedMsat, realUnixMs } = this.#start;
-    const missed = this.#books.listMissed().filter(({ unixMs }) => unixMs >= realUnixMs);
+    const { cluster, program, deps } = this.#nodes;
     return {
       program,
+      isReal: deps.real !== undefined,
       events: [...cluster.timeline.events],
       logs: [...cluster.nodes, ...cluster.peers.nodes].map((node) => node.snapshotCalls()),
-      mark,
-      gainedMsat: this.#books.gainedMsat - gainedMsat,
-      missed: missed.map(({ message }) => message),
+      marks: [...this.#marks],
+      end: this.#readMark(),
+      missed: this.#books.listMissed(),
     };
   }
 
-  #readStart() {
+  #readMark(): TraceMark {
     const { timeline, clock } = this.#nodes.cluster;
-    const seq = timeline.events.at(-1)?.seq ?? 0;
     return {
-      mark: { seq, order: getLastCallOrder(), unixMs: clock.unixNow() },
-      gainedMsat: this.#books.gainedMsat,
+      seq: timeline.events.at(-1)?.seq ?? 0,
+      order: getLastCallOrder(),
+      unixMs: clock.unixNow(),
       realUnixMs: Math.floor(this.#realClock.unixNow()),
+      gainedMsat: this.#books.gainedMsat,
     };
   }
 }

@@ -8,12 +8,12 @@ import {
 } from "@leaderlab/lnd-sim";
 import type { StatusCode } from "@leaderlab/rpc";
 import { pluralize } from "@leaderlab/text";
-import type { Trace } from "./trace.ts";
+import type { Trace, TraceMark } from "./trace.ts";
 
 /** A trace as one timeline. */
 export interface MergedTrace {
   readonly events: readonly TimelineEvent[];
-  /** The index of the first event after the trace's mark. */
+  /** The index of the first event after the mark. */
   readonly markIndex: number;
   /** What the events lack, for the header of their file. */
   readonly omitted: readonly string[];
@@ -25,7 +25,7 @@ interface PositionedEvent {
 }
 
 /** Merges the calls of a trace into its events, and numbers them all anew. */
-export function mergeCalls({ events: original, logs, mark }: Trace): MergedTrace {
+export function mergeCalls({ events: original, logs }: Trace, mark: TraceMark): MergedTrace {
   const calls = logs.flatMap((log) => log.calls);
   // The next one to merge is last.
   const pending = calls.flatMap(toEvents).sort((a, b) => b.position.order - a.position.order);

@@ -6,12 +6,12 @@ import { makeFolder } from "@leaderlab/files";
 import { formatCommand, visibleText } from "@leaderlab/text";
 import { type MergedTrace, mergeCalls } from "./merge-calls.ts";
 import { summarizeTrace } from "./summarize-trace.ts";
-import type { Trace } from "./trace.ts";
+import { findMark, type Trace } from "./trace.ts";
 
 /** Not a hidden folder, because CI systems leave those out of their artifacts. */
 const defaultFolder = "leaderlab-traces";
 /** How many traces the folder keeps. The oldest are deleted. */
-export const maxTraces = 100;
+const maxTraces = 100;
 const maxNameLength = 60;
 const traceName = /-[\da-f]{8}\.trace\.jsonl$/;
 const linePrefix = "Trace: ";
@@ -24,17 +24,19 @@ export interface TraceReport {
 }
 
 /** Saves the trace of a failed test, and returns its summary. It never throws for the file. */
-export function reportTrace(trace: Trace, testName: string): TraceReport {
-  const merged = mergeCalls(trace);
+export function reportTrace(trace: Trace, testName: string, startUnixMs: number): TraceReport {
+  const mark = findMark(trace, startUnixMs);
+  const merged = mergeCalls(trace, mark);
   const { text, path } = save(merged, testName);
-  return { text: [...summarizeTrace(trace, merged), text].join("\n"), path };
+  return { text: [...summarizeTrace(trace, mark, merged), text].join("\n"), path };
 }
 
 /** Saves the trace of a failure that has a report of its own. Returns the line to add to that. */
-export const saveTrace = (trace: Trace, name: string) => save(mergeCalls(trace), name).text;
+export const saveTrace = (trace: Trace, name: string) =>
+  save(mergeCalls(trace, trace.end), name).text;
 
 /** Whether an error's message already names a trace. */
-export const namesTrace = (message: string) => message.includes(`\n${linePrefix}`);
+export const namesTrace = (message: string) => /\nTrace: (.* replay |not saved)/.test(message);
 
 function save({ events, omitted }: MergedTrace, name: string): TraceReport {
   const endMs = events.at(-1)?.atMs ?? 0;

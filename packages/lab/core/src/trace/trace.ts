@@ -1,7 +1,7 @@
 import type { TimelineEvent } from "@leaderlab/cluster-core";
 import type { CallLogSnapshot } from "@leaderlab/lnd-sim";
 
-/** The moment at which the current test began. */
+/** A moment at which a summary can begin: the start of the lab, or the end of a test. */
 export interface TraceMark {
   /** The `seq` of the timeline's latest event then. */
   readonly seq: number;
@@ -9,17 +9,26 @@ export interface TraceMark {
   readonly order: number;
   /** The time on the lab's clock. */
   readonly unixMs: number;
+  readonly realUnixMs: number;
+  /** What your node had gained since the lab started. */
+  readonly gainedMsat: number;
 }
 
 /** What a lab had recorded at one moment. It is cheap to take, and does not keep the lab in memory. */
 export interface Trace {
   /** What the lab ran, such as `simulated lnd 0.22.0`. */
   readonly program: string;
+  readonly isReal: boolean;
   readonly events: readonly TimelineEvent[];
   readonly logs: readonly CallLogSnapshot[];
-  readonly mark: TraceMark;
-  /** What your node has gained since the mark. */
-  readonly gainedMsat: number;
-  /** The changes since the mark that your app has not been sent, as sentences. */
-  readonly missed: readonly string[];
+  /** Oldest first. The first is the start of the lab. */
+  readonly marks: readonly [TraceMark, ...TraceMark[]];
+  readonly end: TraceMark;
+  /** The changes that your app has not been sent, with their real time. */
+  readonly missed: readonly { readonly message: string; readonly unixMs: number }[];
+}
+
+/** Returns the last mark before a test began. Other tests may have ended while it ran. */
+export function findMark({ marks }: Trace, startUnixMs: number): TraceMark {
+  return marks.findLast(({ realUnixMs }) => realUnixMs <= startUnixMs) ?? marks[0];
 }

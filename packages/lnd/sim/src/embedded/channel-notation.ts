@@ -3,7 +3,7 @@ import type { ChannelOrder } from "./channel-network.ts";
 /** Matches a peer's name, which is also that of its folder. */
 export const peerNamePattern = /^[a-z][a-z0-9_-]{0,30}$/;
 /** Describes `peerNamePattern` in an error message. */
-export const peerNameAdvice = "up to 31 of a-z, 0-9, _ and -, starting with a letter";
+export const peerNameAdvice = "up to 31 characters from a-z, 0-9, _ and -, starting with a letter";
 /** lnd keeps a channel's base fee and fee rate in 32 bits each. */
 export const maxChannelFee = 2 ** 32 - 1;
 

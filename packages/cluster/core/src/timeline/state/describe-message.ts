@@ -10,8 +10,11 @@ const keyFields = [
   "preimage_released",
   "value_sat",
   "value",
+  "value_msat",
   "num_satoshis",
+  "num_msat",
   "amt_paid_sat",
+  "amt_paid_msat",
   "amount",
   "fee_msat",
   "num_confirmations",
@@ -40,17 +43,21 @@ export function describeResponse(event: CallContent, maxLength = defaultMaxLengt
   const fields = listFields(event.content);
   // A payment has its amount in both fields.
   const repeated = fields.some(([name]) => name === "value_sat") ? "value" : "";
-  const key = keyFields.flatMap((name) =>
-    fields.filter(([field]) => field === name && name !== repeated),
-  );
+  // An amount in millisatoshis adds nothing unless it has a fraction of a satoshi.
+  const isWorthShowing = ([name, value]: [string, unknown]) =>
+    name !== repeated && (!/^(value|num|amt_paid)_msat$/.test(name) || Number(value) % 1000 !== 0);
+  const key = keyFields
+    .flatMap((name) => fields.filter(([field]) => field === name))
+    .filter(isWorthShowing);
   return joinFields(key.length > 0 ? key : fields, event, maxLength);
 }
 
-/** Leaves out default values, apart from an empty list and the confirmations of a transaction. */
+/** Leaves out default values, apart from an empty list and those that say that something is pending. */
 function listFields(content: unknown): readonly [string, unknown][] {
   const isDefault = (value: unknown) => !value || value === "0" || value === "FAILURE_REASON_NONE";
   return Object.entries(Object(content)).filter(
-    ([name, value]) => name === "num_confirmations" || !isDefault(value),
+    ([name, value]) =>
+      name === "num_confirmations" || name === "synced_to_chain" || !isDefault(value),
   );
 }
 

@@ -1,4 +1,4 @@
-/** Tells a trace as rows, in which a call and its reply are one, as are a payment and its outcome. */
+/** Formats a trace as rows, in which a call and its reply are one, as are a payment and its outcome. */
 import { formatSeconds } from "@leaderlab/clock";
 import type { FaultSpec } from "@leaderlab/cluster-faults";
 import type { CallContent } from "../call-events.ts";

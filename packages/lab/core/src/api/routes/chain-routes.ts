@@ -102,7 +102,9 @@ export const chainRoutes = [
       capacity: amount.describe("In satoshis, from 20000 to 16777215."),
       pushed: amount.default(0).describe("The other side's initial balance."),
       baseFeeMsat: fee.optional().describe("What the funder charges to forward. Default 1000."),
-      feeRatePpm: fee.optional().describe("And in millionths of the amount. Default 1."),
+      feeRatePpm: fee
+        .optional()
+        .describe("The funder's fee rate, in parts per million. Default 1."),
       private: flag.default(false).describe("Whether it stays unannounced; default false."),
       confirmed: flag.default(true).describe("With false, it stays pending, and its id is 0."),
     }),
