@@ -1,5 +1,4 @@
 /** Lays out a certificate as RFC 5280 does. An X.509 library would add a tenth to the start of a lab. */
-import { isAscii } from "node:buffer";
 import { hash } from "node:crypto";
 import { isIPv4 } from "node:net";
 import * as asn1 from "asn1js";
@@ -114,8 +113,7 @@ function listExtensions(fields: CertificateFields, point: Uint8Array) {
 }
 
 function encodeDnsName(name: string): Uint8Array {
-  const bytes = Buffer.from(name);
-  if (isAscii(bytes)) return bytes;
+  if (/^\p{ASCII}*$/u.test(name)) return Buffer.from(name);
   throw new Error(
     `a certificate cannot name ${JSON.stringify(name)}. Write it in Punycode, as xn--….`,
   );
