@@ -103,7 +103,6 @@ for (const [name, runner] of Object.entries(runners)) {
         rmSync(path, { recursive: true, force: true });
     });
     const { code, output } = await copy.runIn(folder, "node", ...command);
-    t.diagnostic(output); //TMP
     assert.equal(code, 1);
     assert.match(output, evidence);
     assert.doesNotMatch(output, /memo=tea/);
