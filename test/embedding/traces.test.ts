@@ -40,7 +40,7 @@ async function save(name = "a test", durationMs = 0) {
   const content = readFileSync(path, "utf8");
   // Times and hashes differ from run to run.
   const lines = text
-    .replace(/^ *[\d.]+ s {2}/gm, "")
+    .replace(/^ *[\d.]+ s {2}|, until [\d.]+ s|(?<=was paid\.) .+/gm, "")
     .replace(/\b[\da-f]{8}…/g, "HASH")
     .split("\n");
   return { lines, path, content, ...parseTimeline(content, path) };

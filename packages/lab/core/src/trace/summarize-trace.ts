@@ -20,9 +20,11 @@ export function summarizeTrace(
   const latest = rows.filter((row) => !notable.has(row)).slice(notable.size - maxRows);
   const shown = rows.filter((row) => notable.has(row) || latest.includes(row));
   const labelWidth = Math.max(0, ...shown.map(({ label }) => label.length));
-  const formatRow = ({ event: { unixMs }, label, text, count }: TraceRow) => {
-    const seconds = (Math.max(0, unixMs - mark.unixMs) / 1000).toFixed(2).padStart(6);
-    return `${seconds} s  ${label.padEnd(labelWidth)}  ${text}${count > 1 ? ` (${count} times)` : ""}`;
+  const formatTime = (unixMs: number) =>
+    `${(Math.max(0, unixMs - mark.unixMs) / 1000).toFixed(2)} s`;
+  const formatRow = ({ event, label, text, count, lastUnixMs }: TraceRow) => {
+    const repeats = count > 1 ? ` (${count} times, until ${formatTime(lastUnixMs)})` : "";
+    return `${formatTime(event.unixMs).padStart(8)}  ${label.padEnd(labelWidth)}  ${text}${repeats}`;
   };
   const hiddenCount = rows.length - shown.length;
   const hidden = hiddenCount > 0 ? `, without ${pluralize(hiddenCount, "earlier line")}` : "";
@@ -35,7 +37,7 @@ export function summarizeTrace(
     ...(hasCalls ? [] : ["No call of your app reached a node during this test."]),
     // A real node's funds are read after each change, so the last one may be missing.
     describeGain(trace.end.gainedMsat - mark.gainedMsat, trace.isReal ? ", as last read" : ""),
-    ...missed.slice(-maxMissed).map(({ message }) => message),
+    ...missed.slice(-maxMissed).map(({ message, cause }) => `${message} ${cause}`),
     ...(moreMissed > 0 ? [`Nor was it told of ${pluralize(moreMissed, "other change")}.`] : []),
   ].map(visibleText);
 }

@@ -1,4 +1,5 @@
 import type { TimelineEvent } from "@leaderlab/cluster-core";
+import type { MissedEvent } from "@leaderlab/lnd-lightning";
 import type { CallLogSnapshot } from "@leaderlab/lnd-sim";
 
 /** A moment at which a summary can begin: the start of the lab, or the end of a test. */
@@ -24,8 +25,8 @@ export interface Trace {
   /** Oldest first. The first is the start of the lab. */
   readonly marks: readonly [TraceMark, ...TraceMark[]];
   readonly end: TraceMark;
-  /** The changes that your app has not been sent, with their real time. */
-  readonly missed: readonly { readonly message: string; readonly unixMs: number }[];
+  /** The changes that your app has not been sent. */
+  readonly missed: readonly MissedEvent[];
 }
 
 /** Returns the last mark before a test began. Other tests may have ended while it ran. */

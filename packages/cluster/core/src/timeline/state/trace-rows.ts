@@ -15,6 +15,8 @@ export interface TraceRow {
   readonly text: string;
   /** How often the app made this call with this result, before anything else happened. */
   count: number;
+  /** When it last did. */
+  lastUnixMs: number;
   /** Whether it is a call that has gone well, or a step of the lab, such as a block. */
   readonly isRoutine: boolean;
   readonly messages: readonly (CallContent & { readonly direction: "request" | "response" })[];
@@ -67,12 +69,21 @@ export function listTraceRows(
     const repeated = recentCalls.get(label + text);
     if (repeated !== undefined) {
       repeated.count += 1;
+      repeated.lastUnixMs = event.unixMs;
       continue;
     }
     const hasFailed = event.kind === "callEnded" && event.code !== "OK";
     const isRoutine = (isCall && !hasFailed) || label === "lab";
     const messages = [start, event].flatMap(toMessage);
-    const row = { event, label, text: text + suffix, count: 1, isRoutine, messages };
+    const row = {
+      event,
+      label,
+      text: text + suffix,
+      count: 1,
+      lastUnixMs: event.unixMs,
+      isRoutine,
+      messages,
+    };
     rows.push(row);
     if (!isCall || !isPoll(event.method)) recentCalls.clear();
     if (isCall) recentCalls.set(label + text, row);
