@@ -35,7 +35,7 @@ const corrections: readonly (readonly [
 
 /**
  * Sends a health check to a serving node, and corrects it until the node accepts it. A correction
- * counts as a cause only if it changes the reply.
+ * counts as a cause only if it changes the reply, or replaces a method that no path accepts.
  */
 export async function tryHealthCheck(check: HttpCheck, port: number | undefined, nodes: NodePool) {
   const node = await nodes.node("SERVER_ACTIVE");
@@ -51,7 +51,9 @@ export async function tryHealthCheck(check: HttpCheck, port: number | undefined,
     const corrected = { ...request, ...correct(request) };
     const next = await sendCheck(corrected, node);
     const reply = summarizeReply(response);
-    if (summarizeReply(next) === reply || (cause === "transport" && !isUnderstood(next))) continue;
+    const isCause =
+      summarizeReply(next) !== reply || (cause === "method" && /^(?:HEAD|OPTIONS)$/.test(method));
+    if (!isCause || (cause === "transport" && !isUnderstood(next))) continue;
     if (cause === "transport")
       transportFailure = { purpose: "health checks", transport, port, reply, position };
     else rejections.push({ cause, method: request.method, path: request.path, reply, position });

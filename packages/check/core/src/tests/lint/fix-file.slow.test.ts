@@ -81,6 +81,29 @@ test("fix neither guesses nor weakens security", async () => {
   }
 });
 
+test("a health check with a wrong path and a wrong method gets both fixes", async () => {
+  const traefik = (path: string, method: string) => `http:
+  services:
+    lnd:
+      loadBalancer:
+        servers: [{ url: "https://lnd-1:8080" }, { url: "https://lnd-2:8080" }]
+        healthCheck: { path: "${path}", method: "${method}", interval: 2s, headers: { Grpc-Metadata-macaroon: a } }
+`;
+  const haproxy = (request: string) => `backend lnd
+  option httpchk ${request}
+  http-check expect string SERVER_ACTIVE
+  default-server check check-ssl verify none on-marked-down shutdown-sessions
+  server a lnd-1:8080
+  server b lnd-2:8080
+`;
+  for (const [file, text, expected] of [
+    ["dynamic.yaml", traefik("/health", "HEAD"), traefik("/v1/getinfo", "GET")],
+    ["haproxy.cfg", haproxy("HEAD /health"), haproxy("GET /v1/state")],
+    ["haproxy.cfg", haproxy("/health"), haproxy("GET /v1/state")],
+  ] as const)
+    assert.equal((await proposeFixes({ file, text }, { contract: "serving" })).text, expected);
+});
+
 test("a patch shows what changes, with three lines around it", async () => {
   const { source } = fixtureOf("F12");
   assert.equal(
