@@ -95,6 +95,8 @@ test("a Compose service must keep its databases on a volume", async () => {
     [false, { volumes: ["./data:/root/.lnd/data"] }],
     [false, { volumes: ["data:/root"] }],
     [false, { volumes: ["data:$LND_DIR"] }],
+    [false, { volumes: ["$LND_VOLUME"] }],
+    [false, { extends: { file: "../base.yaml", service: "lnd" } }],
     [false, { volumes_from: ["container:data"] }],
     [false, { ...atHome, user: "1000", environment: { HOME: "/home/lnd" } }],
     [false, { ...atHome, ...withFlags("--lnddir=/home/lnd/.lnd") }],
@@ -112,6 +114,22 @@ test("a Compose service must keep its databases on a volume", async () => {
     const expected = isLost ? "error ROUTE014 compose.yaml" : "";
     assert.equal(await listRisks({ "compose.yaml": text }), expected, text);
   }
+});
+
+test("an override or a patch may leave the volume to its base", async () => {
+  const define = (lnd: object) =>
+    JSON.stringify({ services: { lnd: { image: official, ...lnd } } });
+  const override = { "compose.prod.yaml": define({ command: flags }) };
+  const base = define({ command: ["--bitcoin.regtest"], volumes: ["data:/root/.lnd"] });
+  assert.equal(await listRisks({ "compose.yaml": base, ...override }), "");
+  assert.equal(await listRisks(override), "error ROUTE014 compose.prod.yaml");
+  const spec = { containers: [{ name: "lnd", image: official, args: flags }] };
+  const check = (metadata: object) =>
+    listRisks({
+      "lnd.yaml": `apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: lnd}\nspec: ${JSON.stringify({ template: { metadata, spec } })}\n`,
+    });
+  assert.equal(await check({}), "");
+  assert.equal(await check({ labels: { app: "lnd" } }), "error ROUTE014 lnd.yaml");
 });
 
 test("a pod must keep its databases on a volume claim", async () => {

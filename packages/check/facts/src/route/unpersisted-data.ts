@@ -16,6 +16,8 @@ export interface UnpersistedData {
 /** The folders of the wallet's and the channels' databases, below the data directory. */
 const databaseFolders = ["chain/bitcoin/mainnet", "graph/mainnet"];
 
+const isAbsolute = (path: string) => path.startsWith("/") && !hasPlaceholder(path);
+
 /**
  * Returns a result only if the files prove that a mainnet node's databases are lost with its container.
  * With Postgres or etcd, lnd can recreate whatever its data directory holds.
@@ -31,7 +33,10 @@ export function findUnpersistedData(
     const mount = locateFile(member, path);
     return mount !== undefined && (mount.kind !== "volume" || mount.lifetime !== "temporary");
   };
-  const { mountPaths } = member.program;
+  const { mountPaths, labels, owner } = member.program;
+  // A variable may hold a whole mount. A workload without labels is a patch, whose base has the volumes.
+  const isPatch = labels?.size === 0 && /^(?:StatefulSet|Deployment) /.test(owner);
+  if (isPatch || !mountPaths.every(isAbsolute)) return undefined;
   // An lnd.conf that was put into a volume by hand may choose another directory or database.
   const confPaths = listLndDirs(member).map(
     (dir) => getValue(member, "configfile") ?? `${dir}/lnd.conf`,
@@ -43,9 +48,7 @@ export function findUnpersistedData(
   const isPersisted = (dir: string) =>
     databaseFolders.every((folder) => mayPersist(`${dir}/${folder}/database`));
   if (dataDirs.some(isPersisted)) return undefined;
-  const isAbsolute = (path: string) => path.startsWith("/") && !hasPlaceholder(path);
-  if (hasKnownPaths(member) && [...dataDirs, ...mountPaths].every(isAbsolute))
-    return { dataDir: dataDirs[0] };
+  if (hasKnownPaths(member) && dataDirs.every(isAbsolute)) return { dataDir: dataDirs[0] };
   return mountPaths.some((path) => mayPersist(`${path}/data`)) ? undefined : { dataDir: undefined };
 }
 

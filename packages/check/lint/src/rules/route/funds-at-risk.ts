@@ -1,5 +1,12 @@
 import { type Facts, findUnpersistedData } from "@leaderlab/check-facts";
-import { type DeclaredNode, findLastEntry, isEnabled, peerPort } from "@leaderlab/check-model";
+import { mainNames } from "@leaderlab/check-formats";
+import {
+  baseName,
+  type DeclaredNode,
+  findLastEntry,
+  isEnabled,
+  peerPort,
+} from "@leaderlab/check-model";
 import type { CheckRule, RuleMatch } from "../rule.ts";
 import { checkMainnetNodes, isOnMainnet } from "./mainnet-nodes.ts";
 
@@ -73,10 +80,18 @@ function* checkMigration(node: DeclaredNode): Iterable<RuleMatch> {
   };
 }
 
-function* checkDataDirectory(node: DeclaredNode, { deployment }: Facts): Iterable<RuleMatch> {
+/** Returns whether a Compose service may get its volumes from a file that was not merged with its own. */
+function mayInheritVolumes({ launch }: DeclaredNode, { deployment, settings }: Facts): boolean {
+  if (deployment.project === undefined) return false;
+  const hasVolumes = (name: string) => settings.readFile?.(name)?.includes("volumes");
+  const isMain = mainNames.includes(baseName(launch?.position.file ?? ""));
+  return Boolean(deployment.unjudged?.length) || (!isMain && mainNames.some(hasVolumes));
+}
+
+function* checkDataDirectory(node: DeclaredNode, facts: Facts): Iterable<RuleMatch> {
   // A cluster needs a shared database, which a volume cannot replace.
-  if (node.effective?.election === "yes") return;
-  const found = findUnpersistedData(node, deployment.infrastructure);
+  if (node.effective?.election === "yes" || mayInheritVolumes(node, facts)) return;
+  const found = findUnpersistedData(node, facts.deployment.infrastructure);
   if (found === undefined) return;
   const { dataDir = "its data directory" } = found;
   yield {
