@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, test } from "node:test";
+import { createRealClock } from "@leaderlab/clock/real";
 import { proxyContract } from "../../packages/check/core/src/contracts/proxy-contract.ts";
 import { checkFile } from "../../packages/check/core/src/pipeline/project/check-paths.ts";
 import { readSettings } from "../../packages/check/lint/src/analysis/check-settings.ts";
@@ -152,6 +153,36 @@ server {
     );
     // Without TLS, nginx passes each chunk of an HTTP/1.1 response on at once.
     assert.equal((await check("a.conf", buffered)).outcome, "holds");
+  });
+
+  test(
+    "a buffer fails although a burst of messages would fill it",
+    needs(parts.nginx),
+    async () => {
+      const location = (path: string, rule = "") =>
+        `location ${path} { proxy_pass https://lnd:8080; proxy_http_version 1.0; ${rule} }`;
+      const text = `server {\n${location("/v1/state", "proxy_buffering off;")}\n${location("/")}\n}`;
+      const { errors } = await check("a.conf", text);
+      assert.match(errors[0]?.message ?? "", /nothing arrived on GET \/v1\/invoices\/subscribe/);
+    },
+  );
+
+  test("a proxy whose lab failed is not said to need its file", needs(parts.nginx), async () => {
+    const real = createRealClock();
+    let skippedMs = 0;
+    // The clock jumps every 2 s, which looks like a stall. Each verdict uses up the time for repeats.
+    const clock = {
+      ...real,
+      now: () => skippedMs + real.now() + 1200 * Math.floor(real.now() / 2000),
+    };
+    const onScenario = () => {
+      skippedMs += 200_000;
+    };
+    const text = "server { location / { proxy_pass https://lnd:8080; proxy_http_version 1.0; } }";
+    const settings = { ...readSettings("checkFile", { clock }), onScenario };
+    const { scenarios, problems } = await checkFile({ file: "a.conf", text }, settings);
+    assert.deepEqual([scenarios, problems.length], [[], 1], problems.join("\n"));
+    assert.match(problems.join(), /the lab itself failed in 2 of 2/);
   });
 
   test("closed streams are not blamed on buffering", needs(parts.nginx), async () => {

@@ -9,7 +9,7 @@ describe("a proxy that is read and run", { concurrency: 2 }, () => {
     const files = {
       "lnd.conf": "[Application Options]\nrestlisten=172.18.0.5:8080\nno-rest-tls=true\n",
       "site.conf":
-        "upstream lnd { server 172.18.0.5:8080; }\nserver { location / { proxy_pass http://lnd; } }",
+        "upstream lnd { server 172.18.0.5:8080; }\nserver { location / { proxy_pass http://lnd; proxy_buffering off; } }",
     };
     const { reports, outcome } = await checkFolder(files, { isLintOnly: false });
     assert.deepEqual([outcome, reports.flatMap(({ scenarios }) => scenarios).length], ["holds", 2]);

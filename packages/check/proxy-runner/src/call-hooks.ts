@@ -66,6 +66,7 @@ function createHook(node: ClusterNode, call: Call, seen: SeenCalls): CallHook | 
   if (node.state !== "SERVER_ACTIVE" || !appMethods.has(name)) return undefined;
   seen.arrivals.set(name, (seen.arrivals.get(name) ?? 0) + 1);
   let request: Partial<lnd.Invoice & lnd.ListInvoiceRequest> = {};
+  let responseCount = 0;
   return {
     request(message) {
       if (macaroons !== 1) refuse(call, `expected 1 macaroon, got ${macaroons}`, seen);
@@ -74,6 +75,8 @@ function createHook(node: ClusterNode, call: Call, seen: SeenCalls): CallHook | 
       return "pass";
     },
     response(message) {
+      // More messages could fill a proxy's buffer, and so hide that it holds back a single one.
+      if (name === "SubscribeInvoices") return ++responseCount === 1 ? "pass" : "lose";
       const { memo = "", num_max_invoices: count } = request;
       if (count !== undefined) Object.assign(Object(message), createInvoiceList(Number(count)));
       if (!memo.startsWith(lostPrefix)) return "pass";

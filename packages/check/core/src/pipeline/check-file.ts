@@ -162,7 +162,7 @@ async function createReport(
     ...(survivals.length > 0 && { survivals }),
     ...(routes.length > 0 && { routes }),
   };
-  const isProxyRun = analyzed.kind in proxyFormats && run.scenarios.length > 0;
+  const isProxyRun = analyzed.kind in proxyFormats && hasRun(run);
   return {
     ...withEvidence(report, analyzed, isAboutLnd),
     subjects: analyzed.facts.subjects,
@@ -170,6 +170,9 @@ async function createReport(
     runProxies: isProxyRun ? [getProxyId(source)] : [],
   };
 }
+
+/** A run without a verdict has a problem that says why, such as a failure of the lab. */
+const hasRun = ({ scenarios, problems }: RunResults) => scenarios.length + problems.length > 0;
 
 const explainBlank = ({ file }: SourceText) =>
   `${file} is empty or has only comments, so there is nothing to check; pass the file that deploys or probes lnd`;
