@@ -50,7 +50,7 @@ test("installed globally from a tarball, it works", { timeout }, async () => {
   await runsMainCommands(copy);
 });
 
-test("it is small, and has no code cache and no source map without its source", {
+test("it is small, and ships no code cache and no source map without its source", {
   timeout,
 }, async () => {
   const copy = await sharedCopy();
@@ -60,7 +60,8 @@ test("it is small, and has no code cache and no source map without its source", 
   );
   const { packages } = JSON.parse(readFileSync(join(modules, ".package-lock.json"), "utf8"));
   assert.ok(Object.keys(packages).length <= 20, `${Object.keys(packages).length} packages`);
-  const { output } = await copy.run("du", "-sm", modules);
+  // The commands that have run since the installation have written Node's compile cache.
+  const { output } = await copy.run("du", "-sm", "--exclude=.cache", modules);
   assert.ok(Number.parseInt(output, 10) <= 33, `${output} MB`);
   const own = files.filter(({ parentPath }) => parentPath.startsWith(copy.packageFolder));
   assert.deepEqual(

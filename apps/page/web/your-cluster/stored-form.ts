@@ -1,3 +1,4 @@
+import { hasSecret } from "@leaderlab/text";
 import {
   type ClusterForm,
   exampleForm,
@@ -6,11 +7,15 @@ import {
 } from "../../src/your-cluster/cluster-link.ts";
 import { StoredList } from "../ui/stored-list.ts";
 
-/** A link has only some lines of lnd.conf, so the tab keeps the whole form until it is closed. */
+/** A link has only some lines of lnd.conf, so the tab keeps the whole form. */
 const storedFields = new StoredList("sessionStorage", "leaderlab-your-cluster");
 
 export function storeForm(form: ClusterForm): void {
-  storedFields.write(Object.entries(form));
+  // A browser may write this storage to disk, to restore its tabs.
+  const conf = form.conf.replace(/^.+$/gm, (line) =>
+    hasSecret(line.replaceAll(" ", "")) ? line.replace(/=.*/, "=hidden") : line,
+  );
+  storedFields.write(Object.entries({ ...form, conf }));
 }
 
 /** Returns the form that was last simulated in this tab, unless the URL fragment names another. */

@@ -48,6 +48,8 @@ export interface LaunchContext {
   readonly warn: (message: string) => void;
   /** Whether nobody reads the warnings, so that a start without a leader has to fail. */
   readonly isUnattended: boolean;
+  /** Whether the HTTP API loads only for its first request. Most tests never make one. */
+  readonly hasLazyApi?: boolean;
   /** Runs a stopped lab only to change it: on free ports, without a proxy, bitcoind or mining. */
   readonly isTransient?: boolean;
   /** Ends the wait for a leader when it resolves. */
@@ -117,7 +119,7 @@ async function attemptStart(
       stopping: cleanup.started,
       stop: () => cleanup.run(),
     });
-    const api = await serveLabApi(lab, context.isUnattended);
+    const api = await serveLabApi(lab, context.hasLazyApi === true);
     cleanup.defer(api.stop);
     cleanup.defer(() => lab.lifecycle.close());
     lab.apiUrl = api.url;

@@ -31,6 +31,7 @@ export async function startLab(options?: LabOptions): Promise<Lab> {
     spell: spellOption,
     warn,
     isUnattended: true,
+    hasLazyApi: true,
   }).catch((error) => {
     throw toStartError(error);
   });

@@ -121,7 +121,8 @@ test("an override or a patch may leave the volume to its base", async () => {
     JSON.stringify({ services: { lnd: { image: official, ...lnd } } });
   const override = { "compose.prod.yaml": define({ command: flags }) };
   const base = define({ command: ["--bitcoin.regtest"], volumes: ["data:/root/.lnd"] });
-  assert.equal(await listRisks({ "compose.yaml": base, ...override }), "");
+  const { text } = await checkFolder({ "compose.yaml": base, ...override });
+  assert.match(text, /Not judged: compose\.prod\.yaml.*no persistent volume.*: compose\.yaml/s);
   assert.equal(await listRisks(override), "error ROUTE014 compose.prod.yaml");
   const spec = { containers: [{ name: "lnd", image: official, args: flags }] };
   const check = (metadata: object) =>

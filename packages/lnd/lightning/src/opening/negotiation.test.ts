@@ -51,7 +51,7 @@ test("a request just beyond a limit is refused", async () => {
     [{ push_sat: -1 }, "amount cannot be negative"],
     [{ local_funding_amount: 0 }, "must be non-zero"],
     [{ push_sat: 100_000 }, "must be below the local funding amount"],
-    [{ push_sat: 100_000 - 1222 - 708 }, "too small (708000) with fee=562 sat, minimum=708"],
+    [{ push_sat: 100_000 - 1222 - 708 }, "too small (708) with fee=562 sat, minimum=708"],
     [{ remote_chan_reserve_sat: 20_000 }, "less than the %20"],
     [{ remote_chan_reserve_sat: 353 }, "353 sat is too small, min is 354"],
     [{ local_funding_amount: 16_777_216 }, "max channel size is: 0.16777215 BTC"],

@@ -120,12 +120,15 @@ function canonicalAddress(text: string): string {
   return isIP(text) === 6 ? new URL(`http://[${text}]`).hostname : text;
 }
 
+/** lnd skips an extra address that Go cannot parse, such as one with a zone. */
+const isAddress = (text: string) => isIP(text) !== 0 && !text.includes("%");
+
 function subjectNames({ disableAutofill, extraDomains, extraIps }: LndConfig["tls"]) {
   const ownName = disableAutofill ? [] : [hostname()];
   const ownAddresses = disableAutofill ? [] : interfaceAddresses();
   return {
     dnsNames: unique([...ownName, "localhost", ...extraDomains, ...socketNames]),
-    ipAddresses: unique(["127.0.0.1", "::1", ...ownAddresses, ...extraIps]),
+    ipAddresses: unique(["127.0.0.1", "::1", ...ownAddresses, ...extraIps.filter(isAddress)]),
   };
 }
 

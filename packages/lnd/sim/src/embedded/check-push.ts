@@ -36,10 +36,12 @@ export async function checkPush(
   } catch (error) {
     // A node may keep the shim of a refused channel, and would then refuse its ID the next time.
     await cancel().catch(() => {});
-    const [, balanceMsat, minimum] =
+    const [, printed, minimum] =
       /funder balance too small \((-?\d+)\).*minimum=(\d+)/.exec((error as Error).message) ?? [];
     if (minimum === undefined) throw error;
-    const maxPushed = pushed + Math.floor(Number(balanceMsat) / 1000) - Number(minimum) - 1;
+    // lnd prints a negative balance in millisatoshis.
+    const balance = Number(printed) < 0 ? Math.floor(Number(printed) / 1000) : Number(printed);
+    const maxPushed = pushed + balance - Number(minimum) - 1;
     const [asked, max] = [pushed, maxPushed].map((satoshis) => satoshis.toLocaleString("en-US"));
     throw new TypeError(
       `cannot push ${asked} sat, because ${from} must keep enough for the channel's fees; push at most ${max} sat, or raise the capacity`,

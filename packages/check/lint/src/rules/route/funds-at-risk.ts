@@ -80,23 +80,27 @@ function* checkMigration(node: DeclaredNode): Iterable<RuleMatch> {
   };
 }
 
-/** Returns whether a Compose service may get its volumes from a file that was not merged with its own. */
-function mayInheritVolumes({ launch }: DeclaredNode, { deployment, settings }: Facts): boolean {
-  if (deployment.project === undefined) return false;
-  const hasVolumes = (name: string) => settings.readFile?.(name)?.includes("volumes");
+/** Returns the main Compose file, if it may give volumes to a service of a file that was read alone. */
+function findBaseFile({ launch, subject }: DeclaredNode, { deployment, settings }: Facts) {
   const isMain = mainNames.includes(baseName(launch?.position.file ?? ""));
-  return Boolean(deployment.unjudged?.length) || (!isMain && mainNames.some(hasVolumes));
+  if (deployment.project === undefined || isMain) return undefined;
+  const words = ["volumes", subject.replace(/^.* /, "")];
+  return mainNames.find((name) => words.every((word) => settings.readFile?.(name)?.includes(word)));
 }
 
 function* checkDataDirectory(node: DeclaredNode, facts: Facts): Iterable<RuleMatch> {
   // A cluster needs a shared database, which a volume cannot replace.
-  if (node.effective?.election === "yes" || mayInheritVolumes(node, facts)) return;
+  if (node.effective?.election === "yes") return;
+  // The part that was not judged may have the volume, and already keeps the project from passing.
+  if (facts.deployment.project !== undefined && facts.deployment.unjudged?.length) return;
   const found = findUnpersistedData(node, facts.deployment.infrastructure);
   if (found === undefined) return;
   const { dataDir = "its data directory" } = found;
+  const unread = findBaseFile(node, facts);
   yield {
     message: `lnd keeps its wallet and channels in ${dataDir}, which is on no persistent volume, so removing the container loses them`,
     advice: `Copy the data out of any running container first. Then mount a named volume or a volume claim at ${dataDir.replace(/(?<=.)\/data$/, "")}, or set --lnddir to where one is mounted.`,
+    ...(unread && { impact: { consequence: "lost-funds", uncertainty: { unread } } }),
     position: node.launch?.position,
   };
 }

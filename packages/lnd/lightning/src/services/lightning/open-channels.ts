@@ -147,8 +147,10 @@ async function negotiate(services: OnChainServices, requested: ChannelRequest): 
   const feePerKw = isRaised ? floorSatPerKw : estimate;
   const fee = (feePerKw * weight) / 1000n;
   const balance = capacity - pushed - fee - 2n * anchor;
+  // lnd prints a negative balance in millisatoshis, and any other in satoshis.
+  const printed = balance < 0n ? balance * 1000n : balance;
   if (balance <= 2n * dustLimit)
-    throw new LndError("funderBalanceDust", balance * 1000n, fee, 2n * dustLimit);
+    throw new LndError("funderBalanceDust", printed, fee, 2n * dustLimit);
   const demands = withOverrides(
     ledger.defaultLimits(capacity),
     toChannelLimits(channelSettings),
