@@ -32,6 +32,9 @@ let isNodeTest = false;
 
 const isRunning = (source: TestLab["source"]): source is LabTracer => "capture" in source;
 
+/** node:test wraps each file in a test, which owns the file's hooks. */
+const isFile = ({ name }: TestContext) => name === "<root>";
+
 /** Loading node:test takes time, so this waits until it is known to run. */
 const getNodeTest = () =>
   isNodeTest ? (process.getBuiltinModule("node:test").getTestContext() as TestContext) : undefined;
@@ -65,9 +68,7 @@ export function endTest(test: EndedTest, context?: TestContext): readonly TraceR
   );
   const own = current.filter(({ owner }) => owner === context);
   const isShared = ({ owner }: TestLab) =>
-    owner === undefined ||
-    owner.name === "<root>" ||
-    context?.fullName.startsWith(`${owner.fullName} > `);
+    owner === undefined || isFile(owner) || context?.fullName.startsWith(`${owner.fullName} > `);
   const used = own.length > 0 ? own : current.filter(isShared);
   // A failed sweep or flow has explained itself.
   const reported =
@@ -101,7 +102,7 @@ subscribe("tracing:node.test:start", () => {
 subscribe("tracing:node.test:end", (message) => {
   isNodeTest = true;
   const context = labs.length > 0 && (message as { type: string }).type === "test" && getNodeTest();
-  if (!context) return;
+  if (!context || isFile(context)) return;
   try {
     for (const { text } of endTest(readNodeTest(context), context)) context.diagnostic(text);
   } catch (error) {
