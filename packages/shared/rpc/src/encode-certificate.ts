@@ -3,7 +3,7 @@ import { hash } from "node:crypto";
 import { isIPv4 } from "node:net";
 import * as asn1 from "asn1js";
 
-/** What a certificate says, apart from its key. */
+/** The fields of a certificate, excluding its key. */
 export interface CertificateFields {
   readonly hash: "SHA-256" | "SHA-512";
   /** The subject, which is also the issuer, as ordered attributes: `[["O", "etcd"]]`. */

@@ -27,7 +27,7 @@ export interface PortChoiceOptions {
   /** The ports of the lab's last start. */
   readonly stored: Readonly<Record<string, number>>;
   readonly random: Pick<Random, "nextFloat">;
-  /** Gets the chosen ports. */
+  /** Receives a claim on each chosen port. */
   readonly claims: PortClaims;
 }
 

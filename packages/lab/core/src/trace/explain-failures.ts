@@ -11,9 +11,9 @@ import { type EndedTest, endTest, hasOwnLabs, readNodeTest } from "./test-labs.t
 const requestTimeoutMs = 3000;
 const clock = createRealClock();
 
-/** A test as its runner shows it to a hook. */
+/** A finished test, normalized across test runners. */
 interface RunnerTest extends EndedTest {
-  /** Adds a report to the runner's own account of the failure. */
+  /** Adds a report to the runner's output for the failed test. */
   show(report: TraceReport): unknown;
   /** Whether the labs of this process have been reported without the hook. */
   readonly isAutomatic?: true;
@@ -45,7 +45,7 @@ interface PlaywrightInfo {
 }
 
 interface JestState {
-  /** An error may be paired with the place of its test. */
+  /** An entry of `errors` may be a pair of the error and the test's stack trace. */
   readonly currentlyRunningTest: {
     readonly name: string;
     readonly startedAt: number;
@@ -115,7 +115,7 @@ function readVitestTest({ name, fails, result }: VitestTask): RunnerTest {
   };
 }
 
-/** Jest tells a hook nothing, and loads leaderlab outside the sandbox whose globals have the result. */
+/** Jest passes no result to a hook, so this reads jest-circus's state from the test's sandbox. */
 function readJestTest(afterEach: object): RunnerTest {
   const sandbox = afterEach.constructor("return globalThis")();
   const key = Object.getOwnPropertySymbols(sandbox).find(

@@ -26,7 +26,7 @@ export class LabTracer {
     this.#marks = [this.#readMark()];
   }
 
-  /** Notes that a test has ended, so that the summaries of later tests leave it out. */
+  /** Records the end of a test. The summaries of later tests start from here. */
   mark(): void {
     if (this.#marks.push(this.#readMark()) > maxMarks) this.#marks.splice(1, 1);
   }

@@ -24,7 +24,7 @@ interface PositionedEvent {
   readonly body: CallEvent;
 }
 
-/** Merges the calls of a trace into its events, and numbers them all anew. */
+/** Merges a trace's calls into its events, and renumbers the result. */
 export function mergeCalls({ events: original, logs }: Trace, mark: TraceMark): MergedTrace {
   const calls = logs.flatMap((log) => log.calls);
   // The next one to merge is last.

@@ -3,7 +3,7 @@ import { formatSatoshis } from "@leaderlab/cluster-core/state";
 import type { Counterparty } from "@leaderlab/lnd-sim";
 import { pluralize } from "@leaderlab/text";
 
-/** Returns a counterparty that puts those of its actions on the timeline that cause no event of their own. */
+/** Wraps a counterparty to record the actions that produce no timeline event of their own. */
 export function recordActions(counterparty: Counterparty, { timeline }: Cluster): Counterparty {
   const record =
     <Args extends unknown[], Result>(

@@ -23,7 +23,7 @@ export interface TraceReport {
   readonly path: string | null;
 }
 
-/** Saves the trace of a failed test, and returns its summary. It never throws for the file. */
+/** Saves the trace of a failed test, and returns its summary. A write error is reported, not thrown. */
 export function reportTrace(trace: Trace, testName: string, startUnixMs: number): TraceReport {
   const mark = findMark(trace, startUnixMs);
   const merged = mergeCalls(trace, mark);

@@ -12,7 +12,7 @@ const [maxStoppedLabs, maxReportedLabs] = [10, 3];
 /** A test that has just ended. */
 export interface EndedTest {
   readonly name: string;
-  /** When it began, in real time. */
+  /** The test's start, in Unix milliseconds of real time. */
   readonly startUnixMs: number;
   /** The messages of its errors. Undefined if it has passed. */
   readonly errors: readonly string[] | undefined;

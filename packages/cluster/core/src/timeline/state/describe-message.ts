@@ -1,7 +1,7 @@
 /** Shortens lnd's messages to what a reader of a failed test needs. */
 import type { CallContent } from "../call-events.ts";
 
-/** The fields of a response that say what has happened to money, most telling first. */
+/** The response fields to show, in order of importance. */
 const keyFields = [
   "state",
   "status",
@@ -29,7 +29,7 @@ const keyFields = [
   "synced_to_chain",
 ];
 const maxValueLength = 28;
-/** Enough of a hash to tell it from the others in a test. */
+/** The length of an abbreviated hash. */
 const hashLength = 8;
 const defaultMaxLength = 130;
 

@@ -10,14 +10,14 @@ import { formatSatoshis } from "./ledger-events.ts";
 /** One line of a trace. */
 export interface TraceRow {
   readonly event: TimelineEvent;
-  /** Who spoke, as in `app → lnd-1`, or else `money`, `fault` or `lab`. */
+  /** The direction of a call, as in `app → lnd-1`, or else `money`, `fault` or `lab`. */
   readonly label: string;
   readonly text: string;
   /** How often the app made this call with this result, before anything else happened. */
   count: number;
-  /** When it last did. */
+  /** The time of the last repeat, in Unix milliseconds. */
   lastUnixMs: number;
-  /** Whether it is a call that has gone well, or a step of the lab, such as a block. */
+  /** Whether it is a successful call or a lab event, such as a mined block. */
   readonly isRoutine: boolean;
   readonly messages: readonly (CallContent & { readonly direction: "request" | "response" })[];
 }
@@ -91,7 +91,7 @@ export function listTraceRows(
   return rows;
 }
 
-/** Whether apps repeat a method among others, so that its repeats need not be next to each other. */
+/** Whether apps poll a method. Its repeats are collapsed even if other polls come between them. */
 const isPoll = (method: string) =>
   /^(Get|List|Lookup|Track|Subscribe|Pending)|Balance$/.test(method);
 
