@@ -122,7 +122,7 @@ func (lab *Lab) Address(name string) string {
 }
 
 // Cut partitions the named link. Its connections stay open, but nothing gets through.
-func (lab *Lab) Cut(name string) { lab.inject(name, "blackhole") }
+func (lab *Lab) Cut(name string) { lab.inject(name, "partition") }
 
 // HalfOpen closes only the server's side of the named link's open connections, which releases a session lock without
 // notice. It replaces a Cut.

@@ -191,7 +191,7 @@ async function timeCall(labs: readonly SizedLab[], prepare: Prepare, via: Transp
   return times.map((list) => list.sort((a, b) => a - b)[runs >> 1] ?? Number.NaN);
 }
 
-/** Measures how everyday calls grow with a stored lab, and returns a section of results.md. Needs Linux. */
+/** Measures how everyday calls grow with a stored lab, and returns the figures as Markdown. Needs Linux. */
 export async function measureCallGrowth(isQuick: boolean, bin = leaderlabBin): Promise<string> {
   const larger = Object.entries(usualSize).map(([name, n]) => ({ ...usualSize, [name]: 10 * n }));
   const labs: SizedLab[] = [];

@@ -16,7 +16,7 @@ import { measureStoredLab, type ResultRow } from "./stored-lab-speed.ts";
 type Timing = readonly [what: string, medianMs: number];
 type Network = Awaited<ReturnType<typeof startNetwork>>;
 
-/** Times common tasks and returns a section of results.md. Requires a build. */
+/** Times common tasks and returns the figures as Markdown. Requires a build. */
 export async function measureEveryday(isQuick: boolean): Promise<string> {
   const timings = [
     await listInvoices(isQuick ? 1000 : 10_000),

@@ -44,19 +44,14 @@ export function renderPage({
   const gib = Math.round(totalmem() / 2 ** 30);
   return `## etcd
 
-![The speed of our etcd, as a multiple of the real one](etcd-ratios.svg)
-
 \`npm run bench\` alternates between our etcd and the real etcd 3.6, both in memory (tmpfs, \`--unsafe-no-fsync\`).
 The load comes from ${load}, ${seconds} s per case. **Each rate comes from the round in which our ratio was lowest**,
 of ${repetitions} rounds on fresh servers. Start time and memory are medians, but a million keys are measured once.
 Machine: ${cpus().length} cores and ${gib} GiB, shared by server and load; ${measuredWith}${missing}.
 
-The picture inverts the ratios of time and memory, so a longer bar is always better.
 **With more cores the ratios fall**: our etcd uses one core, and the real one uses all of them.
 A lab makes a few hundred calls a second, far below either limit. Rounds scatter widely, so read a ratio near 1 as a tie.
 The client creates watchers one round trip at a time, so that row measures latency, much of it the client's and the kernel's.
-
-<details><summary>All measurements</summary>
 
 | measure | unit | ours | real | ours : real |
 |---|---|---|---|---|
@@ -72,22 +67,10 @@ ${costTable("keys", costs.puts)}
 The same by the number of watchers on other keys and ranges:
 
 ${costTable("watchers", costs.notifies)}
-
-</details>
 `;
 }
 
-/** Replaces the given rows in the page. They are inserted before the memory rows. */
-export function replaceRows(page: string, rows: readonly Row[]): string {
-  const isOld = (line: string) => rows.some(({ words }) => line.startsWith(`| ${words} |`));
-  const kept = page.split("\n").filter((line) => !isOld(line));
-  const place = kept.findIndex((line) => line.startsWith("| memory with"));
-  if (place < 0)
-    throw new Error("The page has no rows about memory: write it with `npm run bench`.");
-  return kept.toSpliced(place, 0, ...rows.map(renderRow)).join("\n");
-}
-
-function renderRow(row: Row): string {
+export function renderRow(row: Row): string {
   const { words, unit, ours, real } = selectRounds(row);
   const [own, other] = [median(ours), median(real)];
   const ratio = ratioOf(row)?.toFixed(2).concat(" ×") ?? "–";
@@ -110,7 +93,7 @@ function selectRounds(row: Row): Row {
 }
 
 /** Returns our published value divided by the real etcd's, or undefined if either is missing. */
-export function ratioOf(row: Row): number | undefined {
+function ratioOf(row: Row): number | undefined {
   const { ours, real } = selectRounds(row);
   const [own, other] = [median(ours), median(real)];
   return own === undefined || other === undefined ? undefined : own / other;

@@ -1,6 +1,6 @@
 /**
  * `npm run bench` benchmarks our etcd against a real one, as well as simulations and everyday
- * tasks, and updates docs/performance.md and results.md. LEADERLAB_ETCD36 is the path of the real etcd.
+ * tasks, and prints the figures. It updates those that docs/performance.md has. LEADERLAB_ETCD36 is the path of the real etcd.
  *
  * - `--quick` does a short run and writes no files.
  * - `--etcd` measures only etcd.
@@ -8,6 +8,7 @@
  * - `--simulation` measures only simulations.
  * - `--lab [FOLDER]` measures only a sweep and a lab, the latter beside a real cluster if FOLDER has lnd and btcd.
  * - `--real FOLDER` measures only a lab on those programs.
+ * - `--memory` measures only the memory of a stored lab.
  * - `--everyday` measures only lnd, `check` and the page.
  * - `--calls [COMMAND]` measures how everyday calls grow with a stored lab. COMMAND is the path of another build.
  * - `--proxy` times the check of a proxy.
@@ -16,8 +17,6 @@
  * - `--check` prints the accuracy of `check`. It takes half an hour, so the default run skips it.
  */
 
-import { readFileSync, writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import { createRealClock } from "@leaderlab/clock/real";
 import { etcdVersion } from "../harness/default-etcd.ts";
 import { needs, parts } from "../harness/required-part.ts";
@@ -32,11 +31,11 @@ import { compareCommands } from "./command-ratios.ts";
 import { type CostAt, notifyCosts, putCosts } from "./core-costs.ts";
 import { withCpuPerCall } from "./cpu-per-call.ts";
 import { measureEveryday } from "./everyday-speed.ts";
-import { resultsPage, writeSection } from "./figures-page.ts";
+import { writeSection } from "./figures-page.ts";
+import { measureLabMemory } from "./lab-memory.ts";
 import { measureLabs } from "./lab-speed.ts";
 import { buildLoad, doLoad, findCoreLoad } from "./load.ts";
-import { type Measured, type Row, renderPage, replaceRows } from "./performance-page.ts";
-import { drawRatios } from "./performance-picture.ts";
+import { type Measured, type Row, renderPage, renderRow } from "./performance-page.ts";
 import { measureProxyCheck } from "./proxy-speed.ts";
 import { measureRealLab } from "./real-lab-speed.ts";
 import { measureSimulation } from "./simulation-speed.ts";
@@ -54,6 +53,10 @@ if (process.argv.includes("--growth")) {
 if (process.argv.includes("--calls")) {
   const baseline = readPath("--calls");
   (baseline === undefined ? report : console.log)(await measureCallGrowth(isQuick, baseline));
+  process.exit(0);
+}
+if (process.argv.includes("--memory")) {
+  report(await measureLabMemory(isQuick));
   process.exit(0);
 }
 if (process.argv.includes("--proxy")) {
@@ -120,9 +123,7 @@ if (process.argv.includes("--members")) {
   for (let round = 0; round < repetitions; round += 1) {
     for (const side of round % 2 === 0 ? sides : sides.toReversed()) await measureCluster(side);
   }
-  if (!isQuick && isRealThere) {
-    writeFileSync(resultsPage, replaceRows(readFileSync(resultsPage, "utf8"), [...rows.values()]));
-  }
+  for (const row of rows.values()) console.log(renderRow(row));
   process.exit(0);
 }
 
@@ -191,7 +192,6 @@ const costs: { readonly puts: readonly CostAt[]; readonly notifies: readonly Cos
   puts: putCosts(sizes),
   notifies: notifyCosts([0, 1e2, 1e3, 1e4, 1e5]),
 };
-const picture = fileURLToPath(new URL("etcd-ratios.svg", import.meta.url));
 const text = renderPage({
   load: load.words,
   rows: [...rows.values()],
@@ -201,10 +201,6 @@ const text = renderPage({
   seconds,
 });
 console.log(text);
-if (!isQuick && isRealThere) {
-  writeSection(text);
-  writeFileSync(picture, drawRatios([...rows.values()]));
-}
 if (!process.argv.includes("--etcd")) {
   await reportLabs();
   report(await measureSimulation(isQuick));

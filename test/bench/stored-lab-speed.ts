@@ -22,7 +22,10 @@ export async function measureStoredLab(isQuick: boolean): Promise<readonly Resul
   const small = isQuick ? 100 : 1000;
   const paymentTimes: number[] = [];
   const reopenWith = async (payments: number) => {
-    paymentTimes.push(...(await addPayments(folder.path, payments - paymentTimes.length)));
+    {
+      await using lab = await RunningLab.start(folder.path, ...network);
+      paymentTimes.push(...(await addPayments(lab, "bob", payments - paymentTimes.length)));
+    }
     const ms = await timeReopening(folder.path, isQuick ? 1 : 5);
     const megabytes = (statSync(join(folder.path, "state", "lab.db")).size / 1e6).toFixed(0);
     return {
@@ -46,11 +49,10 @@ export async function measureStoredLab(isQuick: boolean): Promise<readonly Resul
 }
 
 /** Makes payments in both directions, and returns the duration of each. */
-async function addPayments(dir: string, count: number): Promise<readonly number[]> {
-  await using lab = await RunningLab.start(dir, ...network);
+export async function addPayments(lab: RunningLab, peer: string, count: number): Promise<readonly number[]> {
   const times: number[] = [];
   while (times.length < count) {
-    const [payer, payee] = times.length % 2 === 0 ? ["lnd-1", "bob"] : ["bob", "lnd-1"];
+    const [payer, payee] = times.length % 2 === 0 ? ["lnd-1", peer] : [peer, "lnd-1"];
     const invoice = await lab.node(payee).addInvoice(100);
     const startMs = performance.now();
     assert.equal(await lab.node(payer).pay(invoice.payment_request), "SUCCEEDED");

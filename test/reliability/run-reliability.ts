@@ -1,9 +1,8 @@
 /**
- * Measures reliability for test/bench/results.md: `npm run reliability`. `-- --quick` is a short run that only prints.
+ * `npm run reliability` measures reliability, and prints the figures. `-- --quick` is a short run.
  */
 import { fileURLToPath } from "node:url";
 import { drawSchedule, simulate } from "@leaderlab/experiments";
-import { writeSection } from "../bench/figures-page.ts";
 import { runToEnd } from "../harness/child-process.ts";
 import { holdConnections } from "./connections.ts";
 import { measureGrowth } from "./growth.ts";
@@ -50,9 +49,7 @@ const measured = {
   faults: await survive(sizes.seeds),
   growth: await measureGrowth(),
 };
-const text = renderReliability(measured);
-console.log(text);
-if (!isQuick) writeSection(text);
+console.log(renderReliability(measured));
 
 /** All measurements in the reliability section. */
 export type Measured = typeof measured;

@@ -51,9 +51,9 @@ describe("the standard flows", { concurrency: 2 }, () => {
     const printsLab: Edit = ["  app = spawn(", '  console.log("lab", lab.apiUrl);\n  app = spawn('];
     const { code, output } = await runFlows("withdrawal|same invoice twice|transfer|deposit", {
       wallet: [roundsFeeDown],
-      adapter: [printsLab, accept("the app loses 0.5 sat"), sweepWith('only: "stop"')],
+      adapter: [printsLab, accept("APP_LOSES 0.5"), sweepWith('only: "stop"')],
     });
-    assert.match(output, /withdrawal: Your app survived.*# known failure: the app loses 0.5 sat/s);
+    assert.match(output, /withdrawal: Your app survived.*# known failure: APP_LOSES 0.5/s);
     assert.deepEqual([code, new Set(output.match(/^lab .*/gm)).size], [0, 1], output);
   });
 
@@ -88,7 +88,7 @@ describe("the standard flows", { concurrency: 2 }, () => {
     const keepsTen: Edit = ["Number(amt_msat)", "amt_msat - 10_000"];
     for (const [flow, setting] of [
       ["deposits while the app is down", ["feeSats: 0", "feeSats: 20"]],
-      ["restart", accept("restart: the users lose 10 sat")],
+      ["restart", accept("restart: USERS_LOSE 10")],
     ] as const) {
       const { code, output } = await runFlows(flow, { wallet: [keepsTen], adapter: [setting] });
       assert.equal(code, 0, output);

@@ -31,7 +31,7 @@ describe("the standard flows", { concurrency: 2 }, () => {
           "const total = Object.values(db.balances)[0] ?? 0;\nreturn { sats: total / 2000,",
         ],
       ],
-      ["overpaid deposit: the users lose 5000 sat"],
+      ["overpaid deposit: USERS_LOSE 5000"],
       /the wrong user has the money/,
     ],
     [

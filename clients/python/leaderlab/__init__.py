@@ -176,7 +176,7 @@ class Lab:
 
     def cut(self, name: str) -> None:
         """Partition the named link. Its connections stay open, but nothing gets through."""
-        self._inject(name, "blackhole")
+        self._inject(name, "partition")
 
     def half_open(self, name: str) -> None:
         """Close only the server's side of the named link's open connections. It replaces a `cut`."""

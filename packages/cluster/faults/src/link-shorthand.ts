@@ -2,7 +2,7 @@ import type { WithDurations } from "@leaderlab/options";
 import type { z } from "zod";
 import type { ActiveFault, InjectOptions } from "./active-fault.ts";
 import { formatLinkName } from "./common/link-name.ts";
-import { type FaultName, type FaultSpec, faultKinds, faultNames } from "./fault-table.ts";
+import { type FaultName, type FaultSpec, faultKinds, faultNames, preferredFaultName } from "./fault-table.ts";
 
 type SpecForKind<Name extends FaultName> = z.infer<(typeof faultKinds)[Name]["schema"]>;
 
@@ -37,7 +37,7 @@ export type InjectLinkFault<Name extends LinkFaultName> =
  * await using partition = await cluster.link("lnd-1", "etcd").partition();
  */
 export type ClusterLink = {
-  readonly [Name in LinkFaultName]: InjectLinkFault<Name>;
+  readonly [Name in Exclude<LinkFaultName, "blackhole">]: InjectLinkFault<Name>;
 } & {
   /** The link's name, such as `lnd-1:etcd`. */
   readonly name: string;
@@ -58,6 +58,6 @@ export function createLinkShorthand(
     (kind: FaultName) => (fields: object | undefined, options?: InjectOptions) =>
       inject({ ...fields, kind, link: name } as FaultSpec, options);
   const kinds = faultNames.filter((kind) => faultKinds[kind].on === "link");
-  const methods = Object.fromEntries(kinds.map((kind) => [kind, createInjector(kind)]));
-  return { ...methods, name, partition: createInjector("blackhole") } as ClusterLink;
+  const methods = Object.fromEntries(kinds.map((kind) => [preferredFaultName(kind), createInjector(kind)]));
+  return { ...methods, name } as ClusterLink;
 }

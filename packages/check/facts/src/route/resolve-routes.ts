@@ -12,6 +12,7 @@ import { createTopology } from "./entry/topology.ts";
 import { resolveEntryLinks } from "./entry-links.ts";
 import { groupNodes } from "./node-groups.ts";
 import { addNodeLinks } from "./node-links.ts";
+import { applyOtherPolicies } from "./policies/other-policies.ts";
 
 /** Resolves the route of each cluster in a deployment whose nodes have their effective configuration. */
 export async function resolveRoutes(
@@ -19,13 +20,14 @@ export async function resolveRoutes(
   probeResults: ResultsByProbe,
 ): Promise<readonly ResolvedRoute[]> {
   const groups = groupNodes(deployment);
-  if (deployment.infrastructure === undefined)
+  const { infrastructure } = deployment;
+  if (infrastructure === undefined)
     return groups.map((group) => resolveHostRoute(group));
   const routes: ResolvedRoute[] = [];
   for (const group of groups) {
     const { links, access, ...entry } = await resolveEntryLinks(group, deployment, probeResults);
     const [host] = createTopology(group, deployment).nodes.keys();
-    const allLinks = addNodeLinks(links, group, deployment, access);
+    const allLinks = addNodeLinks(links, group, deployment, access).map((link) => applyOtherPolicies(link, infrastructure));
     routes.push({ ...entry, group, links: anchorLinks(allLinks, host?.position) });
   }
   return routes;

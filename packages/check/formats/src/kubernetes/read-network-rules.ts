@@ -14,16 +14,20 @@ import { textsAt } from "./read-pods.ts";
 /** Reads the NetworkPolicies of a manifest, and the Namespaces that they may select. */
 export function readNetworkRules(objects: readonly YamlNode[]): NetworkRules {
   const policies = objects.filter((root) => textAt(root, "kind")?.endsWith("NetworkPolicy"));
-  const standard = policies.filter((root) => textAt(root, "apiVersion") === "networking.k8s.io/v1");
   const namespaces = objects
     .filter((root) => textAt(root, "kind") === "Namespace")
     .map((root) => [readName(root), textsAt(root, "metadata", "labels")] as const);
   return {
-    policies: standard.map(readPolicy),
+    policies: policies.filter(isStandard).map(readPolicy),
     namespaces: new Map(namespaces),
-    hasOtherPolicies: standard.length < policies.length,
+    otherPolicies: policies.filter((root) => !isStandard(root)).map((root) => ({
+      name: `${textAt(root, "kind")} ${readName(root)}`,
+      position: (nodeAt(root, "kind") ?? root).position,
+    })),
   };
 }
+
+const isStandard = (root: YamlNode) => textAt(root, "apiVersion") === "networking.k8s.io/v1";
 
 const readName = (root: YamlNode) => textAt(root, "metadata", "name") ?? "without a name";
 

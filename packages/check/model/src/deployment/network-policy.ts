@@ -49,8 +49,8 @@ export interface NetworkPolicy {
 export interface NetworkRules {
   readonly policies: readonly NetworkPolicy[];
   readonly namespaces: ReadonlyMap<string, ReadonlyMap<string, string>>;
-  /** Whether there are policies of another API, such as Cilium's or Calico's, which may allow more. */
-  readonly hasOtherPolicies: boolean;
+  /** The policies of other APIs, such as Cilium's or Calico's, which may allow or block more. */
+  readonly otherPolicies: readonly Pick<NetworkPolicy, "name" | "position">[];
 }
 
 /** Merges the rules of several files. */
@@ -58,6 +58,6 @@ export function joinNetworkRules(all: readonly NetworkRules[]): NetworkRules {
   return {
     policies: all.flatMap(({ policies }) => policies),
     namespaces: new Map(all.flatMap(({ namespaces }) => [...namespaces])),
-    hasOtherPolicies: all.some(({ hasOtherPolicies }) => hasOtherPolicies),
+    otherPolicies: all.flatMap(({ otherPolicies }) => otherPolicies),
   };
 }

@@ -9,8 +9,8 @@ test("a link has a method for each kind of fault on links, which injects it unti
   assert.equal(link.name, "lnd-1:etcd");
   const kinds = faultNames.filter((kind) => faultKinds[kind].on === "link");
   assert.deepEqual(
-    Object.keys(link).filter((name) => !["name", "partition"].includes(name)),
-    kinds,
+    Object.keys(link).filter((name) => name !== "name"),
+    kinds.map((kind) => (kind === "blackhole" ? "partition" : kind)),
   );
   {
     await using slow = await link.latency({ latencyMs: 20, direction: "toServer" }, { forMs: 500 });
@@ -39,9 +39,9 @@ test("faults that are impossible on a link are refused by name", async () => {
     ["proxy", "lnd-1"],
   ] as const) {
     const message = new RegExp(`unknown link ${from}:${to}; in memory the links are NODE:etcd`);
-    await assert.rejects(cluster.link(from, to).blackhole(), message);
+    await assert.rejects(cluster.link(from, to).partition(), message);
   }
-  await using _every = await cluster.link("*", "etcd").blackhole();
+  await using _every = await cluster.link("*", "etcd").partition();
 });
 
 test("an unknown link's message mentions the links between etcd's members, if it has several", async () => {

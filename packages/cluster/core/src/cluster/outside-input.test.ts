@@ -135,5 +135,5 @@ test("faults on real sockets count their hits", async () => {
     assert.ok(Number(fault.hits) > 0, spec.kind);
   }
   await cluster.openProgramLink("idle");
-  assert.equal((await cluster.link("idle", "etcd").blackhole()).hits, 0);
+  assert.equal((await cluster.link("idle", "etcd").partition()).hits, 0);
 });

@@ -113,7 +113,7 @@ test("a node refuses what its status does not allow, and a restart begins withou
 
 test("a node ends gracefully if it can in time, is killed otherwise, and is left alone when it is down", async () => {
   await using cluster = await serving();
-  await cluster.link("lnd-1", "etcd").blackhole();
+  await cluster.link("lnd-1", "etcd").partition();
   for (const name of ["lnd-1", "lnd-2", "lnd-1"]) {
     await cluster.finish(cluster.node(name).end(cluster.clock.sleep(1000)));
   }
@@ -149,7 +149,7 @@ test("a cluster stops its nodes, whatever is frozen, cut or down, and reports ch
     const stopListening = cluster.onChange(() => changes++);
     await cluster.node("lnd-2").pause();
     stopListening();
-    await cluster.link("lnd-1", "etcd").blackhole();
+    await cluster.link("lnd-1", "etcd").partition();
     if (etcdMembers === 1) await cluster.etcd.stop();
     else {
       await cluster.process("etcd-1").pause();

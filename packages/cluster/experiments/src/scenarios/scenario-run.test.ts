@@ -205,7 +205,7 @@ test("dry runs begin with a leader, measure in the lab's time, and pause while t
     });
   await simulated.node("lnd-1").start();
   await simulated.time.advance(1000);
-  await simulated.link("client", "lnd-1").blackhole();
+  await simulated.link("client", "lnd-1").partition();
   await simulated.time.advance(4000);
   for (const speed of [0, 0, 1]) {
     time.speed = speed;

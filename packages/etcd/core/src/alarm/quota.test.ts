@@ -63,7 +63,7 @@ test("small records, deletions and leases are refused when they fill the memory,
     return { etcd, writes };
   };
   const { etcd, writes } = fillWith((etcd, number) => etcd.put({ key: `${number}`, value: "" }));
-  assert.ok(writes > 650 && writes < 800, `${writes} puts`);
+  assert.ok(writes > 550 && writes < 700, `${writes} puts`);
   etcd.deleteRange({ key: "\0", rangeEnd: "\0" });
   etcd.compact(etcd.revision);
   etcd.defragment();

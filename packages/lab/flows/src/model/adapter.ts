@@ -82,8 +82,7 @@ export interface FlowSettings {
    * - `CHANGED_LATER`: a balance was right after its flow, and has changed since.
    * - `STEP_FAILED`: the step that follows the code, such as `withdraw`, threw an error.
    *
-   * In place of a code, an entry may have the words with which the failure begins, or for
-   * `STEP_FAILED` your app's error message.
+   * In place of `STEP_FAILED`, an entry may have your app's error message.
    */
   readonly knownFailures?: readonly string[];
   /** The names of the flows to leave out. Each flow is a test of that name. */

@@ -1,5 +1,5 @@
 import { Failure } from "./failure.ts";
-import { describeProblem, nameProblem, type Problem, problemWords } from "./problem.ts";
+import { describeProblem, nameProblem, type Problem } from "./problem.ts";
 
 const beginsWith = (text: string, words: string) => `${text} `.startsWith(`${words} `);
 
@@ -41,9 +41,7 @@ export class KnownFailures {
 
   /** Whether one of these flows has a known problem with the same code, whatever its amount. */
   hasCodeOf(flows: readonly string[], { code }: Problem): boolean {
-    const isMatch = (words: string) =>
-      beginsWith(words, code) || beginsWith(words, problemWords[code]);
-    return this.#find(flows, isMatch) !== undefined;
+    return this.#find(flows, (words) => beginsWith(words, code)) !== undefined;
   }
 
   /** Whether any flow has a known failure after this kind of fault. */

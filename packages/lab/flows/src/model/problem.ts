@@ -1,5 +1,5 @@
 /** The stable code of each way to fail a flow, and the words that report it. */
-export const problemWords = {
+const problemWords = {
   UNPAID_REPORTED_PAID: "an unpaid invoice was reported as paid",
   NOT_SENT: "an accepted on-chain withdrawal was not sent",
   OVERDRAWN: "a user is overdrawn",
@@ -46,14 +46,12 @@ export class ProblemError extends Error {
 export const toStepError = (step: string, facts: string) =>
   new ProblemError({ code: "STEP_FAILED", step, error: facts, facts });
 
-const toWords = ({ code, sats }: Problem) =>
-  sats === undefined ? problemWords[code] : `${problemWords[code]} ${sats} sat`;
-
-export const describeProblem = (problem: Problem) => `${toWords(problem)}: ${problem.facts}`;
+export const describeProblem = ({ code, sats, facts }: Problem) =>
+  `${problemWords[code]}${sats === undefined ? "" : ` ${sats} sat`}: ${facts}`;
 
 /** Returns the names that `knownFailures` accepts for a problem. A report prints the first. */
 export function nameProblem(problem: Problem): string[] {
   const { code, sats, step, error } = problem;
   const detail = sats ?? step;
-  return [detail === undefined ? code : `${code} ${detail}`, toWords(problem), error ?? []].flat();
+  return [detail === undefined ? code : `${code} ${detail}`, error ?? []].flat();
 }

@@ -22,7 +22,7 @@ export async function dialFailure(
   { server, tls }: Pick<ConnectionOptions, "server" | "tls">,
   clock: Clock,
 ): Promise<string | undefined> {
-  const sockets: Socket[] = [];
+  using sockets = new DisposableStack();
   try {
     const socket = await dial(server, clock, sockets);
     if (tls === undefined) throw new DialError(lncliTexts.plaintextOnTlsPort);
@@ -31,10 +31,6 @@ export async function dialFailure(
   } catch (error) {
     if (error instanceof DialError) return lncliTexts.connectionError(goQuote(error.message));
     throw error;
-  } finally {
-    // Destroy only the outermost socket, which closes the one beneath it. The reverse order crashes
-    // Node 20.
-    sockets.at(-1)?.destroy();
   }
 }
 
@@ -42,13 +38,13 @@ class DialError extends Error {
   override readonly name = "DialError";
 }
 
-async function dial(server: RpcServer, clock: Clock, sockets: Socket[]): Promise<Socket> {
+async function dial(server: RpcServer, clock: Clock, sockets: DisposableStack): Promise<Socket> {
   const dialError = (reason: string) => new DialError(lncliTexts.dialing(reason));
   if (server.kind === "none") throw dialError(server.reason);
   const isUnix = server.kind === "unix";
   const address = isUnix ? "" : await resolveHost(server.host);
   const socket = isUnix ? connectTcp(server.path) : connectTcp(server.port, address);
-  sockets.push(socket);
+  sockets.defer(() => socket.destroy());
   const target = isUnix ? `unix ${server.path}` : `tcp ${formatAddress(server, address)}`;
   try {
     await waitForEvent(socket, "connect", clock);
@@ -90,7 +86,7 @@ interface Handshake {
   readonly server: RpcServer;
   readonly tls: { readonly ca?: Buffer };
   readonly clock: Clock;
-  readonly sockets: Socket[];
+  readonly sockets: DisposableStack;
 }
 
 async function tlsHandshake(socket: Socket, { server, tls, clock, sockets }: Handshake) {
@@ -103,7 +99,7 @@ async function tlsHandshake(socket: Socket, { server, tls, clock, sockets }: Han
     ...(tls.ca !== undefined && { ca: tls.ca }),
     ...(isIP(host) === 0 && { servername: host }),
   });
-  sockets.push(tlsSocket);
+  sockets.defer(() => tlsSocket.destroy());
   try {
     await waitForEvent(tlsSocket, "secureConnect", clock);
   } catch (error) {

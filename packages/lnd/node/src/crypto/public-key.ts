@@ -19,11 +19,10 @@ function cacheKey(signature: Buffer, recoveryId: number, digest: Buffer): string
 
 /**
  * Returns the compressed secp256k1 public key for a private key. It avoids node:crypto, which lacks
- * this curve in Bun. Simulated keys guard no funds, so it need not run in constant time.
+ * this curve in Bun, and `multiplyUnsafe`, which builds a second table beside that for signatures.
  */
 export function publicKeyOf(privateKey: Uint8Array): Buffer {
-  const { BASE, Fn } = secp256k1.Point;
-  return Buffer.from(BASE.multiplyUnsafe(Fn.fromBytes(privateKey)).toBytes());
+  return Buffer.from(secp256k1.getPublicKey(privateKey));
 }
 
 /** Verifies a 64-byte signature over a digest with a public key. */

@@ -11,6 +11,7 @@ import {
   type CertificateRequest,
   createCertificate,
 } from "@leaderlab/rpc/certificate";
+import { parseIp } from "../config/ip-address.ts";
 import type { LndConfig } from "../config/lnd-config.ts";
 import type { Log } from "../log/log.ts";
 import { hasChange } from "../versions/version-changes.ts";
@@ -120,15 +121,14 @@ function canonicalAddress(text: string): string {
   return isIP(text) === 6 ? new URL(`http://[${text}]`).hostname : text;
 }
 
-/** lnd skips an extra address that Go cannot parse, such as one with a zone. */
-const isAddress = (text: string) => isIP(text) !== 0 && !text.includes("%");
-
 function subjectNames({ disableAutofill, extraDomains, extraIps }: LndConfig["tls"]) {
   const ownName = disableAutofill ? [] : [hostname()];
   const ownAddresses = disableAutofill ? [] : interfaceAddresses();
+  // lnd skips an extra address that Go cannot parse, such as one with a zone.
+  const validIps = extraIps.filter((text) => parseIp(text) !== undefined);
   return {
     dnsNames: unique([...ownName, "localhost", ...extraDomains, ...socketNames]),
-    ipAddresses: unique(["127.0.0.1", "::1", ...ownAddresses, ...extraIps.filter(isAddress)]),
+    ipAddresses: unique(["127.0.0.1", "::1", ...ownAddresses, ...validIps]),
   };
 }
 

@@ -147,7 +147,7 @@ export class ProgramCopy implements Copy {
 
   async cut(): Promise<void> {
     if (this.isCut) return;
-    this.#partition = this.link.blackhole();
+    this.#partition = this.link.partition();
     this.#options.record.add(this.name, { kind: "isolated" });
     await this.#partition;
   }

@@ -5,6 +5,7 @@ import { resolveRoutes } from "@leaderlab/check-facts";
 import { detectFileKind } from "@leaderlab/check-formats";
 import { resolveDeployment } from "@leaderlab/check-launch";
 import { applyTextEdits, judgeFacts, soundManifest } from "@leaderlab/check-lint/testing";
+import { outcomeOf } from "@leaderlab/check-model";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import { checkSources } from "../../testing/check-sources.ts";
 
@@ -179,4 +180,21 @@ test("a policy in a file of its own is reported at the peer that matches no pod"
     .flatMap(({ findings }) => findings)
     .find(({ rule }) => rule === "ROUTE004");
   assert.deepEqual([finding?.position?.file, finding?.position?.line], ["policy.yaml", 3]);
+});
+
+test("a policy of a network plugin's own API is not judged until a comment accepts it", async () => {
+  const text = `apiVersion: cilium.io/v2
+kind: CiliumNetworkPolicy
+metadata: {name: deny-all, namespace: pay}
+spec: {endpointSelector: {}, ingress: [{}]}`;
+  const judge = async (...policies: readonly string[]) => {
+    const sources = [{ file: "lnd.yaml", text: [soundManifest, ...policies].join("\n---\n") }];
+    const deps = { clock: createVirtualClock(), random: createSeededRandom(1) };
+    const reports = await checkSources(sources, { ...deps, hasNoFixes: true, isLintOnly: true });
+    return reports.map(outcomeOf);
+  };
+  assert.deepEqual(await judge(), ["holds"]);
+  assert.deepEqual(await judge(text), ["could-not-run"]);
+  const accepted = text.replace("kind:", "# leaderlab-ignore ROUTE001: drilled\nkind:");
+  assert.deepEqual(await judge(accepted), ["holds"]);
 });

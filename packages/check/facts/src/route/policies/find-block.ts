@@ -30,7 +30,7 @@ export interface Network extends NetworkRules {
 /** Collects the policies and pods. Returns undefined if there are no policies, or some that we cannot evaluate. */
 export function createNetwork(infrastructure: Infrastructure | undefined): Network | undefined {
   const { network, programs = [] } = infrastructure ?? {};
-  if (network === undefined || network.policies.length === 0 || network.hasOtherPolicies)
+  if (network === undefined || network.policies.length === 0 || network.otherPolicies.length > 0)
     return undefined;
   return { ...network, pods: programs.map((program) => toPod(program, programs)) };
 }

@@ -1,0 +1,24 @@
+import { readFileSync } from "node:fs";
+import { RunningLab } from "../harness/running-lab.ts";
+import { temporaryFolder } from "../harness/temporary-folder.ts";
+import { measuredWith } from "./measured-with.ts";
+import { addPayments } from "./stored-lab-speed.ts";
+
+/** Measures the memory of a stored lab, and returns a section of docs/performance.md. Needs Linux. */
+export async function measureLabMemory(isQuick: boolean): Promise<string> {
+  using folder = temporaryFolder();
+  await using lab = await RunningLab.start(folder.path);
+  const readMegabytes = () => {
+    const status = readFileSync(`/proc/${lab.process.pid}/status`, "utf8");
+    return ((Number(/^VmRSS:\s*(\d+)/m.exec(status)?.[1]) * 1024) / 1e6).toFixed(0);
+  };
+  const count = isQuick ? 200 : 20_000;
+  const before = readMegabytes();
+  await addPayments(lab, "alice", count);
+  return `## A lab's memory
+
+A new lab uses **${before} MB**. It keeps every payment, and uses ${readMegabytes()} MB after ${count.toLocaleString("en")} of them.
+
+That is the resident memory of \`up --dir\` in one run of \`npm run bench -- --memory\`, with ${measuredWith}.
+`;
+}
