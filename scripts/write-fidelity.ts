@@ -20,7 +20,7 @@ import {
   paymentDifferences,
 } from "./fidelity/lnd-differences.ts";
 import { renderIgnoredFields, renderLndMethods } from "./fidelity/lnd-methods.ts";
-import { renderLndVersions } from "./fidelity/lnd-versions.ts";
+import { renderDatabaseFormats, renderLndVersions } from "./fidelity/lnd-versions.ts";
 import { mainDifferences } from "./fidelity/main-differences.ts";
 import { minorDifferences } from "./fidelity/minor-differences.ts";
 import { realLabDifferences } from "./fidelity/real-lab-differences.ts";
@@ -64,28 +64,7 @@ ${renderDifferences(lndDifferences)}
 
 Nodes in labs and tests start much faster than lnd. To slow one to lnd's speed, give it the flag \`--sim.kdf-time=2.4s\`. Nodes are already that slow in \`timing\`, \`check\`, \`sim\`, scenarios from version 2 on, and \`leaderlab lnd\` with leader election.
 
-Such a node calls its database as often as lnd does, one call after the other. We counted those calls with a proxy between etcd and lnd without channels, and left out background calls:
-
-| | calls in 0.22 | calls before | key derivation |
-|---|---|---|---|
-| a takeover, from the election to SERVER_ACTIVE | ${lndCosts.takeover.slowest.roundTrips.toLocaleString("en")} | ${lndCosts.takeover.fastest.roundTrips} | 2.4 s |
-| the first start, which creates the wallet | about 900 | about 900 | 7.2 s |
-| a shutdown, from SIGTERM to the resignation | ${lndCosts.stopRoundTrips}; real lnd makes 25 | ${lndCosts.stopRoundTrips} | none |
-
-With a round trip of 1 ms, a takeover therefore lasts 5 s, or 3 s before 0.22. The bounds of \`timing\`, \`check\` and "Your cluster" cover both.
-
-Real lnd also makes calls in the background, and its takeover grows with its history. We let etcd count all calls from the leader's death until its successor served, in one run each of lnd 0.21.99 with its data in etcd.
-It counted 637 on a new node, 2,595 with 10 channels, and 8,756 after we added 300 open invoices and 200 payments.
-
-### How streams end
-
-| after SIGTERM | streams |
-|---|---|
-| status OK | \`SubscribeInvoices\`, \`SubscribeSingleInvoice\`, \`SubscribeTransactions\`, \`OpenChannel\`, \`CloseChannel\`, and those of channels, peers, the graph and backups |
-| an error | \`SendPaymentV2\` and \`TrackPaymentV2\` unless they have sent the outcome, \`TrackPayments\`, \`SubscribeHtlcEvents\`, \`HtlcModifier\`, and the chain notifier's |
-| the connection closes | the others, and every stream after a kill |
-
-Real lnd sometimes exits before it has sent a stream's last frame. Ours always sends it, so test your app with \`kill\` too.
+Such a node calls its database as often as lnd does: ${lndCosts.takeover.slowest.roundTrips.toLocaleString("en")} times in a takeover of 0.22, one call after the other. With a round trip of 1 ms, that takeover lasts 5 s, and one of an older release 3 s.
 
 ### Payments
 
@@ -157,9 +136,31 @@ Some errors are also worded differently, and errors and logs mask passwords.
 
 ${sections.join("\n\n")}
 
+## How streams end
+
+| after SIGTERM | streams |
+|---|---|
+| status OK | \`SubscribeInvoices\`, \`SubscribeSingleInvoice\`, \`SubscribeTransactions\`, \`OpenChannel\`, \`CloseChannel\`, and those of channels, peers, the graph and backups |
+| an error | \`SendPaymentV2\` and \`TrackPaymentV2\` unless they have sent the outcome, \`TrackPayments\`, \`SubscribeHtlcEvents\`, \`HtlcModifier\`, and the chain notifier's |
+| the connection closes | the others, and every stream after a kill |
+
+## Calls to the database
+
+A node with lnd's startup costs calls its database as often as lnd does, one call after the other. We counted those calls with a proxy between etcd and lnd without channels, and left out background calls:
+
+| | calls in 0.22 | calls before | key derivation |
+|---|---|---|---|
+| a takeover, from the election to SERVER_ACTIVE | ${lndCosts.takeover.slowest.roundTrips.toLocaleString("en")} | ${lndCosts.takeover.fastest.roundTrips} | 2.4 s |
+| the first start, which creates the wallet | about 900 | about 900 | 7.2 s |
+| a shutdown, from SIGTERM to the resignation | ${lndCosts.stopRoundTrips}; real lnd makes 25 | ${lndCosts.stopRoundTrips} | none |
+
 ## Ignored fields of lnd
 
 ${renderIgnoredFields()}
+
+## lnd's database formats
+
+${renderDatabaseFormats()}
 
 ## Other recorded differences of lnd
 

@@ -5,40 +5,41 @@
 import { writeFileSync } from "node:fs";
 import { ruleLines, ruleTable } from "@leaderlab/check-lint";
 import { policy, type RuleFamily, type RuleId, ruleIds } from "@leaderlab/check-model";
-import { bulletList, codeBlock, generatedBy, toMarkdown } from "./reference/markdown.ts";
+import { codeBlock, generatedBy, table } from "./reference/markdown.ts";
 
 const page = new URL("../docs/reference/rules.md", import.meta.url);
 
-const families: readonly (readonly [RuleFamily, string])[] = [
-  ["probe", "Probes"],
-  ["proxy", "Proxies"],
-  ["time", "Times"],
-  ["rollout", "Rollouts, drains and Services on Kubernetes"],
-  ["start", "How nodes are started"],
-  ["route", "The route from clients to the leader"],
+const families: readonly (readonly [RuleFamily, heading: string, examples: string])[] = [
+  ["probe", "Probes", "pass on a standby, restart a healthy node, or hang"],
+  ["proxy", "Proxies", "miss the leader, break streams, or run a write twice"],
+  ["time", "Times and node IDs", "allow a split brain"],
+  ["rollout", "Rollouts, drains and Services on Kubernetes", "never finish, or reach standbys"],
+  ["start", "Start commands and supervisors", "keep a node from starting, or leave it down"],
+  ["route", "Routes to the leader", "break a failover, or put mainnet funds at risk"],
 ];
 
-/** Renders the page as Markdown. `renderFamily` decides how much it says about each rule. */
-export function renderRules(renderFamily = listRules): string {
-  const parts = families.map(([family, heading]) => {
-    const rules = ruleIds.filter((id) => ruleTable[id].family === family);
-    return `## ${heading}\n\n${renderFamily(rules)}\n`;
+/** Renders the page in the package, which leaves the list of rules to `leaderlab explain`. */
+export function renderRules(): string {
+  const rows = families.map(([family, heading, examples]) => {
+    const ids = listRuleIds(family);
+    return [`${ids[0]} to ${ids.at(-1)}`, heading, examples];
   });
   return `# Rules
 
 ${generatedBy("write-rules.ts")}
 
-These are the mistakes that [\`leaderlab check\`](../guides/check.md) finds. \`leaderlab explain PROBE001\` says why a rule matters and how to follow it, with examples. A rule's id is never reused.
+These are the mistakes that [\`leaderlab check\`](../guides/check.md) finds. \`leaderlab explain\` lists them, and \`leaderlab explain PROBE001\` says why a rule matters and how to follow it, with examples. A rule's id is never reused.
+
+${table(["rules", "check", "for mistakes that"], rows)}
 
 ## Severity
 
-A finding's severity depends on the harm that it does, and the first row that applies decides. Each rule below lists its usual severity.
+A finding's severity depends on the harm that it does, and the first row that applies decides.
 
 | the consequence | is |
 |---|---|
 ${policy.map(({ text, weight }) => `| ${text} | ${weightNames[weight]} |`).join("\n")}
-
-${parts.join("\n")}`;
+`;
 }
 
 const weightNames = {
@@ -48,16 +49,14 @@ const weightNames = {
   error: "an error",
 };
 
-function listRules(ids: readonly RuleId[]): string {
-  return bulletList(
-    ids.map((id) => `${id} (${ruleTable[id].severity}): ${toMarkdown(ruleTable[id].title)}`),
-  );
-}
+const listRuleIds = (family: RuleFamily) => ruleIds.filter((id) => ruleTable[id].family === family);
 
-/** Renders each rule as `leaderlab explain` prints it. The site shows this instead of the list. */
-export function explainRules(ids: readonly RuleId[]): string {
-  return ids
-    .map((id) => `### ${id}: ${ruleTable[id].title}\n\n${codeBlock(ruleLines(id, 80))}`)
+/** Renders each rule as `leaderlab explain` prints it. The site adds this to the page. */
+export function explainRules(): string {
+  const explain = (id: RuleId) =>
+    `### ${id}: ${ruleTable[id].title}\n\n${codeBlock(ruleLines(id, 80))}`;
+  return families
+    .flatMap(([family, heading]) => [`## ${heading}`, ...listRuleIds(family).map(explain)])
     .join("\n\n");
 }
 

@@ -12,14 +12,7 @@ export const etcdDifferences: Differences = {
     "They share one process and have no peer ports. `--name`, `--initial-cluster`, Unix sockets and the removal of the last voter are refused.",
   "Extra limits":
     "A member refuses requests while 100,000 writes or 256 MiB are in progress. Transactions nest at most 256 deep.",
-  "Graceful stop":
-    "After SIGTERM, `leaderlab etcd` lets open calls continue for 1 s. Real etcd takes 7 s if a client has an open stream.",
-  Timing: "Leases expire exactly on time. In etcd, they are up to 0.5 s late.",
   Authentication: "RSA keys for JWT need 2048 bits.",
-  Observers:
-    "An election's observer continues after a compaction has removed revisions that it has not read. Real etcd ends its stream.",
-  "Requests that crash etcd": "A few requests that crash etcd get an error here, or succeed.",
-  Metrics: "The `go_*` series are missing, and those about disk writes stay at 0.",
   Configuration:
     "`etcd gateway`, `etcd grpc-proxy`, an `--initial-cluster` with several members, and `--log-outputs=systemd/journal` are refused.",
 };

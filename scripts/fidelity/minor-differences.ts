@@ -62,15 +62,17 @@ export const minorDifferences: Readonly<Record<string, Differences>> = {
       "`lncli` and the database's format are those of the newest release in every version. A REST route that a version lacks fails with 404, or 501 if the path exists with another verb. An unknown request field is ignored, except in a JSON body (400). Most changes to the sweeper and to gossip are not simulated.",
     "Startup costs":
       'A takeover writes, so it fails under NOSPACE. A node that starts quickly skips most of a takeover\'s reads if its database answers within 5 ms. Scenarios from version 2 on make every call. `sim`, `check`, `timing` and "Your cluster" replace most reads with a delay, which leaves out the time that etcd needs to reach a quorum. `rpcError` and `rpcDelay` can miss those reads, and in `sim` and `check` a starting node notices a fault only after the delay.',
+    "Chain notifier":
+      "It finds a past transaction by its txid whatever the height hint, as lnd does only if its backend has a transaction index. Before 0.22, its height hints follow lnd's release notes, not a recording.",
   },
   Payments: {
     "Channel updates": "Their signatures are zeros.",
     Offers:
       "No onion messages are sent. The counterparty asks for the invoice as it pays, routes as for a keysend, and is not limited to ten requests a second. For an offer that is cut off, `DecodeOffer` does not name the unfinished field.",
     "Blinded paths":
-      "They are masked, not encrypted, and the shortest are offered instead of the most probable.",
+      "A payment over a path that states too low a fee fails at once, whereas on real lnd it stayed in flight. They are masked, not encrypted, and the shortest are offered instead of the most probable.",
     "Repeated forwards":
-      "Without an interceptor, a reconnect never fails an HTLC that is close to its expiry. If the interceptor fails or settles a repeat and the payer then restarts, the outgoing HTLC stays pending, whatever the payee does.",
+      "On older releases, an interceptor gets [a repeat](reference/payments.md#repeated-forwards) of an HTLC only while the outgoing HTLC is pending. After a force close, it gets pending HTLCs again, which real lnd does only from 0.20.2 and 0.21.1 on. Without an interceptor, a reconnect never fails an HTLC that is close to its expiry. If the interceptor fails or settles a repeat and the payer then restarts, the outgoing HTLC stays pending, whatever the payee does.",
     "After a restart":
       "Mission control is rebuilt from the stored payments, so it forgets deleted ones.",
     "Mission control":
@@ -83,9 +85,11 @@ export const minorDifferences: Readonly<Record<string, Differences>> = {
     "Cooperative closes":
       "After [a failed negotiation](reference/payments.md#a-close-that-fails-still-closes), the peers reconnect in one second, and lnd can take longer. A close to an address that is not segwit stalls only that channel; in lnd, the peers also keep disconnecting. If a close pays both shares into one node's wallet, that node's `settled_balance` has only its own; lnd adds both. With rbf-coop-close, only the closing side publishes a transaction; in lnd its peer does too, if it can pay the fee. Between different lnd versions, the closing side decides when the close is final.",
     "Force closes":
-      "Taproot commitments are spent by key path, so their claims show no preimage. When a dust HTLC fails before a route's last hop, the rest of the route fails too; by its source, lnd leaves that pending.",
+      "Without anchors, a node that force closes and then settles an incoming HTLC stops listing that HTLC in `PendingChannels` at once. Real lnd lists it for several more blocks, and keeps the close pending until then. Taproot commitments are spent by key path, so their claims show no preimage. When a dust HTLC fails before a route's last hop, the rest of the route fails too; by its source, lnd leaves that pending.",
     "On-chain sweeps":
       "`--sweeper.*` has no effect. A sweep's fee can differ by a few satoshis. Nodes react to each block before the next is mined; a real node's sweep during `generate 150` needs one more block.",
+    Backups:
+      "They also restore a channel that the node has abandoned, whereas real lnd restores only into a database that has never had the channel.",
   },
   bitcoind: {
     Chain:
@@ -116,24 +120,27 @@ export const minorDifferences: Readonly<Record<string, Differences>> = {
       "A committed write that exceeds a member's quota raises its NOSPACE alarm and succeeds; etcd stores it too, but may report an error. A new leader delays LeaseTimeToLive until its first commit; etcd may respond from its old state. A lagging member catches up before it validates a recent auth token; a real member that has not yet applied `auth enable` returns `user name is empty`. Removing the last voter is refused even with `--strict-reconfig-check=false`.",
     "Extra limits":
       "A member with 100,000 writes or 256 MiB in progress (less with a small heap) returns `too many requests`, and a leader with that much uncommitted data drops proposals. A JSON body has at most 1,000,000 values.",
-    "Graceful stop": "Real etcd takes 1 s if a client is merely connected.",
+    "Graceful stop":
+      "After SIGTERM, `leaderlab etcd` lets open calls continue for 1 s. Real etcd takes 7 s if a client has an open stream. Real etcd takes 1 s if a client is merely connected.",
     Timing:
-      "Simple tokens expire exactly on time; in etcd, up to 1 s late. A watch gets past events at once, not at the next 100 ms tick, and progress notifications have no jitter.",
+      "Leases expire exactly on time. In etcd, they are up to 0.5 s late. Simple tokens expire exactly on time; in etcd, up to 1 s late. A watch gets past events at once, not at the next 100 ms tick, and progress notifications have no jitter.",
     Authentication:
       "A token with a future index is rejected; etcd waits for that index. With `--client-cert-auth` and no Accept header, the gateway acts without a user; etcd's acts as the user of the server's certificate.",
     Sorting: "Ties are ordered by key; in etcd, their order is undefined above 12 results.",
     "Requests that crash etcd":
-      "Three requests that crash etcd get an error here: a transaction that deletes an open range and puts one of its keys with `ignore_value` or `ignore_lease`, an alarm with an unknown action, and an invalid peer URL for a member that has not started. A compaction at a revision that deleted a key and put it again succeeds here; etcd crashes when that key is next read.",
+      "A few requests that crash etcd get an error here, or succeed. Three requests that crash etcd get an error here: a transaction that deletes an open range and puts one of its keys with `ignore_value` or `ignore_lease`, an alarm with an unknown action, and an invalid peer URL for a member that has not started. A compaction at a revision that deleted a key and put it again succeeds here; etcd crashes when that key is next read.",
     "gRPC framing":
       "A call without a DATA frame gets a response; etcd leaves it open. The pings with which grpc-go estimates bandwidth are acknowledged up to 250 ms late.",
     "gRPC over TLS":
       "Percent-encoded paths are not decoded. A header above 64 KiB stalls its connection; etcd accepts 1 MiB. A call after the client's GOAWAY is served; etcd ignores it. A stop aborts open calls; etcd ends them without a status. An HTTP-only address negotiates HTTP/1.1.",
     TLS: "A rejected client is disconnected after the handshake, without an alert. `--client-crl-file` applies to the client's certificate, not its chain.",
     Metrics:
-      "The `go_*` series, the v2 store's reads and writes, and peer round trips and disconnects are missing. Series about disk writes or a proxy stay at 0, and peer byte counts are estimates. Only the text format is served, with our own HELP lines. There is no `/debug/pprof`, and `/debug/vars` has only the memory statistics that Node has too.",
+      "The `go_*` series are missing, and those about disk writes stay at 0. The `go_*` series, the v2 store's reads and writes, and peer round trips and disconnects are missing. Series about disk writes or a proxy stay at 0, and peer byte counts are estimates. Only the text format is served, with our own HELP lines. There is no `/debug/pprof`, and `/debug/vars` has only the memory statistics that Node has too.",
     Logs: "Logs have the configuration and the messages that tools wait for, but not every line of etcd's: no stack traces, slow requests or details of failed TLS handshakes. They are neither sampled nor rotated, and `--log-outputs=systemd/journal` is refused.",
     Configuration:
       "The data directory is created only for `--auto-tls` and snapshots. The default advertised address stays localhost.",
+    Observers:
+      "An election's observer continues after a compaction has removed revisions that it has not read. Real etcd ends its stream.",
   },
   "Election library": {
     Waiting:
@@ -144,6 +151,14 @@ export const minorDifferences: Readonly<Record<string, Differences>> = {
     TLS: "`tls` applies to `http://` endpoints too. A connection to an IP address sends the server name `localhost` and verifies the address; Go sends no name.",
     Proxies:
       "Only lower-case variables are read, including `grpc_proxy`; Go also reads `HTTPS_PROXY` and `NO_PROXY`.",
+  },
+  "A lab on real lnd": {
+    "No route": "`no_route` resets your node's mission control.",
+    "Home folder": "btcd creates an empty `~/.btcd`, and keeps nothing in it.",
+    Failovers:
+      "A fault at a point lets the HTLC of a new payment reach its channel before lnd stops. lnd 0.21.8 and 0.22.0 can leave a payment `IN_FLIGHT` without an HTLC if they stop in between, which the simulation does not show either. Your app sees the same as in a `stall` that never ends.",
+    "Peers' invoices":
+      "A peer answers an invoice with a routing fee through its interceptor, and its own list shows that invoice as open.",
   },
   Scenarios: {
     "In memory":

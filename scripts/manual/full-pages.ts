@@ -8,6 +8,6 @@ import { explainRules, renderRules } from "../write-rules.ts";
 export async function renderFullPages(): Promise<ReadonlyMap<string, string>> {
   return new Map([
     ["docs/reference/commands.md", `${renderCommands()}\n${await renderCommandHelp()}`],
-    ["docs/reference/rules.md", renderRules(explainRules)],
+    ["docs/reference/rules.md", `${renderRules()}\n${explainRules()}\n`],
   ]);
 }

@@ -3,24 +3,16 @@ import { formatHelp } from "../../apps/cli/src/command-line/format-help.ts";
 import { listCommands, topics } from "../../apps/cli/src/command-table.ts";
 import { appCommands } from "../../apps/cli/src/format-overview.ts";
 import { versionChoices } from "../../packages/lnd/node/src/config/lnd-release.ts";
-import { bulletList, codeBlock, generatedBy, toMarkdown } from "./markdown.ts";
+import { bulletList, codeBlock, codeList, generatedBy, toMarkdown } from "./markdown.ts";
 
 /** Renders docs/reference/commands.md from the table that also prints `leaderlab help`. */
 export function renderCommands(): string {
   const entries = listCommands();
-  const others = entries.filter(({ name }) => !appCommands.some((first) => first === name));
-  const sections = [
-    renderSection(
-      "Develop an app",
-      appCommands.flatMap((name) => entries.filter((entry) => entry.name === name)),
-    ),
-    ...Object.entries(topics).map(([topic, heading]) =>
-      renderSection(
-        heading,
-        others.filter((entry) => entry.topic === topic),
-      ),
-    ),
-  ];
+  const everyday = appCommands.flatMap((name) => entries.filter((entry) => entry.name === name));
+  const groups = Object.entries(topics).flatMap(([topic, heading]) => {
+    const group = entries.filter((entry) => entry.topic === topic && !everyday.includes(entry));
+    return group.length === 0 ? [] : `**${heading}:** ${codeList(group.map(({ name }) => name))}`;
+  });
   return `# Commands
 
 ${generatedBy("write-reference.ts")}
@@ -28,7 +20,15 @@ ${generatedBy("write-reference.ts")}
 Run a command as \`npx --no leaderlab COMMAND\`. \`leaderlab help COMMAND\` shows its flags, their defaults and examples.
 Commands that act on a lab [find your project's lab](lab.md#how-commands-find-a-lab) by themselves.
 
-${sections.filter(Boolean).join("\n\n")}
+## Develop an app
+
+${bulletList(everyday.map(({ name, summary }) => `\`${name}\`: ${toMarkdown(summary)}`))}
+
+## Other commands
+
+\`leaderlab help --all\` says what each of these does.
+
+${bulletList(groups)}
 
 ## Conventions
 
@@ -54,12 +54,4 @@ export async function renderCommandHelp(): Promise<string> {
     }),
   );
   return `## Flags\n\n${sections.flat().join("\n\n")}\n`;
-}
-
-function renderSection(
-  heading: string,
-  entries: readonly { readonly name: string; readonly summary: string }[],
-): string {
-  const items = entries.map(({ name, summary }) => `\`${name}\`: ${toMarkdown(summary)}`);
-  return items.length === 0 ? "" : `## ${heading}\n\n${bulletList(items)}`;
 }

@@ -49,7 +49,11 @@ export async function measureStoredLab(isQuick: boolean): Promise<readonly Resul
 }
 
 /** Makes payments in both directions, and returns the duration of each. */
-export async function addPayments(lab: RunningLab, peer: string, count: number): Promise<readonly number[]> {
+export async function addPayments(
+  lab: RunningLab,
+  peer: string,
+  count: number,
+): Promise<readonly number[]> {
   const times: number[] = [];
   while (times.length < count) {
     const [payer, payee] = times.length % 2 === 0 ? ["lnd-1", peer] : [peer, "lnd-1"];

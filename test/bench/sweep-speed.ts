@@ -21,11 +21,10 @@ export async function measureSweep(isQuick: boolean): Promise<string> {
   }
   const get = (name: keyof (typeof rounds)[number]) => median(rounds.map((round) => round[name]));
   const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`;
-  const ratio = get("sweepMs") / get("count") / get("plainMs");
   return `## Speed of a sweep
 
 Sweeping a deposit and a withdrawal, with ${get("count")} of the default faults, takes **${seconds(get("sweepMs"))}**, and ${seconds(get("cpuMs"))} of CPU time with the app's. The rest is waiting, as in each \`outage\`.
-Each fault, with its runs and checks, takes ${ratio.toFixed(2)} of the time of a plain \`kill()\` and \`waitForLeader()\`.
+Each fault, with its runs and checks, takes ${seconds(get("sweepMs") / get("count"))}. A plain \`kill()\` and \`waitForLeader()\` take ${seconds(get("plainMs"))}.
 The app is the wallet in \`test/sweep\`, which tries to reconnect every 50 ms. One that keeps gRPC's default backoff adds about a second to each failover.
 
 The figures are medians of ${rounds.length} rounds of \`npm run bench -- --lab\`, on ${cpus().length} cores with ${measuredWith}.

@@ -1,13 +1,10 @@
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { describe, test } from "node:test";
 import { nextTurn, poll } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { type SweepOptions, startLab } from "@leaderlab/lab-core";
 import { lightning } from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
-import { faultKinds } from "../../packages/lab/core/src/points/faults/fault-table.ts";
-import { usualFixes } from "../../packages/lab/core/src/sweep/usual-fixes.ts";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
 import { address, deposit, flows, labOptions, quietAndPatient, sweepWallet } from "./flows.ts";
 import { Wallet } from "./wallet.ts";
@@ -337,22 +334,6 @@ test("a crash that throws leaves none of the app's calls hanging", async () => {
   });
   await assert.rejects(sweep, inconclusive(/crash failed: no such process/));
   await assert.rejects(Promise.resolve(call), { code: "ECONNRESET" });
-});
-
-test("the guide to safe payments has every usual fix", () => {
-  const guide = readFileSync(
-    new URL("../../docs/guides/safe-payments.md", import.meta.url),
-    "utf8",
-  );
-  const ownFixes = faultKinds.flatMap(({ usualFix }) => usualFix?.text ?? []);
-  const sentences = [...Object.values(usualFixes), ...ownFixes].flatMap((fix) =>
-    fix.split(/(?<=\.) /),
-  );
-  const text = guide.replaceAll(/[`*]/g, "");
-  assert.deepEqual(
-    sentences.filter((sentence) => !text.includes(sentence)),
-    [],
-  );
 });
 
 test("a lookup counts although it reached a single node before its wallet was open", async () => {

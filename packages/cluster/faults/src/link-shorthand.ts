@@ -2,7 +2,13 @@ import type { WithDurations } from "@leaderlab/options";
 import type { z } from "zod";
 import type { ActiveFault, InjectOptions } from "./active-fault.ts";
 import { formatLinkName } from "./common/link-name.ts";
-import { type FaultName, type FaultSpec, faultKinds, faultNames, preferredFaultName } from "./fault-table.ts";
+import {
+  type FaultName,
+  type FaultSpec,
+  faultKinds,
+  faultNames,
+  preferredFaultName,
+} from "./fault-table.ts";
 
 type SpecForKind<Name extends FaultName> = z.infer<(typeof faultKinds)[Name]["schema"]>;
 
@@ -58,6 +64,8 @@ export function createLinkShorthand(
     (kind: FaultName) => (fields: object | undefined, options?: InjectOptions) =>
       inject({ ...fields, kind, link: name } as FaultSpec, options);
   const kinds = faultNames.filter((kind) => faultKinds[kind].on === "link");
-  const methods = Object.fromEntries(kinds.map((kind) => [preferredFaultName(kind), createInjector(kind)]));
+  const methods = Object.fromEntries(
+    kinds.map((kind) => [preferredFaultName(kind), createInjector(kind)]),
+  );
   return { ...methods, name } as ClusterLink;
 }

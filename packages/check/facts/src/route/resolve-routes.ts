@@ -21,13 +21,14 @@ export async function resolveRoutes(
 ): Promise<readonly ResolvedRoute[]> {
   const groups = groupNodes(deployment);
   const { infrastructure } = deployment;
-  if (infrastructure === undefined)
-    return groups.map((group) => resolveHostRoute(group));
+  if (infrastructure === undefined) return groups.map((group) => resolveHostRoute(group));
   const routes: ResolvedRoute[] = [];
   for (const group of groups) {
     const { links, access, ...entry } = await resolveEntryLinks(group, deployment, probeResults);
     const [host] = createTopology(group, deployment).nodes.keys();
-    const allLinks = addNodeLinks(links, group, deployment, access).map((link) => applyOtherPolicies(link, infrastructure));
+    const allLinks = addNodeLinks(links, group, deployment, access).map((link) =>
+      applyOtherPolicies(link, infrastructure),
+    );
     routes.push({ ...entry, group, links: anchorLinks(allLinks, host?.position) });
   }
   return routes;

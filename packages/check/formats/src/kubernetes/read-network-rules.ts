@@ -20,10 +20,12 @@ export function readNetworkRules(objects: readonly YamlNode[]): NetworkRules {
   return {
     policies: policies.filter(isStandard).map(readPolicy),
     namespaces: new Map(namespaces),
-    otherPolicies: policies.filter((root) => !isStandard(root)).map((root) => ({
-      name: `${textAt(root, "kind")} ${readName(root)}`,
-      position: (nodeAt(root, "kind") ?? root).position,
-    })),
+    otherPolicies: policies
+      .filter((root) => !isStandard(root))
+      .map((root) => ({
+        name: `${textAt(root, "kind")} ${readName(root)}`,
+        position: (nodeAt(root, "kind") ?? root).position,
+      })),
   };
 }
 

@@ -124,7 +124,9 @@ test("half a pair is generated again only since lnd 0.20.1", async () => {
 });
 
 test("an extra address that Go cannot parse is left out of the certificate", async () => {
-  const { certificate } = await load({ extraIps: ["fe80::7%eth0", "010.0.0.7", "lnd", "10.0.0.8"] });
+  const { certificate } = await load({
+    extraIps: ["fe80::7%eth0", "010.0.0.7", "lnd", "10.0.0.8"],
+  });
   assert.equal(certificate.checkIP("10.0.0.8"), "10.0.0.8");
   for (const address of ["fe80::7", "10.0.0.7", "8.0.0.7"])
     assert.equal(certificate.checkIP(address), undefined);
