@@ -16,6 +16,7 @@ const fileNames = {
   "0.5.0": "0.5.0",
   "0.10.0": "0.10.0",
   "1.0.0": "1.0.0",
+  "2.0.0": "2.0.0",
 } as const;
 
 export type OlderVersion = keyof typeof fileNames;

@@ -115,6 +115,13 @@ for (const { version, name } of files(timelines)) {
   });
 }
 
+test("a trace of 2.0.0 keeps its calls with their messages", () => {
+  const text = readStored("2.0.0", "failed.trace.jsonl");
+  const { events } = parseTimeline(text, "failed.trace.jsonl");
+  assert.ok(events.some((event) => event.kind === "callEnded" && "content" in event));
+  assert.deepEqual(events, readJsonLines(text).slice(1));
+});
+
 for (const { file, at, state } of JSON.parse(readStored("0.10.0", "timelines/states.json"))) {
   test(`the timeline ${file} of 0.10.0 shows the same state at ${at}`, async () => {
     const path = storedPath("0.10.0", `timelines/${file}`);

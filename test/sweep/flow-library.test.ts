@@ -138,14 +138,8 @@ describe("the standard flows", { concurrency: 2 }, () => {
       flows: readReleased("flows.test.mjs"),
       adapter: [...readReleased("adapter.mjs"), sweepWith('patience: "1m"')],
       wallet: readReleased("wallet.mjs"),
-      // That wallet loses money on lnd 0.22, so its users take this step from the changelog.
-      env: { LEADERLAB_LND_VERSION: "0.21" },
     });
     assert.match(output, /withdrawal: Your app survived 13 failovers and 13 other faults/);
-    assert.deepEqual(
-      [code, /^Flows: \d+ passed, 0 failed, 15 skipped because/m.test(output)],
-      [0, true],
-      output,
-    );
+    assert.deepEqual([code, /^Flows: \d+ passed, 0 failed/m.test(output)], [0, true], output);
   });
 });

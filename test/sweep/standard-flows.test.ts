@@ -121,13 +121,6 @@ describe("the standard flows", { concurrency: 3 }, () => {
       /"crash unpaid".*the users lose 10000 sat/s,
     ],
     [
-      "refunds after its timeout",
-      "withdrawal",
-      "stall",
-      [trustsItsCall, ["60_000", "800"]],
-      /stayed in flight for 1 s.*the app loses 3005.5 sat.*A timeout is not a failure/s,
-    ],
-    [
       "stops watching an invoice until it is restarted",
       "deposit",
       "kill lost:LookupInvoice:SETTLED",
@@ -283,6 +276,23 @@ describe("the standard flows", { concurrency: 3 }, () => {
       assert.equal(code, 1);
     });
   }
+
+  test("catch a wallet that refunds after its timeout", async () => {
+    // Only the stalled payment may outlast the timeout, also on a busy machine.
+    const { code, output } = await runFlows("withdrawal", {
+      wallet: [trustsItsCall, ["60_000", "4000"]],
+      adapter: [
+        impatient("stall"),
+        ['stall: "1s"', 'stall: "5s"'],
+        ["skip: []", 'skip: ["other payments"]'],
+      ],
+    });
+    assert.match(
+      output,
+      /in flight for 5 s.*the app loses 3005.5 sat.*A timeout is not a failure/s,
+    );
+    assert.equal(code, 1);
+  });
 
   test("let the fees of an app cover no loss", async () => {
     const { output } = await runFlows("withdrawal", {

@@ -35,7 +35,7 @@ function taprootOutputKey(publicKey: Uint8Array): Buffer {
   const tweak = schnorr.utils.taggedHash("TapTweak", internalKey);
   const evenPoint = secp256k1.Point.fromBytes(Buffer.concat([Buffer.from([0x02]), internalKey]));
   const output = evenPoint.add(
-    secp256k1.Point.BASE.multiply(BigInt(`0x${Buffer.from(tweak).toString("hex")}`)),
+    secp256k1.Point.BASE.multiplyUnsafe(BigInt(`0x${Buffer.from(tweak).toString("hex")}`)),
   );
   return Buffer.from(output.toBytes(true).subarray(1));
 }

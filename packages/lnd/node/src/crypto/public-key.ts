@@ -19,10 +19,11 @@ function cacheKey(signature: Buffer, recoveryId: number, digest: Buffer): string
 
 /**
  * Returns the compressed secp256k1 public key for a private key. It avoids node:crypto, which lacks
- * this curve in Bun, and `multiplyUnsafe`, which builds a second table beside that for signatures.
+ * this curve in Bun. Simulated keys guard no funds, so it need not run in constant time.
  */
 export function publicKeyOf(privateKey: Uint8Array): Buffer {
-  return Buffer.from(secp256k1.getPublicKey(privateKey));
+  const { BASE, Fn } = secp256k1.Point;
+  return Buffer.from(BASE.multiplyUnsafe(Fn.fromBytes(privateKey)).toBytes());
 }
 
 /** Verifies a 64-byte signature over a digest with a public key. */
