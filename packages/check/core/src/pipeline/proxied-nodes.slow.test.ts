@@ -137,3 +137,23 @@ test("a proxy may verify certificates that were issued for each node, but not on
   assert.deepEqual(await find("tls1", "tls2", "tls3"), []);
   assert.match((await find("old")).join(), /lnd1 .*old/);
 });
+
+test("a proxy that forwards to a unit's leaderlab proxy is not run against the nodes, whatever its comments say", async () => {
+  const files = {
+    "leader-proxy.service":
+      "[Service]\nExecStart=/usr/bin/leaderlab proxy --node a=10.0.0.1 --node b=10.0.0.2\nRestart=always\n",
+    "nginx.conf": `# leader-proxy.service finds the leader of lnd.
+upstream lnd { server 127.0.0.1:11009; }
+server {
+  listen 10009 http2;
+  location / { grpc_pass grpcs://lnd; grpc_read_timeout 7d; grpc_send_timeout 7d; }
+}
+`,
+  };
+  const sources = Object.entries(files).map(([file, text]) => ({ file, text, isInFolder: true }));
+  const reports = await checkSources(sources, {
+    ...readSettings("checkPaths", { hasNoFixes: true }),
+    onRun: () => assert.fail("nginx was started"),
+  });
+  assert.match(JSON.stringify(reports), /put leaderlab in the backend's name/);
+});

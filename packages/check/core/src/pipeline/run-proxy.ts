@@ -14,7 +14,7 @@ import {
   collectEvidence,
   formatList,
   getUrlPort,
-  isLeaderProxy,
+  leadsToLeaderProxy,
   listGuessedPools,
   lndPools,
   type Notice,
@@ -61,11 +61,11 @@ export async function runProxyFile(
   const skip = (reason: string) => skipProxy(main, reason);
   if (runnable === undefined) return skip("it includes a file that is missing; pass that too");
   if (nodes === 0) return skip("its backend for lnd has no servers; list them");
-  if (facts.pools.some(({ pool }) => pool.saysLeaderProxy) && !isLeaderProxy(runnable.text))
+  if (!isEngine(kind)) return emptyResult;
+  if (hasUnnamedLeaderProxy(runnable, kind, facts.pools))
     return skip(
       "it forwards to `leaderlab proxy`; put leaderlab in the backend's name to run both",
     );
-  if (!isEngine(kind)) return emptyResult;
   const engine = proxyEngines[kind];
   const named = nameKnownNodes(runnable, kind, facts.pools);
   const others = (settings.manifests ?? []).filter(({ text }) => text !== main.text);
@@ -103,6 +103,18 @@ export async function runProxyFile(
   const { scenarios, doubt } = withdrawGuessedFailures(run.scenarios, guessed, facts);
   if (doubt === undefined) return { ...run, notices };
   return { ...run, scenarios, notices, problems: [...run.problems, `${source.file}: ${doubt}`] };
+}
+
+/** Returns whether only other files show that a backend is `leaderlab proxy`. A run would take it for a node. */
+function hasUnnamedLeaderProxy(
+  source: SourceText,
+  kind: ProxyEngineName,
+  pools: AnalyzedFile["facts"]["pools"],
+): boolean {
+  const named = proxyFormats[kind].read(source).pools.filter(leadsToLeaderProxy);
+  return pools.some(
+    ({ pool }) => pool.saysLeaderProxy && !named.some(({ subject }) => subject === pool.subject),
+  );
 }
 
 /** The lab sees only this file, so give lnd's name and default port to the servers that other files identify. */
