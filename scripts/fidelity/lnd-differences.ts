@@ -17,6 +17,8 @@ export const lndDifferences: Differences = {
     "Every node sees the whole chain. If a real successor's backend lacks the wallet's last blocks, lnd 0.22 rewinds the wallet and exits, and earlier releases wait in RPC_ACTIVE.",
   "An old chain tip":
     "A node stays synced however old the last block is. If that block is over two hours old, real lnd is not synced and opens no channels, even on regtest.",
+  "A failover at a point":
+    "In [`fail-at` and a sweep](reference/sweep.md#faults), only an `outage` lasts as long as the quickest real failover.",
   "Other faults at a point":
     "After a `disconnect`, the simulated node always notices that the caller has gone, and carries out the interrupted call before your app's retry. Real lnd guarantees neither, which can [cost a payment](guides/safe-payments.md#when-a-refund-is-safe). After an `abort`, your app gets an error in lnd's format, whereas a real proxy may send HTML.",
   SubscribeTransactions:

@@ -70,7 +70,7 @@ export const minorDifferences: Readonly<Record<string, Differences>> = {
     Offers:
       "No onion messages are sent. The counterparty asks for the invoice as it pays, routes as for a keysend, and is not limited to ten requests a second. For an offer that is cut off, `DecodeOffer` does not name the unfinished field.",
     "Blinded paths":
-      "A payment over a path that states too low a fee fails at once, whereas on real lnd it stayed in flight. They are masked, not encrypted, and the shortest are offered instead of the most probable.",
+      "A payment over a path that states too low a fee fails at once, whereas on real lnd it stayed in flight. The paths are masked, not encrypted, and the shortest are offered instead of the most probable.",
     "Repeated forwards":
       "On older releases, an interceptor gets [a repeat](reference/payments.md#repeated-forwards) of an HTLC only while the outgoing HTLC is pending. After a force close, it gets pending HTLCs again, which real lnd does only from 0.20.2 and 0.21.1 on. Without an interceptor, a reconnect never fails an HTLC that is close to its expiry. If the interceptor fails or settles a repeat and the payer then restarts, the outgoing HTLC stays pending, whatever the payee does.",
     "After a restart":
@@ -83,13 +83,13 @@ export const minorDifferences: Readonly<Record<string, Differences>> = {
       "The commitment fee rate is 500 sat per 1,000 weight units, unless the lab has a fee rate.",
     Aliases: "Both sides of a zero-conf channel use the same alias, and routes keep using it.",
     "Cooperative closes":
-      "After [a failed negotiation](reference/payments.md#a-close-that-fails-still-closes), the peers reconnect in one second, and lnd can take longer. A close to an address that is not segwit stalls only that channel; in lnd, the peers also keep disconnecting. If a close pays both shares into one node's wallet, that node's `settled_balance` has only its own; lnd adds both. With rbf-coop-close, only the closing side publishes a transaction; in lnd its peer does too, if it can pay the fee. Between different lnd versions, the closing side decides when the close is final.",
+      "After [a failed negotiation](reference/payments.md#close-a-channel), the peers reconnect in one second, and lnd can take longer. A close to an address that is not segwit stalls only that channel; in lnd, the peers also keep disconnecting. If a close pays both shares into one node's wallet, that node's `settled_balance` has only its own; lnd adds both. With rbf-coop-close, only the closing side publishes a transaction; in lnd its peer does too, if it can pay the fee. Between different lnd versions, the closing side decides when the close is final.",
     "Force closes":
       "Without anchors, a node that force closes and then settles an incoming HTLC stops listing that HTLC in `PendingChannels` at once. Real lnd lists it for several more blocks, and keeps the close pending until then. Taproot commitments are spent by key path, so their claims show no preimage. When a dust HTLC fails before a route's last hop, the rest of the route fails too; by its source, lnd leaves that pending.",
     "On-chain sweeps":
       "`--sweeper.*` has no effect. A sweep's fee can differ by a few satoshis. Nodes react to each block before the next is mined; a real node's sweep during `generate 150` needs one more block.",
     Backups:
-      "They also restore a channel that the node has abandoned, whereas real lnd restores only into a database that has never had the channel.",
+      "They restore even a channel that the node has abandoned, whereas real lnd restores only into a database that has never had the channel.",
   },
   bitcoind: {
     Chain:
@@ -100,7 +100,7 @@ export const minorDifferences: Readonly<Record<string, Differences>> = {
     Wallets:
       'The wallet `""` has at first 5,000 BTC or more. `listwallets` omits it, so that a set-up script goes on to create its own. With `--empty`, calls that name no wallet fail with `No wallet is loaded` until this wallet has coins, or an address from `getnewaddress` or `-generate`. A payment takes the largest coins first.',
     Faucet:
-      "On an empty chain, `leaderlab fund` first mines 100 blocks. The faucet's own change does not count towards [the limit on unconfirmed chains](reference/bitcoind.md#unconfirmed-chains), and no closing transaction is refused because of that limit. The faucet has one coin for each mature reward. With more unconfirmed payments than that, it refuses to replace or exclude one whose change another has spent.",
+      "On an empty chain, `leaderlab fund` first mines 100 blocks. The faucet's own change does not count towards [the limit on unconfirmed chains](reference/bitcoind.md#methods), and no closing transaction is refused because of that limit. The faucet has one coin for each mature reward. With more unconfirmed payments than that, it refuses to replace or exclude one whose change another has spent.",
     "Raw transactions": "Signature operations do not count towards the size.",
     Results:
       "Descriptors, key paths and the dates of keys are left out. `keypoolsize` is always 4,000, and `unbroadcast` and `initialblockdownload` are always false. `size_on_disk` is 0, and the mempool's `usage` is its serialized size. `validateaddress` locates one mistyped character, not two. `help` prints only usage lines, and the error for dust does not mention that a transaction without a fee may have some.",
@@ -121,21 +121,21 @@ export const minorDifferences: Readonly<Record<string, Differences>> = {
     "Extra limits":
       "A member with 100,000 writes or 256 MiB in progress (less with a small heap) returns `too many requests`, and a leader with that much uncommitted data drops proposals. A JSON body has at most 1,000,000 values.",
     "Graceful stop":
-      "After SIGTERM, `leaderlab etcd` lets open calls continue for 1 s. Real etcd takes 7 s if a client has an open stream. Real etcd takes 1 s if a client is merely connected.",
+      "After SIGTERM, `leaderlab etcd` lets open calls continue for 1 s. Real etcd takes 7 s if a client has an open stream, and 1 s if it is merely connected.",
     Timing:
       "Leases expire exactly on time. In etcd, they are up to 0.5 s late. Simple tokens expire exactly on time; in etcd, up to 1 s late. A watch gets past events at once, not at the next 100 ms tick, and progress notifications have no jitter.",
     Authentication:
       "A token with a future index is rejected; etcd waits for that index. With `--client-cert-auth` and no Accept header, the gateway acts without a user; etcd's acts as the user of the server's certificate.",
     Sorting: "Ties are ordered by key; in etcd, their order is undefined above 12 results.",
     "Requests that crash etcd":
-      "A few requests that crash etcd get an error here, or succeed. Three requests that crash etcd get an error here: a transaction that deletes an open range and puts one of its keys with `ignore_value` or `ignore_lease`, an alarm with an unknown action, and an invalid peer URL for a member that has not started. A compaction at a revision that deleted a key and put it again succeeds here; etcd crashes when that key is next read.",
+      "Three requests that crash etcd get an error here: a transaction that deletes an open range and puts one of its keys with `ignore_value` or `ignore_lease`, an alarm with an unknown action, and an invalid peer URL for a member that has not started. A compaction at a revision that deleted a key and put it again succeeds here; etcd crashes when that key is next read.",
     "gRPC framing":
       "A call without a DATA frame gets a response; etcd leaves it open. The pings with which grpc-go estimates bandwidth are acknowledged up to 250 ms late.",
     "gRPC over TLS":
       "Percent-encoded paths are not decoded. A header above 64 KiB stalls its connection; etcd accepts 1 MiB. A call after the client's GOAWAY is served; etcd ignores it. A stop aborts open calls; etcd ends them without a status. An HTTP-only address negotiates HTTP/1.1.",
     TLS: "A rejected client is disconnected after the handshake, without an alert. `--client-crl-file` applies to the client's certificate, not its chain.",
     Metrics:
-      "The `go_*` series are missing, and those about disk writes stay at 0. The `go_*` series, the v2 store's reads and writes, and peer round trips and disconnects are missing. Series about disk writes or a proxy stay at 0, and peer byte counts are estimates. Only the text format is served, with our own HELP lines. There is no `/debug/pprof`, and `/debug/vars` has only the memory statistics that Node has too.",
+      "The `go_*` series, the v2 store's reads and writes, and peer round trips and disconnects are missing. Series about disk writes or a proxy stay at 0, and peer byte counts are estimates. Only the text format is served, with our own HELP lines. There is no `/debug/pprof`, and `/debug/vars` has only the memory statistics that Node has too.",
     Logs: "Logs have the configuration and the messages that tools wait for, but not every line of etcd's: no stack traces, slow requests or details of failed TLS handshakes. They are neither sampled nor rotated, and `--log-outputs=systemd/journal` is refused.",
     Configuration:
       "The data directory is created only for `--auto-tls` and snapshots. The default advertised address stays localhost.",

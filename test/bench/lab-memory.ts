@@ -10,7 +10,9 @@ export async function measureLabMemory(isQuick: boolean): Promise<string> {
   await using lab = await RunningLab.start(folder.path);
   const readMegabytes = () => {
     const status = readFileSync(`/proc/${lab.process.pid}/status`, "utf8");
-    return ((Number(/^VmRSS:\s*(\d+)/m.exec(status)?.[1]) * 1024) / 1e6).toFixed(0);
+    return ((Number(/^VmRSS:\s*(\d+)/m.exec(status)?.[1]) * 1024) / 1e6).toLocaleString("en", {
+      maximumFractionDigits: 0,
+    });
   };
   const count = isQuick ? 200 : 20_000;
   const before = readMegabytes();

@@ -59,7 +59,7 @@ This is the time from nothing to a funded cluster: a leader and a standby, with 
 | cluster | time | ratio |
 |---|---|---|
 ${skip ? "" : row(`real lnd ${lnd}, btcd ${btcd} and etcd ${etcd}`, "real")}${row("`up --dir --nodes 2 --detach`", "up")}${row("`startLab({ nodes: 2 })` in a new process, with the import", "cold")}${row("`startLab({ nodes: 2 })`, after five labs in the same process", "cluster")}
-With one node, such a later \`startLab\` takes ${ms("node").toFixed(0)} ms. A payment through the HTTP API costs a lab ${ms("pay").toFixed(0)} ms of CPU time.
+With one node, \`startLab\` in a warm process takes ${ms("node").toFixed(0)} ms. A payment through the HTTP API costs a lab ${ms("pay").toFixed(0)} ms of CPU time.
 Advancing a cluster of two nodes by a day on a virtual clock takes ${ms("day").toFixed(0)} ms.
 
 The figures are medians of ${rounds.length} rounds of \`npm run bench -- --lab\`, on ${cpus().length} cores with ${measuredWith}.

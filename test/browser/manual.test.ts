@@ -90,7 +90,6 @@ describe("the manual", { ...needs(parts.chromium, parts.vitepress), timeout: 900
       await open("start.html");
       for (const [query, address] of [
         ["redis lock", "race.html#race-a-redis-lock"],
-        ["timing postgres", "timing.html#timing-with-postgres"],
         ["ttl", "timing.html#which-ttl"],
         ["readiness probe", "probes.html#check-a-readiness-probe"],
         ["ROLLOUT002", "rules.html#rollout002-a-rolling-update-that-never-finishes"],

@@ -1,4 +1,4 @@
-// Races every worker and mutant in this folder with default settings, and prints the verdicts of each, and the totals for docs/accuracy.md.
+// Races every worker and mutant in this folder with default settings, and prints the verdicts of each, and the totals for packages/tools/race/README.md.
 // Each result is appended to --results as it comes. A run that finds results there continues where they end.
 //
 // node test/race/measure-races.ts --results FILE

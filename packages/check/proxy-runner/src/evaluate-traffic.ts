@@ -61,7 +61,7 @@ export function evaluateTraffic(
     ...protocols.flatMap((protocol) => requireOtherStreams(protocol, opened)),
     ...(isIdle || macaroons.some(({ holds }) => !holds) ? [] : requireOwnMacaroon(seen)),
   ];
-  // One node's apps may do without a stream that is refused or cut, but cannot notice one that is held back.
+  // With a single node, a refused or closed stream is tolerated, because the app sees the error. A buffered one fails silently.
   const excused = stateStreams.filter(
     ({ id, holds }) => isSingleNode && !holds && (id !== "streams-start" || heldBack.length === 0),
   );

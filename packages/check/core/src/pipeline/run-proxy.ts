@@ -105,7 +105,10 @@ export async function runProxyFile(
   return { ...run, scenarios, notices, problems: [...run.problems, `${source.file}: ${doubt}`] };
 }
 
-/** Returns whether only other files show that a backend is `leaderlab proxy`. A run would take it for a node. */
+/**
+ * Returns whether a backend is `leaderlab proxy` according to other files, but not by its name in
+ * this one. A run would replace that backend with an lnd node.
+ */
 function hasUnnamedLeaderProxy(
   source: SourceText,
   kind: ProxyEngineName,

@@ -17,7 +17,7 @@ type NodeState = ClusterState["nodes"][number];
 
 /** A successor that does not serve this long after its election is stuck, rather than starting. */
 const maxTakeoverMs = 30_000;
-/** The windows and events that take a leader whose lease has expired. */
+/** The windows and events that can occur only after a leader's lease has expired. */
 const splitBrainWindows: readonly unknown[] = ["overlap", "leaderWithoutKey"];
 const splitBrainEvents: readonly string[] = ["deposedWrite", "fenced", "violation"];
 

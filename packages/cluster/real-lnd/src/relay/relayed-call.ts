@@ -60,7 +60,7 @@ export class RelayedCall {
       : { interceptors: [] };
     const abort = this.#observers.hook?.signal;
     abort?.addEventListener("abort", () => this.#refuse(abort.reason), { once: true });
-    // Such a call takes effect without a request. Its transport has to be set up first.
+    // A bidirectional stream starts without a request. Defer the hook until its transport is set up.
     if (method?.kind === "bidi") queueMicrotask(() => this.#observers.hook?.start?.());
   }
 

@@ -10,7 +10,7 @@ import {
 import type { FaultDescription } from "./describe-fault.ts";
 import type { Finding } from "./finding.ts";
 
-/** The advice for each mistake. docs/reference/usual-fixes.md is generated from it, and from each fault's own. */
+/** The advice for each mistake. docs/reference/usual-fixes.md is generated from this table and from each fault's `usualFix`. */
 export const usualFixes = {
   reconnect: "Connect again after any error, and never give up.",
   resubscribe: "Subscribe again after any end of a stream. A graceful stop ends it with status OK.",

@@ -27,7 +27,7 @@ interface PositionedEvent {
 /** Merges a trace's calls into its events, and renumbers the result. */
 export function mergeCalls({ events: original, logs }: Trace, mark: TraceMark): MergedTrace {
   const calls = logs.flatMap((log) => log.calls);
-  // The next one to merge is last.
+  // Sorted newest first, so that the next event to merge is at the end.
   const pending = calls.flatMap(toEvents).sort((a, b) => b.position.order - a.position.order);
   const events: TimelineEvent[] = [];
   const newSeqs = new Map<number | undefined, number>();

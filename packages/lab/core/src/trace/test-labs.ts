@@ -80,7 +80,7 @@ export function endTest(test: EndedTest, context?: TestContext): readonly TraceR
     return used.length > 1 ? { ...report, text: heading + report.text } : report;
   });
   for (const { source } of used) if (isRunning(source)) source.mark();
-  // A lab that outlives its test is there for the later ones.
+  // A lab that is still running after its test counts as shared by later tests.
   for (const lab of own) lab.owner = undefined;
   labs = labs.filter((lab) => isRunning(lab.source) || !used.includes(lab));
   return reports;

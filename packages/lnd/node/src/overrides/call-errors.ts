@@ -106,7 +106,7 @@ class FailableCall implements CallHook {
   }
 
   status(error: RpcError | undefined) {
-    // A stream that is shorter than a rule expects ends with the error. lnd's own errors stay.
+    // If the stream ends before the rule's response count, inject the error now. Never replace an error from lnd.
     if (error === undefined && !this.signal.aborted) {
       for (const rule of this.#rules) if (rule.responses !== undefined) this.fail(rule);
       if (this.signal.aborted) return "lose";

@@ -4,7 +4,7 @@ import type { Infrastructure, ResolvedLink } from "@leaderlab/check-model";
 export function applyOtherPolicies(link: ResolvedLink, { network }: Infrastructure): ResolvedLink {
   const [policy] = network?.otherPolicies ?? [];
   if (policy === undefined || link.kind !== "entry" || link.status !== "sound") return link;
-  const reason = `${policy.name} may block the route, and with it no network policy can be evaluated. Test the running cluster with a drill.`;
+  const reason = `${policy.name} may block the route. check cannot evaluate it, and so evaluates no network policy. Test the running cluster with a drill.`;
   const assumption = [link.assumption, reason].filter(Boolean).join(" ");
   return { ...link, assumption, position: policy.position };
 }

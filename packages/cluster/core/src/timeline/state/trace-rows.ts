@@ -27,7 +27,7 @@ type EventOf<Kind> = Extract<TimelineEvent, { kind: Kind }>;
 /** `suffix` is left out when two rows are compared. */
 type Description = readonly [label: string, text: string, suffix?: string];
 
-/** The labels of the events that have a row in their usual words. */
+/** The row label for each kind of event that is shown with its usual timeline description. */
 const labels: Partial<Record<TimelineEvent["kind"], string>> = {
   faultInjected: "fault",
   faultUndone: "lab",
@@ -154,7 +154,7 @@ function describe(
   }
 }
 
-/** A route that lnd does not have is its verb and path, without a request. */
+/** Formats a call with its request. A call to an unknown REST route is shown as its HTTP method and path. */
 const formatCall = (event: EventOf<"callSent">) =>
   event.method.includes("/") ? event.method : `${event.method}(${describeRequest(event)})`;
 
