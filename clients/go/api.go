@@ -31,8 +31,11 @@ func (lab *LightningLab) try(method, path string, body, reply any) (failure *Pay
 	if status >= 300 {
 		reply = &failure
 	}
-	if json.Unmarshal(content, reply) != nil || (failure != nil && failure.Reason == "") {
+	if json.Unmarshal(content, reply) != nil {
 		lab.t.Fatalf("leaderlab: %s: %s", path, content)
+	}
+	if failure != nil && failure.Reason == "" {
+		lab.t.Fatalf("leaderlab: %s", failure.Message)
 	}
 	return failure
 }

@@ -8,6 +8,8 @@ pytest_plugins = ["pytester"]
 
 def test_each_failure_has_one_trace(pytester, monkeypatch):
     monkeypatch.delenv("LEADERLAB_TRACE_DIR", raising=False)
+    # An installed client would register its plugin a second time.
+    monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
     pytester.makepyfile("""
         import pytest
         from leaderlab.lightning import LightningLab
