@@ -342,7 +342,10 @@ function listInstallArea() {
   const paths = ["test/installation", "test/platforms", "test/tooling"];
   const installing = suite(
     "",
-    named("test/installation", "examples installation containers environments package-managers"),
+    named(
+      "test/installation",
+      "examples installation containers environments package-managers test-failures",
+    ),
     forNpm,
   );
   return listArea([...paths, ...named("test/interop", "fish-completion")], [installing]);

@@ -42,7 +42,7 @@ import {
   type RunAssumptions,
   trafficScenarioNames,
 } from "@leaderlab/check-proxy-runner";
-import { getInstallHint, UnsupportedPlatformError } from "@leaderlab/files/system";
+import { getInstallHint, isWindows, UnsupportedPlatformError } from "@leaderlab/files/system";
 import { NoFreePortError } from "@leaderlab/rpc/ports";
 import { hasCertainError } from "./certain-error.ts";
 import { emptyResult, type RunResults, skipProxy } from "./run-results.ts";
@@ -78,7 +78,9 @@ export async function runProxyFile(
   if (facts.pools.some(({ pool }) => pool.transport === "public-tls"))
     return skip(`the lab's nodes have no certificate from a public CA; ${testYourself}`);
   const { name } = engine.program;
-  if (!isInstalled(name)) return skip(`${name} is not installed: ${getInstallHint(name)}`);
+  // On Windows, installing it would not help, and the run says why.
+  if (!isWindows() && !isInstalled(name))
+    return skip(`${name} is not installed: ${getInstallHint(name)}`);
   settings.onRun?.([`${kind}, with a copy of ${source.file} that uses the lab's nodes`]);
   const proxy = { kind: "config", engine: kind, source } as const;
   // A failure that may be silenced is no reason to skip the other scenarios.
