@@ -12,7 +12,7 @@ import { createTopology } from "./entry/topology.ts";
 import { resolveEntryLinks } from "./entry-links.ts";
 import { groupNodes } from "./node-groups.ts";
 import { addNodeLinks } from "./node-links.ts";
-import { applyOtherPolicies } from "./policies/other-policies.ts";
+import { listOtherPolicyLinks } from "./policies/other-policies.ts";
 
 /** Resolves the route of each cluster in a deployment whose nodes have their effective configuration. */
 export async function resolveRoutes(
@@ -26,9 +26,8 @@ export async function resolveRoutes(
   for (const group of groups) {
     const { links, access, ...entry } = await resolveEntryLinks(group, deployment, probeResults);
     const [host] = createTopology(group, deployment).nodes.keys();
-    const allLinks = addNodeLinks(links, group, deployment, access).map((link) =>
-      applyOtherPolicies(link, infrastructure),
-    );
+    const entryLinks = [...listOtherPolicyLinks(infrastructure), ...links];
+    const allLinks = addNodeLinks(entryLinks, group, deployment, access);
     routes.push({ ...entry, group, links: anchorLinks(allLinks, host?.position) });
   }
   return routes;

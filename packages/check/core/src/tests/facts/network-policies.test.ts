@@ -30,6 +30,8 @@ const closedEtcd = policy(pods("etcd"));
 const namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: pay, labels: {team: pay}}}";
 const dns = "ports: [{port: 53, protocol: UDP}]";
 const servers = "to: [{podSelector: {}}]";
+const ipBlock = "{ipBlock: {cidr: 10.0.0.0/8}}";
+const asWarning = (findings: string) => findings.replaceAll("error", "warning");
 
 async function describeFindings(...documents: readonly string[]): Promise<string> {
   const source = { file: "lnd.yaml", text: documents.join("\n---\n") };
@@ -89,10 +91,21 @@ testRows(soundManifest, [
   ["the port's name", "", toEtcd("ports: [{port: client}]")],
   ["another name", etcd, toEtcd("ports: [{port: peer}]")],
   ["a port that is filled in later", "", toEtcd("ports: [{port: $ETCD_PORT}]")],
-  ["an ipBlock", "", toEtcd("from: [{ipBlock: {cidr: 10.0.0.0/8}}]")],
+  ["an ipBlock alone", asWarning(etcd), toEtcd(`from: [${ipBlock}]`)],
+  ["an ipBlock for another port", etcd, toEtcd(`from: [${ipBlock}], ports: [{port: 2380}]`)],
+  ["an ipBlock beside lnd's label", "", toEtcd(`from: [${ipBlock}, {${pods("lnd")}}]`)],
+  ["an ipBlock for clients", "", policy(`${pods("lnd")}, ingress: [{from: [${ipBlock}]}]`)],
+  ["an ipBlock for DNS", asWarning(noDns), fromLnd(servers, `to: [${ipBlock}], ${dns}`)],
+  ["an ipBlock, and no DNS", noDns, fromLnd(servers), toEtcd(`from: [${ipBlock}]`)],
+  [
+    "an ipBlock, and no egress to etcd",
+    etcd.replace("ingress", "egress"),
+    fromLnd(`to: [{${pods("pg")}}]`, dns),
+    toEtcd(`from: [${ipBlock}]`),
+  ],
   ["the namespace's name", "", fromNamespace("kubernetes.io/metadata.name: pay")],
   ["another namespace's name", etcd, fromNamespace("kubernetes.io/metadata.name: web")],
-  ["a label of an undeclared namespace", "", fromNamespace("team: web")],
+  ["a label of an undeclared namespace", asWarning(etcd), fromNamespace("team: web")],
   ["a label that the namespace has", "", fromNamespace("team: pay"), namespace],
   ["a label that the namespace lacks", etcd, fromNamespace("team: web"), namespace],
   ["both selectors in one peer", etcd, toEtcd(`from: [{namespaceSelector: {}, ${pods("web")}}]`)],
@@ -151,6 +164,11 @@ testRows(proxiedManifest, [
   ["both ports open to the proxy", "", toNodes("haproxy", "{port: grpc}, {port: rest}")],
   ["a closed health check port", proxyTo(8080), toNodes("haproxy", "{port: grpc}")],
   ["another proxy's label", `${proxyTo(10009)}; ${proxyTo(8080)}`, toNodes("envoy", "")],
+  [
+    "an ipBlock for the proxy",
+    asWarning(`${proxyTo(10009)}; ${proxyTo(8080)}`),
+    policy(`${named("lnd")}, ingress: [{from: [${ipBlock}]}]`),
+  ],
   ["a proxy without gRPC clients", `error ${clientsTo(10009)}`, toProxy(8080)],
   ["a proxy without REST clients", `warning ${clientsTo(8080)}`, toProxy(10009)],
   [
@@ -182,19 +200,30 @@ test("a policy in a file of its own is reported at the peer that matches no pod"
   assert.deepEqual([finding?.position?.file, finding?.position?.line], ["policy.yaml", 3]);
 });
 
-test("a policy of a network plugin's own API is not judged until a comment accepts it", async () => {
-  const text = `apiVersion: cilium.io/v2
+async function judge(...policies: readonly string[]) {
+  const sources = [{ file: "lnd.yaml", text: [soundManifest, ...policies].join("\n---\n") }];
+  const deps = { clock: createVirtualClock(), random: createSeededRandom(1) };
+  const reports = await checkSources(sources, { ...deps, hasNoFixes: true, isLintOnly: true });
+  return reports.map(outcomeOf);
+}
+
+test("each policy of a network plugin's own API is not judged until a comment accepts it", async () => {
+  const cilium = (name: string, comment = "") => `apiVersion: cilium.io/v2
+${comment}
 kind: CiliumNetworkPolicy
-metadata: {name: deny-all, namespace: pay}
+metadata: {name: ${name}, namespace: pay}
 spec: {endpointSelector: {}, ingress: [{}]}`;
-  const judge = async (...policies: readonly string[]) => {
-    const sources = [{ file: "lnd.yaml", text: [soundManifest, ...policies].join("\n---\n") }];
-    const deps = { clock: createVirtualClock(), random: createSeededRandom(1) };
-    const reports = await checkSources(sources, { ...deps, hasNoFixes: true, isLintOnly: true });
-    return reports.map(outcomeOf);
-  };
+  const accepted = (name: string) => cilium(name, "# leaderlab-ignore ROUTE001: drilled");
   assert.deepEqual(await judge(), ["holds"]);
+  assert.deepEqual(await judge(cilium("first")), ["could-not-run"]);
+  assert.deepEqual(await judge(accepted("first")), ["holds"]);
+  assert.deepEqual(await judge(accepted("first"), cilium("second")), ["could-not-run"]);
+  assert.deepEqual(await judge(cilium("first"), accepted("second")), ["could-not-run"]);
+  assert.deepEqual(await judge(accepted("first"), accepted("second")), ["holds"]);
+});
+
+test("a connection that only an ipBlock allows is not judged until a comment accepts it", async () => {
+  const text = toEtcd(`from: [${ipBlock}]`);
   assert.deepEqual(await judge(text), ["could-not-run"]);
-  const accepted = text.replace("kind:", "# leaderlab-ignore ROUTE001: drilled\nkind:");
-  assert.deepEqual(await judge(accepted), ["holds"]);
+  assert.deepEqual(await judge(`# leaderlab-ignore ROUTE003: our pods' range\n${text}`), ["holds"]);
 });

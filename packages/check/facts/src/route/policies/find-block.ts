@@ -4,9 +4,11 @@ import type {
   NetworkPolicy,
   NetworkRules,
   Position,
+  Uncertainty,
 } from "@leaderlab/check-model";
 import {
   type Connection,
+  findPeerCondition,
   mayMatchPeer,
   mayMatchPort,
   type Pod,
@@ -19,6 +21,20 @@ export interface Block {
   readonly message: string;
   readonly advice: string;
   readonly position: Position;
+  /** Set if a rule may allow the connection, depending on an address or a label outside the files. */
+  readonly uncertainty?: Uncertainty | undefined;
+}
+
+/** Returns what blocks traffic that needs all of these connections, preferring a certain block. */
+export function findBlockOfAll(blocks: readonly (Block | undefined)[]): Block | undefined {
+  const found = blocks.filter((block) => block !== undefined);
+  return found.find(({ uncertainty }) => uncertainty === undefined) ?? found[0];
+}
+
+/** Returns what blocks traffic that needs any one of these connections, preferring an uncertain block. */
+export function findBlockOfAny(blocks: readonly (Block | undefined)[]): Block | undefined {
+  if (blocks.includes(undefined)) return undefined;
+  return blocks.find((block) => block?.uncertainty !== undefined) ?? blocks[0];
 }
 
 type Direction = "ingress" | "egress";
@@ -53,9 +69,9 @@ export function toPod(program: DeployedProgram, programs: readonly DeployedProgr
 export function findBlock(connection: Connection, network: Network): Block | undefined {
   const { from, to, port } = connection;
   if (from?.isOnHostNetwork || to.isOnHostNetwork) return undefined;
-  for (const direction of ["ingress", "egress"] as const) {
+  const blocks = (["ingress", "egress"] as const).map((direction) => {
     const denial = findDenial(connection, direction, network);
-    if (denial === undefined) continue;
+    if (denial === undefined) return undefined;
     const target = port === undefined ? to.name : `port ${port} of ${to.name}`;
     const [key, peer, selectedPod] =
       direction === "ingress" ? ["from", from, to] : ["to", to, from];
@@ -66,8 +82,8 @@ export function findBlock(connection: Connection, network: Network): Block | und
       `${direction} from ${from?.name ?? "any client"} to ${target}`,
       `${direction} rule {${[peers, ports].filter(Boolean).join(", ")}}`,
     );
-  }
-  return undefined;
+  });
+  return findBlockOfAll(blocks);
 }
 
 /** Explains why the policies let a pod reach none of these ports, whatever the destination. */
@@ -111,29 +127,26 @@ const dnsServers = [
 /** Explains why the policies drop a pod's DNS queries. Returns undefined if they may be allowed. */
 export function findDnsBlock(from: Pod, network: Network): Block | undefined {
   if (from.isOnHostNetwork) return undefined;
-  const denials = dnsServers.map(({ namespace, port }) =>
-    findDenial({ from, to: { name: "DNS", namespace }, port, protocol: "UDP" }, "egress", network),
-  );
-  const [denial] = denials;
-  if (denial === undefined || denials.includes(undefined)) return undefined;
-  return toBlock(
-    denial,
-    `egress from ${from.name} to cluster DNS on UDP port 53`,
-    "egress rule {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]}",
-  );
+  const traffic = `egress from ${from.name} to cluster DNS on UDP port 53`;
+  const rule = "egress rule {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]}";
+  const blocks = dnsServers.map(({ namespace, port }) => {
+    const to = { name: "cluster DNS", namespace };
+    const denial = findDenial({ from, to, port, protocol: "UDP" }, "egress", network);
+    return denial && toBlock(denial, traffic, rule);
+  });
+  return findBlockOfAny(blocks);
 }
 
-interface Denial {
+interface Denial extends Pick<Block, "position" | "uncertainty"> {
   readonly policy: NetworkPolicy;
-  readonly position: Position;
 }
 
-function toBlock({ policy: { name }, position }: Denial, traffic: string, rule: string): Block {
+function toBlock({ policy: { name }, ...denial }: Denial, traffic: string, rule: string): Block {
   return {
     policy: name,
     message: `neither ${name} nor another policy in these files allows ${traffic}, so a network plugin that enforces policies drops it`,
     advice: `Add the ${rule} to ${name}.`,
-    position,
+    ...denial,
   };
 }
 
@@ -166,17 +179,25 @@ function findDenial(
   const rules = policies.flatMap((policy) =>
     (policy[direction] ?? []).map(({ peers, ports }) => {
       const namespace = policy.namespace ?? selectedPod.namespace;
-      const findPeer = (pod: Pod | undefined) =>
-        peers.find((peer) => mayMatchPeer(peer, pod, namespace, network));
+      const matching = peers.filter((peer) => mayMatchPeer(peer, other, namespace, network));
       const unusedPeer = peers.find((peer) =>
         network.pods.every((pod) => !mayMatchPeer(peer, pod, namespace, network)),
       );
-      const hasPeer = peers.length === 0 || findPeer(other) !== undefined;
+      const hasPeer = peers.length === 0 || matching.length > 0;
       const hasPort = ports.length === 0 || ports.some((item) => mayMatchPort(item, connection));
-      return { policy, peers, ports, unusedPeer, hasPeer, hasPort };
+      return { policy, peers, ports, matching, unusedPeer, hasPeer, hasPort };
     }),
   );
-  if (rules.some(({ hasPeer, hasPort }) => hasPeer && hasPort)) return undefined;
+  const allowing = rules.filter(({ hasPeer, hasPort }) => hasPeer && hasPort);
+  if (allowing.some(({ peers }) => peers.length === 0)) return undefined;
+  const doubts = allowing.flatMap(({ policy, matching }) =>
+    matching.map((peer) => {
+      const condition = findPeerCondition(peer, other, network);
+      if (condition === undefined) return undefined;
+      return { policy, position: peer.position, uncertainty: { condition } };
+    }),
+  );
+  if (doubts.length > 0) return doubts.includes(undefined) ? undefined : doubts[0];
   // The mistake is most likely in the rule that comes closest to allowing the connection.
   const candidates = rules.filter(({ policy }) => isolating.includes(policy));
   const suspects = [

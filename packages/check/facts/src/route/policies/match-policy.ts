@@ -78,6 +78,26 @@ export function selectsPod(policy: NetworkPolicy, pod: Pod): boolean | undefined
   return result === true && !isRelated ? undefined : result;
 }
 
+const isIpBlock = ({ pods, namespaces }: PolicyPeer) =>
+  pods === undefined && namespaces === undefined;
+
+const nameLabel = "kubernetes.io/metadata.name";
+
+/** Returns the fact outside the files under which a peer that may match a pod of the cluster does not. */
+export function findPeerCondition(
+  peer: PolicyPeer,
+  pod: Pod | undefined,
+  { namespaces }: NetworkRules,
+): string | undefined {
+  if (pod === undefined || pod.matchesPeers !== undefined) return undefined;
+  // Some network plugins apply an ipBlock only to traffic from outside the cluster.
+  if (isIpBlock(peer)) return `your network plugin does not match ${pod.name} with this ipBlock`;
+  const isRead = pod.namespace !== undefined && namespaces.has(pod.namespace);
+  return !isRead && peer.namespaces?.some(({ key }) => key !== nameLabel)
+    ? `this namespaceSelector does not match the namespace of ${pod.name}`
+    : undefined;
+}
+
 /** Returns false only if the files prove that a peer of a policy in `namespace` excludes a pod. */
 export function mayMatchPeer(
   peer: PolicyPeer,
@@ -87,8 +107,7 @@ export function mayMatchPeer(
 ): boolean {
   if (pod === undefined) return true;
   if (pod.matchesPeers !== undefined) return pod.matchesPeers;
-  // The addresses of pods are not in the files, so an ipBlock may cover any of them.
-  if (peer.pods === undefined && peer.namespaces === undefined) return true;
+  if (isIpBlock(peer)) return true;
   if (matchPod(peer.pods ?? [], pod) === false) return false;
   if (peer.namespaces === undefined)
     return pod.labels === undefined
@@ -97,8 +116,7 @@ export function mayMatchPeer(
   const labels = pod.namespace === undefined ? undefined : rules.namespaces.get(pod.namespace);
   const getLabel: GetLabel = (key) => {
     // Helm renders `default` for a release whose namespace is not given.
-    if (key === "kubernetes.io/metadata.name")
-      return pod.namespace === "default" ? null : (pod.namespace ?? null);
+    if (key === nameLabel) return pod.namespace === "default" ? null : (pod.namespace ?? null);
     return labels === undefined ? null : labels.get(key);
   };
   return matchSelector(peer.namespaces, getLabel) !== false;

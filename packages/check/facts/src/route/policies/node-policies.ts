@@ -15,6 +15,8 @@ import {
   type Block,
   createNetwork,
   findBlock,
+  findBlockOfAll,
+  findBlockOfAny,
   findDnsBlock,
   findPortBlock,
   toPod,
@@ -34,8 +36,8 @@ export function applyNodePolicies(
   if (infrastructure === undefined || isAlreadyBroken) return link;
   const server = kind === "election" ? "etcd" : "Postgres";
   const blocks = members.map((member) => findServerBlock(member, server, infrastructure));
-  const index = blocks.findIndex(Boolean);
-  const [member, block] = [members[index], blocks[index]];
+  const block = findBlockOfAll(blocks);
+  const member = members[blocks.indexOf(block)];
   if (member === undefined || block === undefined) {
     const assumption = `A NetworkPolicy limits the nodes' egress, and ${server} is not in the files, so they do not show that it is allowed.`;
     return members.some((item) => mayBeBlocked(item, server, infrastructure))
@@ -98,9 +100,8 @@ function findServerBlock(
             findBlock({ from, to: toPod(item, programs), port, protocol: "TCP" }, network),
           ),
         );
-  if (blocks.length > 0 && !blocks.includes(undefined)) return blocks[0];
   const isName = !isIpAddress(address.host) && !hasPlaceholder(address.host);
-  return isName ? findDnsBlock(from, network) : undefined;
+  return findBlockOfAll([findBlockOfAny(blocks), isName ? findDnsBlock(from, network) : undefined]);
 }
 
 function listPorts(server: DeployedProgram, { port }: Address): readonly (number | undefined)[] {
