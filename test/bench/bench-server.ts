@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { TestProcess } from "../harness/child-process.ts";
 import { freePort } from "../harness/free-port.ts";
 import { leaderlabBin } from "../harness/leaderlab.ts";
+import { readResidentBytes } from "../harness/resident-memory.ts";
 
 /** Which server is measured: ours or the real etcd. */
 export type Side = "ours" | "real";
@@ -64,12 +65,11 @@ export async function startBenchServer(side: Side, program: string): Promise<Ben
   const planned = await benchCommand(side, program);
   const server = new TestProcess(planned.command, { name: side });
   await server.line(/ready to serve client requests/);
-  const proc = (file: string) => readFileSync(`/proc/${server.pid}/${file}`, "utf8");
   return {
     address: planned.address,
-    residentMib: () => Number(/VmRSS:\s+(\d+) kB/.exec(proc("status"))?.[1] ?? Number.NaN) / 1024,
+    residentMib: () => readResidentBytes(server.pid) / 2 ** 20,
     cpuSeconds() {
-      const fields = proc("stat")
+      const fields = readFileSync(`/proc/${server.pid}/stat`, "utf8")
         .replace(/^.*\) /s, "")
         .split(" ");
       return (Number(fields[11]) + Number(fields[12])) / clockTicks;

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readResidentBytes } from "../harness/resident-memory.ts";
 import { RunningLab } from "../harness/running-lab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { measuredWith } from "./measured-with.ts";
@@ -8,12 +8,8 @@ import { addPayments } from "./stored-lab-speed.ts";
 export async function measureLabMemory(isQuick: boolean): Promise<string> {
   using folder = temporaryFolder();
   await using lab = await RunningLab.start(folder.path);
-  const readMegabytes = () => {
-    const status = readFileSync(`/proc/${lab.process.pid}/status`, "utf8");
-    return ((Number(/^VmRSS:\s*(\d+)/m.exec(status)?.[1]) * 1024) / 1e6).toLocaleString("en", {
-      maximumFractionDigits: 0,
-    });
-  };
+  const readMegabytes = () =>
+    Math.round(readResidentBytes(lab.process.pid) / 1e6).toLocaleString("en");
   const count = isQuick ? 200 : 20_000;
   const before = readMegabytes();
   await addPayments(lab, "alice", count);

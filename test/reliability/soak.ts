@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { Agent, request } from "node:https";
 import { createRealClock } from "@leaderlab/clock/real";
 import { leaderlab } from "../harness/leaderlab.ts";
+import { readResidentBytes } from "../harness/resident-memory.ts";
 
 /** The result of writing to a cluster during repeated failovers. */
 export interface SoakResult {
@@ -86,9 +87,8 @@ export async function soak(minutes: number): Promise<SoakResult> {
 
 /** Reads a process's resident memory and its number of open file descriptors. */
 export function sizeOf(pid: number): ProcessSize {
-  const status = readFileSync(`/proc/${pid}/status`, "utf8");
   return {
-    mib: Math.round(Number(/VmRSS:\s+(\d+) kB/.exec(status)?.[1]) / 1024),
+    mib: Math.round(readResidentBytes(pid) / 2 ** 20),
     descriptors: readdirSync(`/proc/${pid}/fd`).length,
   };
 }
