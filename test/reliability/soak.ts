@@ -1,4 +1,4 @@
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { Agent, request } from "node:https";
 import { createRealClock } from "@leaderlab/clock/real";
 import { leaderlab } from "../harness/leaderlab.ts";

@@ -69,6 +69,7 @@ export async function resolveEntryLinks(
   const assumption = first.assumption ?? describeLabelAssumption(entry, context);
   return {
     links: [{ ...first, assumption }, ...others, ...(listen ? [listen] : [])],
+    blocks: entry.blocks,
     access: describeAccess(entry, context),
     findsLeader: ignoresReadiness && !hasOnlySingleNodePools,
     internalServices: (deployment.kubernetes?.services ?? []).filter(

@@ -10,9 +10,11 @@ import type { ResultsByProbe } from "../probes/probe-results.ts";
 import { resolveHostEntry } from "./entry/host-entry.ts";
 import { createTopology } from "./entry/topology.ts";
 import { resolveEntryLinks } from "./entry-links.ts";
+import { listMembers } from "./members.ts";
 import { groupNodes } from "./node-groups.ts";
 import { addNodeLinks } from "./node-links.ts";
-import { listOtherPolicyLinks } from "./policies/other-policies.ts";
+import { listNodeBlocks } from "./policies/node-policies.ts";
+import { listPolicyLinks } from "./policies/policy-links.ts";
 
 /** Resolves the route of each cluster in a deployment whose nodes have their effective configuration. */
 export async function resolveRoutes(
@@ -24,10 +26,17 @@ export async function resolveRoutes(
   if (infrastructure === undefined) return groups.map((group) => resolveHostRoute(group));
   const routes: ResolvedRoute[] = [];
   for (const group of groups) {
-    const { links, access, ...entry } = await resolveEntryLinks(group, deployment, probeResults);
+    const { links, blocks, access, ...entry } = await resolveEntryLinks(
+      group,
+      deployment,
+      probeResults,
+    );
     const [host] = createTopology(group, deployment).nodes.keys();
-    const entryLinks = [...listOtherPolicyLinks(infrastructure), ...links];
-    const allLinks = addNodeLinks(entryLinks, group, deployment, access);
+    const nodeBlocks = listNodeBlocks(listMembers(group.nodes, infrastructure), infrastructure);
+    const allLinks = [
+      ...addNodeLinks(links, group, deployment, access),
+      ...listPolicyLinks(infrastructure, [...blocks, ...nodeBlocks]),
+    ];
     routes.push({ ...entry, group, links: anchorLinks(allLinks, host?.position) });
   }
   return routes;

@@ -58,6 +58,7 @@ function readRule(rule: YamlNode, peersKey: "from" | "to"): PolicyRule {
     peers: itemsAt(rule, peersKey).map((peer) => ({
       pods: readSelector(nodeAt(peer, "podSelector")),
       namespaces: readSelector(nodeAt(peer, "namespaceSelector")),
+      namespacesAt: nodeAt(peer, "namespaceSelector")?.position,
       position: (nodeAt(peer, "podSelector", "matchLabels") ?? peer).position,
     })),
     ports: itemsAt(rule, "ports").map((item) => ({

@@ -16,6 +16,7 @@ export interface PolicyPeer {
   readonly pods: LabelSelector | undefined;
   /** Undefined for the policy's own namespace. */
   readonly namespaces: LabelSelector | undefined;
+  readonly namespacesAt: Position | undefined;
   readonly position: Position;
 }
 

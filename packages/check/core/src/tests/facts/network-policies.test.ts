@@ -31,7 +31,7 @@ const namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: pay, label
 const dns = "ports: [{port: 53, protocol: UDP}]";
 const servers = "to: [{podSelector: {}}]";
 const ipBlock = "{ipBlock: {cidr: 10.0.0.0/8}}";
-const asWarning = (findings: string) => findings.replaceAll("error", "warning");
+const asDoubt = (finding: string) => finding.replace(/^error \w+/, "unknown");
 
 async function describeFindings(...documents: readonly string[]): Promise<string> {
   const source = { file: "lnd.yaml", text: documents.join("\n---\n") };
@@ -44,14 +44,19 @@ async function describeFindings(...documents: readonly string[]): Promise<string
       ({ severity, rule, message }) =>
         `${severity} ${rule} ${/allows (.*), so/.exec(message)?.[1]}`,
     );
-  return lines.join("; ");
+  const doubts = route.links.flatMap(({ advice = "" }) => {
+    const traffic = /may allow (.*?)\. /.exec(advice)?.[1];
+    return traffic === undefined ? [] : `unknown ${traffic}`;
+  });
+  return [...lines, ...doubts].join("; ");
 }
 
 type Row = readonly [name: string, expected: string, ...documents: string[]];
 
 function testRows(manifest: string, rows: readonly Row[]): void {
   for (const [name, expected, ...documents] of rows) {
-    test(`${name} ${expected === "" ? "raises no alarm" : "breaks the route"}`, async () => {
+    const alarm = expected.startsWith("unknown") ? "leaves the route unknown" : "breaks the route";
+    test(`${name} ${expected === "" ? "raises no alarm" : alarm}`, async () => {
       assert.equal(await describeFindings(manifest, ...documents), expected);
     });
   }
@@ -91,21 +96,30 @@ testRows(soundManifest, [
   ["the port's name", "", toEtcd("ports: [{port: client}]")],
   ["another name", etcd, toEtcd("ports: [{port: peer}]")],
   ["a port that is filled in later", "", toEtcd("ports: [{port: $ETCD_PORT}]")],
-  ["an ipBlock alone", asWarning(etcd), toEtcd(`from: [${ipBlock}]`)],
+  ["an ipBlock alone", asDoubt(etcd), toEtcd(`from: [${ipBlock}]`)],
   ["an ipBlock for another port", etcd, toEtcd(`from: [${ipBlock}], ports: [{port: 2380}]`)],
   ["an ipBlock beside lnd's label", "", toEtcd(`from: [${ipBlock}, {${pods("lnd")}}]`)],
   ["an ipBlock for clients", "", policy(`${pods("lnd")}, ingress: [{from: [${ipBlock}]}]`)],
-  ["an ipBlock for DNS", asWarning(noDns), fromLnd(servers, `to: [${ipBlock}], ${dns}`)],
-  ["an ipBlock, and no DNS", noDns, fromLnd(servers), toEtcd(`from: [${ipBlock}]`)],
+  [
+    "an ipBlock for DNS",
+    "unknown egress from StatefulSet lnd to cluster DNS on UDP port 53",
+    fromLnd(servers, `to: [${ipBlock}], ${dns}`),
+  ],
+  [
+    "an ipBlock, and no DNS",
+    `${noDns}; ${asDoubt(etcd)}`,
+    fromLnd(servers),
+    toEtcd(`from: [${ipBlock}]`),
+  ],
   [
     "an ipBlock, and no egress to etcd",
-    etcd.replace("ingress", "egress"),
+    `${etcd.replace("ingress", "egress")}; ${asDoubt(etcd)}`,
     fromLnd(`to: [{${pods("pg")}}]`, dns),
     toEtcd(`from: [${ipBlock}]`),
   ],
   ["the namespace's name", "", fromNamespace("kubernetes.io/metadata.name: pay")],
   ["another namespace's name", etcd, fromNamespace("kubernetes.io/metadata.name: web")],
-  ["a label of an undeclared namespace", asWarning(etcd), fromNamespace("team: web")],
+  ["a label of an undeclared namespace", asDoubt(etcd), fromNamespace("team: web")],
   ["a label that the namespace has", "", fromNamespace("team: pay"), namespace],
   ["a label that the namespace lacks", etcd, fromNamespace("team: web"), namespace],
   ["both selectors in one peer", etcd, toEtcd(`from: [{namespaceSelector: {}, ${pods("web")}}]`)],
@@ -166,7 +180,7 @@ testRows(proxiedManifest, [
   ["another proxy's label", `${proxyTo(10009)}; ${proxyTo(8080)}`, toNodes("envoy", "")],
   [
     "an ipBlock for the proxy",
-    asWarning(`${proxyTo(10009)}; ${proxyTo(8080)}`),
+    asDoubt(proxyTo(10009)),
     policy(`${named("lnd")}, ingress: [{from: [${ipBlock}]}]`),
   ],
   ["a proxy without gRPC clients", `error ${clientsTo(10009)}`, toProxy(8080)],
@@ -222,8 +236,12 @@ spec: {endpointSelector: {}, ingress: [{}]}`;
   assert.deepEqual(await judge(accepted("first"), accepted("second")), ["holds"]);
 });
 
-test("a connection that only an ipBlock allows is not judged until a comment accepts it", async () => {
-  const text = toEtcd(`from: [${ipBlock}]`);
-  assert.deepEqual(await judge(text), ["could-not-run"]);
-  assert.deepEqual(await judge(`# leaderlab-ignore ROUTE003: our pods' range\n${text}`), ["holds"]);
+test("each ipBlock that a connection relies on is not judged until a comment accepts it", async () => {
+  const ingress = toEtcd(`from: [${ipBlock}]`);
+  const egress = fromLnd(`to: [${ipBlock}]`, dns);
+  const accept = (text: string) => `# leaderlab-ignore ROUTE001: our pods' range\n${text}`;
+  assert.deepEqual(await judge(ingress), ["could-not-run"]);
+  assert.deepEqual(await judge(accept(ingress)), ["holds"]);
+  assert.deepEqual(await judge(accept(ingress), egress), ["could-not-run"]);
+  assert.deepEqual(await judge(accept(ingress), accept(egress)), ["holds"]);
 });

@@ -4,25 +4,42 @@ import { listPoolArrivals } from "../entry/backends.ts";
 import type { Endpoint } from "../entry/topology.ts";
 import type { Entry } from "../entry/trace-entry.ts";
 import type { TracedPool } from "../entry/trace-pools.ts";
-import { createNetwork, findBlock, findDnsBlock, type Network } from "./find-block.ts";
+import {
+  type Block,
+  createNetwork,
+  findCertain,
+  listBlocks,
+  listDnsBlocks,
+  type Network,
+} from "./find-block.ts";
 import type { Pod } from "./match-policy.ts";
 
-/** Adds a defect for each connection from a client or proxy that a NetworkPolicy blocks. */
+/**
+ * Adds a defect for each connection from a client or proxy that a NetworkPolicy blocks. `blocks`
+ * also has those that may affect a proxy.
+ */
 export function applyEntryPolicies(
   entry: Entry,
   infrastructure: Infrastructure | undefined,
-): Entry {
+): Entry & { readonly blocks: readonly Block[] } {
   const network = createNetwork(infrastructure);
-  if (network === undefined) return entry;
+  if (network === undefined) return { ...entry, blocks: [] };
   const arrivals = entry.fronts.flatMap((front) => front.arrivals);
   const pools = [...entry.pools].filter(([, chooser]) => chooser !== "none");
+  const connections = pools.flatMap(([pool]) =>
+    listBackendBlocks(pool, network).map((blocks) => ({ blocks, subject: pool.host.name })),
+  );
   return {
     ...entry,
     frontDefects: [...entry.frontDefects, ...findBlockedClients(arrivals, network)],
     backendDefects: [
       ...entry.backendDefects,
-      ...pools.flatMap(([pool]) => findBlockedBackends(pool, network)),
+      ...connections.flatMap(({ blocks, subject }) => {
+        const block = findCertain(blocks);
+        return block === undefined ? [] : { ...block, subject };
+      }),
     ],
+    blocks: connections.flatMap(({ blocks }) => blocks),
   };
 }
 
@@ -32,13 +49,15 @@ function findPod({ name, pod }: Host, { pods }: Network): Pod | undefined {
   return found && pod && { ...found, labels: pod.labels };
 }
 
-function findArrivalBlock(from: Pod | undefined, { host, port }: Endpoint, network: Network) {
+function listArrivalBlocks(from: Pod | undefined, { host, port }: Endpoint, network: Network) {
   const to = findPod(host, network);
-  return to && findBlock({ from, to, port, protocol: "TCP" }, network);
+  return to === undefined ? [] : listBlocks({ from, to, port, protocol: "TCP" }, network);
 }
 
 function findBlockedClients(arrivals: readonly Arrival[], network: Network): readonly LinkDefect[] {
-  const blocks = arrivals.map((arrival) => findArrivalBlock(undefined, arrival, network));
+  const blocks = arrivals.map((arrival) =>
+    findCertain(listArrivalBlocks(undefined, arrival, network)),
+  );
   const open = arrivals.filter((_, index) => blocks[index] === undefined);
   return arrivals.flatMap(({ subject, api, host, port }, index) => {
     const block = blocks[index];
@@ -56,7 +75,8 @@ function findBlockedClients(arrivals: readonly Arrival[], network: Network): rea
   });
 }
 
-function findBlockedBackends(pool: TracedPool, network: Network): readonly LinkDefect[] {
+/** Lists the blocks of each connection that a pool makes. */
+function listBackendBlocks(pool: TracedPool, network: Network): readonly (readonly Block[])[] {
   const from = findPod(pool.host, network);
   if (from === undefined) return [];
   const peerChecks = pool.servers.flatMap(({ peerCheck }) => peerCheck?.endpoints ?? []);
@@ -66,11 +86,8 @@ function findBlockedBackends(pool: TracedPool, network: Network): readonly LinkD
     return !isLoopback && mayBeOtherPod;
   });
   const usesDns = pool.servers.some(({ service }) => service !== undefined);
-  const blocks = [
-    ...arrivals.map((arrival) => findArrivalBlock(from, arrival, network)),
-    usesDns ? findDnsBlock(from, network) : undefined,
+  return [
+    ...arrivals.map((arrival) => listArrivalBlocks(from, arrival, network)),
+    usesDns ? listDnsBlocks(from, network) : [],
   ];
-  return blocks.flatMap((block) =>
-    block === undefined ? [] : { ...block, subject: pool.host.name },
-  );
 }

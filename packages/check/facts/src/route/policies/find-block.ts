@@ -4,13 +4,13 @@ import type {
   NetworkPolicy,
   NetworkRules,
   Position,
-  Uncertainty,
 } from "@leaderlab/check-model";
 import {
   type Connection,
-  findPeerCondition,
+  findPeerDoubt,
   mayMatchPeer,
   mayMatchPort,
+  type PeerDoubt,
   type Pod,
   selectsPod,
 } from "./match-policy.ts";
@@ -21,20 +21,17 @@ export interface Block {
   readonly message: string;
   readonly advice: string;
   readonly position: Position;
-  /** Set if a rule may allow the connection, depending on an address or a label outside the files. */
-  readonly uncertainty?: Uncertainty | undefined;
+  /** False if a rule may allow the connection, depending on something outside the files. */
+  readonly isCertain: boolean;
 }
 
-/** Returns what blocks traffic that needs all of these connections, preferring a certain block. */
-export function findBlockOfAll(blocks: readonly (Block | undefined)[]): Block | undefined {
-  const found = blocks.filter((block) => block !== undefined);
-  return found.find(({ uncertainty }) => uncertainty === undefined) ?? found[0];
-}
+/** Returns the first block that provably drops a connection. */
+export const findCertain = (blocks: readonly Block[]) => blocks.find(({ isCertain }) => isCertain);
 
-/** Returns what blocks traffic that needs any one of these connections, preferring an uncertain block. */
-export function findBlockOfAny(blocks: readonly (Block | undefined)[]): Block | undefined {
-  if (blocks.includes(undefined)) return undefined;
-  return blocks.find((block) => block?.uncertainty !== undefined) ?? blocks[0];
+/** Returns the blocks of the most promising of several connections, of which one is enough. */
+export function chooseAlternative(alternatives: readonly (readonly Block[])[]): readonly Block[] {
+  if (alternatives.some((blocks) => blocks.length === 0)) return [];
+  return alternatives.find((blocks) => findCertain(blocks) === undefined) ?? alternatives[0] ?? [];
 }
 
 type Direction = "ingress" | "egress";
@@ -65,13 +62,13 @@ export function toPod(program: DeployedProgram, programs: readonly DeployedProgr
   };
 }
 
-/** Explains why the policies drop a connection. Returns undefined if it may be allowed. */
-export function findBlock(connection: Connection, network: Network): Block | undefined {
+/** Explains why the policies drop a connection, or may drop it, in each direction. */
+export function listBlocks(connection: Connection, network: Network): readonly Block[] {
   const { from, to, port } = connection;
-  if (from?.isOnHostNetwork || to.isOnHostNetwork) return undefined;
-  const blocks = (["ingress", "egress"] as const).map((direction) => {
+  if (from?.isOnHostNetwork || to.isOnHostNetwork) return [];
+  return (["ingress", "egress"] as const).flatMap((direction) => {
     const denial = findDenial(connection, direction, network);
-    if (denial === undefined) return undefined;
+    if (denial === undefined) return [];
     const target = port === undefined ? to.name : `port ${port} of ${to.name}`;
     const [key, peer, selectedPod] =
       direction === "ingress" ? ["from", from, to] : ["to", to, from];
@@ -83,24 +80,22 @@ export function findBlock(connection: Connection, network: Network): Block | und
       `${direction} rule {${[peers, ports].filter(Boolean).join(", ")}}`,
     );
   });
-  return findBlockOfAll(blocks);
 }
 
 /** Explains why the policies let a pod reach none of these ports, whatever the destination. */
-export function findPortBlock(
+export function listPortBlocks(
   from: Pod,
   server: string,
   ports: readonly (number | undefined)[],
   network: Network,
-): Block | undefined {
-  if (from.isOnHostNetwork) return undefined;
+): readonly Block[] {
+  if (from.isOnHostNetwork) return [];
   const to = { name: server, namespace: undefined, matchesPeers: true };
   const denials = ports.map((port) =>
     findDenial({ from, to, port, protocol: "TCP" }, "egress", network),
   );
   const [denial] = denials;
-  if (denial === undefined || denials.includes(undefined) || ports.includes(undefined))
-    return undefined;
+  if (denial === undefined || denials.includes(undefined) || ports.includes(undefined)) return [];
   // Any of the rules may be the one that was meant for this server.
   const block = toBlock(
     { ...denial, position: denial.policy.position },
@@ -108,7 +103,7 @@ export function findPortBlock(
     `egress rule {ports: [{port: ${ports[0]}}]}`,
   );
   const advice = `${block.advice} If a Service maps that port to another, add it to the checked files.`;
-  return { ...block, advice };
+  return [{ ...block, advice }];
 }
 
 /** Returns whether the policies let a pod reach a port of every destination. */
@@ -124,29 +119,42 @@ const dnsServers = [
   { namespace: "openshift-dns", port: 5353 },
 ];
 
-/** Explains why the policies drop a pod's DNS queries. Returns undefined if they may be allowed. */
-export function findDnsBlock(from: Pod, network: Network): Block | undefined {
-  if (from.isOnHostNetwork) return undefined;
+/** Explains why the policies drop a pod's DNS queries, or may drop them. */
+export function listDnsBlocks(from: Pod, network: Network): readonly Block[] {
+  if (from.isOnHostNetwork) return [];
   const traffic = `egress from ${from.name} to cluster DNS on UDP port 53`;
   const rule = "egress rule {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]}";
-  const blocks = dnsServers.map(({ namespace, port }) => {
-    const to = { name: "cluster DNS", namespace };
+  const alternatives = dnsServers.map(({ namespace, port }) => {
+    const to = { name: "DNS", namespace };
     const denial = findDenial({ from, to, port, protocol: "UDP" }, "egress", network);
-    return denial && toBlock(denial, traffic, rule);
+    return denial === undefined ? [] : [toBlock(denial, traffic, rule)];
   });
-  return findBlockOfAny(blocks);
+  return chooseAlternative(alternatives);
 }
 
-interface Denial extends Pick<Block, "position" | "uncertainty"> {
+interface Denial {
   readonly policy: NetworkPolicy;
+  readonly position: Position;
+  /** The field that may allow the connection after all. */
+  readonly field?: PeerDoubt["field"];
 }
 
-function toBlock({ policy: { name }, ...denial }: Denial, traffic: string, rule: string): Block {
+const doubtReasons = {
+  ipBlock: "That depends on its range, and some network plugins never apply it to pods.",
+  namespaceSelector: "That depends on the labels of a Namespace that is not in these files.",
+};
+
+function toBlock({ policy, position, field }: Denial, traffic: string, rule: string): Block {
+  const { name } = policy;
   return {
     policy: name,
-    message: `neither ${name} nor another policy in these files allows ${traffic}, so a network plugin that enforces policies drops it`,
+    message:
+      field === undefined
+        ? `neither ${name} nor another policy in these files allows ${traffic}, so a network plugin that enforces policies drops it`
+        : `Only this ${field} may allow ${traffic}. ${doubtReasons[field]}`,
     advice: `Add the ${rule} to ${name}.`,
-    ...denial,
+    position,
+    isCertain: field === undefined,
   };
 }
 
@@ -192,9 +200,8 @@ function findDenial(
   if (allowing.some(({ peers }) => peers.length === 0)) return undefined;
   const doubts = allowing.flatMap(({ policy, matching }) =>
     matching.map((peer) => {
-      const condition = findPeerCondition(peer, other, network);
-      if (condition === undefined) return undefined;
-      return { policy, position: peer.position, uncertainty: { condition } };
+      const doubt = findPeerDoubt(peer, other, network);
+      return doubt && { ...doubt, policy };
     }),
   );
   if (doubts.length > 0) return doubts.includes(undefined) ? undefined : doubts[0];

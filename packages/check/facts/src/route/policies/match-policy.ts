@@ -4,6 +4,7 @@ import type {
   NetworkRules,
   PolicyPeer,
   PolicyPort,
+  Position,
 } from "@leaderlab/check-model";
 import { mayShareNamespace } from "../entry/select-pods.ts";
 
@@ -83,18 +84,23 @@ const isIpBlock = ({ pods, namespaces }: PolicyPeer) =>
 
 const nameLabel = "kubernetes.io/metadata.name";
 
-/** Returns the fact outside the files under which a peer that may match a pod of the cluster does not. */
-export function findPeerCondition(
+/** A field of a peer that matches a pod or not, depending on something outside the files. */
+export interface PeerDoubt {
+  readonly field: "ipBlock" | "namespaceSelector";
+  readonly position: Position;
+}
+
+/** Returns why the files cannot show that a peer, which may match a pod of the cluster, does. */
+export function findPeerDoubt(
   peer: PolicyPeer,
   pod: Pod | undefined,
   { namespaces }: NetworkRules,
-): string | undefined {
+): PeerDoubt | undefined {
   if (pod === undefined || pod.matchesPeers !== undefined) return undefined;
-  // Some network plugins apply an ipBlock only to traffic from outside the cluster.
-  if (isIpBlock(peer)) return `your network plugin does not match ${pod.name} with this ipBlock`;
+  if (isIpBlock(peer)) return { field: "ipBlock", position: peer.position };
   const isRead = pod.namespace !== undefined && namespaces.has(pod.namespace);
   return !isRead && peer.namespaces?.some(({ key }) => key !== nameLabel)
-    ? `this namespaceSelector does not match the namespace of ${pod.name}`
+    ? { field: "namespaceSelector", position: peer.namespacesAt ?? peer.position }
     : undefined;
 }
 

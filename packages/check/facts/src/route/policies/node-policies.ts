@@ -13,12 +13,12 @@ import { detectServer, identifyServer, listClientPorts, type ServerKind } from "
 import {
   allowsAnywhere,
   type Block,
+  chooseAlternative,
   createNetwork,
-  findBlock,
-  findBlockOfAll,
-  findBlockOfAny,
-  findDnsBlock,
-  findPortBlock,
+  findCertain,
+  listBlocks,
+  listDnsBlocks,
+  listPortBlocks,
   toPod,
 } from "./find-block.ts";
 
@@ -35,9 +35,11 @@ export function applyNodePolicies(
     defects.some(({ uncertainty }) => uncertainty === undefined);
   if (infrastructure === undefined || isAlreadyBroken) return link;
   const server = kind === "election" ? "etcd" : "Postgres";
-  const blocks = members.map((member) => findServerBlock(member, server, infrastructure));
-  const block = findBlockOfAll(blocks);
-  const member = members[blocks.indexOf(block)];
+  const blocks = members.map((member) =>
+    findCertain(listServerBlocks(member, server, infrastructure)),
+  );
+  const index = blocks.findIndex(Boolean);
+  const [member, block] = [members[index], blocks[index]];
   if (member === undefined || block === undefined) {
     const assumption = `A NetworkPolicy limits the nodes' egress, and ${server} is not in the files, so they do not show that it is allowed.`;
     return members.some((item) => mayBeBlocked(item, server, infrastructure))
@@ -52,6 +54,18 @@ export function applyNodePolicies(
       kind === "election" ? blocks.map((item) => ({ isPartitioned: Boolean(item) })) : undefined,
   });
   return { ...broken, defects: [...(broken.defects ?? []), ...defects] };
+}
+
+/** Lists what keeps the nodes from etcd and Postgres, or may keep them. */
+export function listNodeBlocks(
+  members: readonly Member[],
+  infrastructure: Infrastructure,
+): readonly Block[] {
+  return members.flatMap((member) =>
+    (["etcd", "Postgres"] as const).flatMap((kind) =>
+      listServerBlocks(member, kind, infrastructure),
+    ),
+  );
 }
 
 /** Returns whether the policies allow only certain destinations, and the server is not in the files. */
@@ -79,29 +93,29 @@ function findAddress(member: Member, kind: ServerKind): Address | undefined {
     : undefined;
 }
 
-function findServerBlock(
+function listServerBlocks(
   member: Member,
   kind: ServerKind,
   infrastructure: Infrastructure,
-): Block | undefined {
+): readonly Block[] {
   const { programs } = infrastructure;
   const egress = findEgress(member, kind, infrastructure);
-  if (egress === undefined) return undefined;
+  if (egress === undefined) return [];
   const { network, address, from, server, key } = egress;
   // The members of one etcd cluster may be separate workloads, and one of them is enough.
   const servers = programs.filter(
     (item) => server !== undefined && detectServer(item) === kind && identifyServer(item) === key,
   );
-  const blocks =
+  const alternatives =
     server === undefined
-      ? [findPortBlock(from, kind, listOutsidePorts(kind, address, infrastructure), network)]
+      ? [listPortBlocks(from, kind, listOutsidePorts(kind, address, infrastructure), network)]
       : servers.flatMap((item) =>
           listPorts(item, address).map((port) =>
-            findBlock({ from, to: toPod(item, programs), port, protocol: "TCP" }, network),
+            listBlocks({ from, to: toPod(item, programs), port, protocol: "TCP" }, network),
           ),
         );
   const isName = !isIpAddress(address.host) && !hasPlaceholder(address.host);
-  return findBlockOfAll([findBlockOfAny(blocks), isName ? findDnsBlock(from, network) : undefined]);
+  return [...chooseAlternative(alternatives), ...(isName ? listDnsBlocks(from, network) : [])];
 }
 
 function listPorts(server: DeployedProgram, { port }: Address): readonly (number | undefined)[] {
