@@ -34,12 +34,17 @@ for (const [version, prefix] of [
   });
 }
 
-test("with native SQL, the error for an unknown channel has a prefix since lnd 0.20", async () => {
+test("with native SQL, the error for an unknown channel has the prefix of its release", async () => {
   const lab = createMemoryLab();
   const node = await lab.start(...nativeSqlFlags);
-  const message = "could not fetch channel: edge not found";
+  const message = "could not fetch preferred channel: edge not found";
   for (const request of [{ chan_id: "1" }, { chan_point: `${"ab".repeat(32)}:0` }])
     await assert.rejects(node.call(ln.GetChanInfo, request), { code: "NOT_FOUND", message });
-  const older = await lab.start(...nativeSqlFlags, "--sim.version=0.19");
-  await assert.rejects(older.call(ln.GetChanInfo, { chan_id: "1" }), { message: "edge not found" });
+  for (const [version, message] of [
+    ["0.21", "could not fetch channel: edge not found"],
+    ["0.19", "edge not found"],
+  ]) {
+    const older = await createMemoryLab().start(...nativeSqlFlags, `--sim.version=${version}`);
+    await assert.rejects(older.call(ln.GetChanInfo, { chan_id: "1" }), { message });
+  }
 });

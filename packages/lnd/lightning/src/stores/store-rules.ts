@@ -154,6 +154,13 @@ export function selectStoreRules({ db, release }: Pick<LndConfig, "db" | "releas
       isNative && hasChange(release, "migrations21")
         ? nativeSqlPayments(release)
         : keyValuePayments,
-    hasSqlGraph: isNative && hasChange(release, "migrations20"),
+    /** Creates the error for a channel that is not in the graph. `point` is set if the caller named one. */
+    createEdgeError(point?: string): LndError {
+      if (isNative && hasChange(release, "migrations20")) {
+        const subject = hasChange(release, "migrations22") ? "preferred channel" : "channel";
+        return new LndError("sqlEdgeNotFound", subject);
+      }
+      return point ? new LndError("edgeAtPointNotFound", point) : new LndError("edgeNotFound");
+    },
   };
 }

@@ -58,7 +58,10 @@ export const routingErrors = {
       `invalid output index: strconv.ParseUint: parsing ${index}: ${reason}`,
   ),
   edgeAtPointNotFound: codedError("NOT_FOUND", (point: string) => `edge not found: op=${point}`),
-  sqlEdgeNotFound: codedError("NOT_FOUND", "could not fetch channel: edge not found"),
+  sqlEdgeNotFound: codedError(
+    "NOT_FOUND",
+    (subject: string) => `could not fetch ${subject}: edge not found`,
+  ),
   statusOfUnknownEdge: goError((point: string) => `edge not found: op=${point}`),
   statusOfForeignEdge: goError("unable to extract ChannelUpdate"),
   enableInactiveChannel: goError("unable to enable channel which is not currently active"),

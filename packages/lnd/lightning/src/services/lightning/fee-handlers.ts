@@ -3,16 +3,17 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import { getChannelPoint } from "../../channels/describe-channel.ts";
 import { graphId } from "../../channels/describe-graph.ts";
 import type { NodeServices } from "../../node/node-services.ts";
+import { selectStoreRules } from "../../stores/store-rules.ts";
 import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 import { defaultListLength } from "./invoice-handlers.ts";
 
 const dayMs = 86_400_000;
 
 /** Returns the handlers for the fee report and the forwarding history. */
-export function feeHandlers({ getServices }: HandlerDeps): LightningHandlers {
+export function feeHandlers({ getServices, config }: HandlerDeps): LightningHandlers {
   return {
     FeeReport: () => reportFees(getServices()),
-    ForwardingHistory: (request) => listForwardings(getServices(), request),
+    ForwardingHistory: (request) => listForwardings(getServices(), config, request),
   };
 }
 
@@ -52,6 +53,7 @@ function reportFees(services: NodeServices): lnd.FeeReportResponseInput {
 
 async function listForwardings(
   { ledger, identity, invoiceDeps }: NodeServices,
+  config: HandlerDeps["config"],
   request: lnd.ForwardingHistoryRequest,
 ): Promise<lnd.ForwardingHistoryResponseInput> {
   const { index_offset: offset, num_max_events, peer_alias_lookup: includeAliases } = request;
@@ -71,11 +73,12 @@ async function listForwardings(
     ) ?? [];
   const page = forwards.slice(offset, offset + (num_max_events || defaultListLength));
   const graph = ledger?.gossip.viewOf(identity);
+  const edgeError = selectStoreRules(config).createEdgeError().message;
   const peerAlias = (id: string, subject: string) => {
     if (!includeAliases) return "";
     const peer = graph?.channelOf(id)?.peerOf(identity);
     if (peer !== undefined) return graph?.announcementOf(peer)?.alias ?? "";
-    return `unable to lookup ${subject}: rpc error: code = NotFound desc = edge not found`;
+    return `unable to lookup ${subject}: rpc error: code = NotFound desc = ${edgeError}`;
   };
   return {
     forwarding_events: await mapInTurns(page, (forward) => ({

@@ -66,8 +66,7 @@ export function graphHandlers({
       const graph = getGraph();
       const channel = point ? getServices().ledger?.channelAt(point) : graph?.channelOf(chan_id);
       if (channel && graph?.has(channel)) return describeEdge(graph, channel);
-      if (selectStoreRules(config).hasSqlGraph) throw new LndError("sqlEdgeNotFound");
-      throw point ? new LndError("edgeAtPointNotFound", point) : new LndError("edgeNotFound");
+      throw selectStoreRules(config).createEdgeError(point);
     },
     SubscribeChannelGraph: (_request, call) => getServices().streams.graph.subscribe(call.signal),
   };
